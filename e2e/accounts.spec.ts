@@ -113,7 +113,8 @@ test('signing out is not undone by an answer that was on its way and brings the 
   await expect(page).toHaveURL('/sign-in');
 });
 
-test('signing out everywhere ends the session of another browser at once', async ({
+// lock-out.spec.ts also ends another browser’s session, and session.database.test.ts all of them.
+test('signing out everywhere ends the session of another browser at once @full', async ({
   signedIn,
   anotherBrowser,
   installation,
@@ -135,7 +136,8 @@ test('signing out everywhere ends the session of another browser at once', async
   await elsewhere.close();
 });
 
-test('a new password ends every session but the one in which it was chosen', async ({
+// sessions.database.test.ts checks the same rule.
+test('a new password ends every session but the one in which it was chosen @full', async ({
   signedIn,
   anotherBrowser,
   installation,

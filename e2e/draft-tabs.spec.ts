@@ -84,7 +84,8 @@ test('undo and redo keep to a tab’s own edits after another tab’s text has a
   });
 });
 
-test('taking the other tab’s draft keeps one’s own in the history', async ({
+// The first test also keeps both drafts in the history.
+test('taking the other tab’s draft keeps one’s own in the history @full', async ({
   workbench,
   context,
   account,

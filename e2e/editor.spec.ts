@@ -29,7 +29,8 @@ test('each language keeps a draft of its own, over a reload, and is judged as wh
   expect(Buffer.from(submission!.source).toString()).toBe(correctInJavaScript);
 });
 
-test('a draft is there again after the tab was closed, on that account alone', async ({ workbench, account }) => {
+// drafts.spec.ts also finds a draft again.
+test('a draft is there again after the tab was closed, on that account alone @full', async ({ workbench, account }) => {
   const { page } = workbench;
   await page.keyboard.press('Control+2');
   await page.keyboard.press('Control+Home');

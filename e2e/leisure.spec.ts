@@ -74,7 +74,8 @@ test('what fell short is handed in again, and what is refused stays in the field
   expect(await page.title()).not.toBe('1');
 });
 
-test('a returned analysis is revised in one browser, gone on with in another, and handed in', async ({
+// The last test also follows a draft from one page to another, and reviews.spec.ts hands a text in again.
+test('a returned analysis is revised in one browser, gone on with in another, and handed in @full', async ({
   signedIn: page,
   anotherBrowser,
   installation,

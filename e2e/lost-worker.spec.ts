@@ -31,7 +31,8 @@ test('the worker dies in the middle of judging, and the verdict arrives all the 
   expect(loads).toEqual([]);
 });
 
-test('what is handed in while no worker is there waits in line, and is judged by the next one', async ({
+// In the test above, too, the next worker judges what has waited.
+test('what is handed in while no worker is there waits in line, and is judged by the next one @full', async ({
   workbench,
   killWorker,
 }) => {

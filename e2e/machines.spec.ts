@@ -29,7 +29,8 @@ test('the ids of a build and of its forms depend on the sources alone, so that m
     expect(id.slice(2)).toBe(createHash('sha1').update(`${actionSalt}${filename}:${exportedName}`).digest('hex'));
 });
 
-test('a learner signs up and submits through a plain proxy that sends each form to another machine than its page came from', async ({
+// It starts a second site. The test above checks what makes a form work there.
+test('a learner signs up and submits through a plain proxy that sends each form to another machine than its page came from @full', async ({
   browser,
   installation,
   database,

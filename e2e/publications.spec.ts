@@ -63,7 +63,8 @@ test.describe('an operator', () => {
     await expect(row).toContainText('Not stored');
   });
 
-  test('who stored the wrong page keeps nobody from handing in: its reviewer sees the quotation flagged until the right one is there', async ({
+  // quotations.database.test.ts checks the same rules.
+  test('who stored the wrong page keeps nobody from handing in: its reviewer sees the quotation flagged until the right one is there @full', async ({
     signedIn: page,
     account,
     other,

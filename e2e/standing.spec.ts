@@ -46,7 +46,8 @@ async function storeAttempt(
   return attempt.id;
 }
 
-test('a learner sees the first requirement fill, from nothing to met, each pass with its evidence', async ({
+// standing.database.test.ts checks the same steps, and leading-on.spec.ts shows the first.
+test('a learner sees the first requirement fill, from nothing to met, each pass with its evidence @full', async ({
   signedIn: page,
   account,
   database,

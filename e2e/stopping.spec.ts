@@ -44,7 +44,8 @@ for (const [signal, how] of sample(endings, ['SIGKILL'], ([signal]) => signal))
     }
   });
 
-test('a site and a worker on machines of their own stop when npm is interrupted', async ({ installation }) => {
+// It starts a second site and worker. The test above also stops both.
+test('a site and a worker on machines of their own stop when npm is interrupted @full', async ({ installation }) => {
   const env = { DATABASE_URL: installation.databaseUrl, AUTH_SECRET: installation.authSecret, DAILY_BACKUPS: '0' };
   const site = runNpm('start:web', { ...env, PORT: String(await choosePort()) });
   const worker = runNpm('start:worker', { ...env, AUTH_SECRET: '' });
@@ -58,7 +59,8 @@ test('a site and a worker on machines of their own stop when npm is interrupted'
   }
 });
 
-test('PostgreSQL is restarted when it is killed, and the site goes on without a restart of its own', async () => {
+// It starts a second installation. ops/keep-postgres.test.ts also restarts a dead server.
+test('PostgreSQL is restarted when it is killed, and the site goes on without a restart of its own @full', async () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'quorum-dojo-stopping-'));
   const port = await choosePort();
   const command = runNpm('start', { PORT: String(port), DATA_DIR: dataDir, DATABASE_URL: '' });

@@ -87,7 +87,8 @@ test('what is larger than a solution may be is not handed in, stays in the edito
   }
 });
 
-test('a mutant fails by the rule that it breaks, the same source by the same seed, and its repair passes', async ({
+// first-start.spec.ts also passes and breaks a kata, and the judge’s tests repeat a seed.
+test('a mutant fails by the rule that it breaks, the same source by the same seed, and its repair passes @full', async ({
   workbench,
 }) => {
   const { source, invariant } = mutant('receive-does-not-tick.ts');

@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { isFull } from '../../contract/testing/depth.ts';
 import { copyRepository, follow, hashFiles } from '../testing/recipe.ts';
 import { kata } from './grow-only-counter/kata.ts';
 import { rubrics } from './grow-only-counter/rubric-key.ts';
@@ -20,7 +21,8 @@ const described = (copy: string): unknown =>
 /** A reader is following the page in this checkout, so its steps cannot be applied again. */
 const alreadyFollowed = existsSync(join(import.meta.dirname, '../katas', kata.slug));
 
-test.skipIf(alreadyFollowed)(
+// It builds and tests a second copy of the product.
+test.skipIf(alreadyFollowed || !isFull)(
   'the steps in “Adding a kata” lead to a working kata, and touch only its folder and the catalogue',
   { timeout: 600_000 },
   () => {

@@ -11,6 +11,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { isFull } from '../../contract/testing/depth.ts';
 import { verifyBackup } from '../../prisma/backup/read.ts';
 import { restoreBackup } from '../../prisma/backup/restore.ts';
 import { initialiseCluster } from '../../prisma/embedded/cluster.ts';
@@ -81,6 +82,7 @@ test('mistakes get one line each, and create nothing', async () => {
 });
 
 test('data of another major version of PostgreSQL is left alone, and the steps that the start prints bring it across', async (context) => {
+  context.skip(!isFull, 'it runs a second version of PostgreSQL');
   const { folder, dataDir, run } = terminal();
   const [{ major }] = (await query(
     await scratchDatabase('empty'),
