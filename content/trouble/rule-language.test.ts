@@ -5,7 +5,7 @@ import { languageOfRule, type TryInLanguage } from './rule-language.ts';
 const broke = (language: Language, rule = 'a'): TryInLanguage => ({ outcome: 'failed', rules: [rule], language });
 const passed = (language: Language): TryInLanguage => ({ outcome: 'passed', rules: [], language });
 
-it('follows the learners who broke the rule, whatever the others write', () => {
+it('follows the learners who broke the rule, and ignores the others', () => {
   const others = [[passed('typescript')], [broke('typescript', 'b')]];
   expect(languageOfRule('a', [...others, [broke('python'), passed('typescript')]])).toBe('python');
 });
