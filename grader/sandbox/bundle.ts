@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { dirname, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build } from 'esbuild';
+import { build, type BuildOptions, type OutputFile } from 'esbuild';
 import { memoise } from './memoise.ts';
 
 /** Ends the process that esbuild keeps for further bundles, and with it everything that it inherited from ours. */
@@ -35,41 +35,31 @@ export const bundleExpression = memoise((specifier) =>
 
 /** Bundles one of the sandbox's own programs for child/start.cjs, once per process. */
 export const bundleProgram = memoise(async (file) => {
-  const result = await build({
-    entryPoints: [file],
-    absWorkingDir: sandboxFolder,
-    bundle: true,
-    packages: 'external',
-    platform: 'node',
-    write: false,
-    format: 'cjs',
-    define: { 'import.meta.url': 'ownUrl' },
-    banner: { js: '"use strict";' },
-    target: 'es2024',
-    tsconfigRaw: '{}',
-    logLevel: 'silent',
-  });
-  return result.outputFiles[0]!.contents;
+  const banner = { js: '"use strict";' };
+  return (await bundleForNode(file, { format: 'cjs', define: { 'import.meta.url': 'ownUrl' }, banner })).contents;
 });
 
 /** A module's version: the hash of its code and of our modules that it imports. Computed once per process. */
-export const hashModule = memoise(async (file) => {
+export const hashModule = memoise(async (file) =>
+  hashOf((await bundleForNode(file, { format: 'esm', minifyWhitespace: true, legalComments: 'none' })).text),
+);
+
+/** Packages stay outside the bundle. */
+async function bundleForNode(file: string, options: BuildOptions): Promise<OutputFile> {
   const result = await build({
+    ...options,
     entryPoints: [file],
     absWorkingDir: sandboxFolder,
     bundle: true,
     packages: 'external',
     platform: 'node',
     write: false,
-    format: 'esm',
-    minifyWhitespace: true,
-    legalComments: 'none',
     target: 'es2024',
     tsconfigRaw: '{}',
     logLevel: 'silent',
   });
-  return hashOf(result.outputFiles[0]!.text);
-});
+  return result.outputFiles[0]!;
+}
 
 const hashOf = (code: string): string => createHash('sha256').update(code).digest('hex').slice(0, 12);
 
