@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { mutantOf } from '../content/testing/mutants.ts';
-import { isFull } from '../contract/testing/depth.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
 import { signIn, type TestAccount } from './harness/account.ts';
 import { newestOf } from './harness/attempts.ts';
@@ -14,8 +13,6 @@ import { correctElection } from './harness/sources.ts';
 import { expect, test } from './harness/test.ts';
 import { passMinutes, tellOf } from './harness/time.ts';
 import { Workbench } from './harness/workbench.ts';
-
-test.skip(!isFull, 'It repeats in Python the steps that other tests take in TypeScript.');
 
 const read = (kata: string, file: string): string =>
   readFileSync(join(import.meta.dirname, '../content/katas', kata, file), 'utf8');
@@ -67,7 +64,7 @@ async function reset({ editor, page }: Workbench, beginning: string): Promise<vo
 }
 
 for (const { kata, minutes, told, signed } of katas)
-  test(`a learner takes ${kata} in Python against the clock, and then from memory`, async ({
+  test(`a learner takes ${kata} in Python against the clock, and then from memory @full`, async ({
     signedIn: page,
     context,
     account,
@@ -156,7 +153,7 @@ for (const { kata, minutes, told, signed } of katas)
     });
   });
 
-test('a learner mends payments in Python: a forgotten await, its replay and a thirtieth line', async ({
+test('a learner mends payments in Python: a forgotten await, its replay and a thirtieth line @full', async ({
   signedIn: page,
 }) => {
   const kata = 'idempotent-payments';
@@ -209,7 +206,7 @@ test('a learner mends payments in Python: a forgotten await, its replay and a th
   });
 });
 
-test('home leads a learner who met the standard to Python, and on to Fluent', async ({
+test('home leads a learner who met the standard to Python, and on to Fluent @full', async ({
   signedIn: page,
   account,
   database,
@@ -249,7 +246,7 @@ test('home leads a learner who met the standard to Python, and on to Fluent', as
   await takeScreenshots(page, 'python-fluent');
 });
 
-test('an instructor reads a learner’s Python in Python’s words, and beside their TypeScript', async ({
+test('an instructor reads a learner’s Python in Python’s words, and beside their TypeScript @full', async ({
   signedIn: page,
   anotherBrowser,
   installation,
@@ -313,7 +310,7 @@ const timeNextVerdict = (page: Page) =>
 test.describe('with the editor’s checker running', () => {
   test.use({ languageService: true });
 
-  test('each Python solution of Raft passes, and the log says how long its verdict took', async ({
+  test('each Python solution of Raft passes, and the log says how long its verdict took @full', async ({
     signedIn: page,
   }) => {
     const workbench = new Workbench(page);
