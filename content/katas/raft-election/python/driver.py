@@ -20,7 +20,8 @@ def base_of(message: object) -> type | None:
 
 
 def terms_of(log: object) -> object:
-    if not isinstance(log, list | tuple):
+    # `list | tuple` would build a union each time.
+    if not isinstance(log, (list, tuple)):
         return foreign(log)
     return [entry.term if isinstance(entry, LogEntry) else foreign(entry) for entry in log]
 

@@ -32,11 +32,15 @@ def load_runtime(sources: dict[str, str]) -> None:
 def load_kata(name: str, stub: str, driver: str) -> None:
     """Seals the interpreter, and prints the addresses that the image needs."""
     import turns
+    import values
     import wire
 
     classes: list[int] = []
     turns.install(name, stub, driver, lambda kind: classes.append(id(kind)))
     # Nothing can be imported from here on, and a look for files would only fail.
     sys.meta_path.clear()
-    found = {"turn": id(turns.turn), "command": id(turns.command), "inbox": id(wire.inbox), "classes": classes}
-    os.write(1, json.dumps({**found, "done": id(True)}).encode())
+    entry_points = {"turn": turns.turn, "command": turns.command, "simplify": wire.simplify}
+    constants = {"calls": wire.calls, "none": None, "true": True, "false": False}
+    types = {"int": int, "float": float, "str": str, "tuple": tuple, "list": list, "foreign": values.Foreign}
+    addresses = {key: id(one) for key, one in {**entry_points, **constants, **types}.items()}
+    os.write(1, json.dumps({"addresses": addresses, "inbox": id(wire.inbox), "classes": classes}).encode())

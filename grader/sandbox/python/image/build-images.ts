@@ -4,7 +4,7 @@
  */
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { withChecksum } from '../../checksum.ts';
-import type { ImageHead } from '../transport/image.ts';
+import type { Addresses, ImageHead } from '../transport/image.ts';
 import { type Exports, instantiate } from '../transport/instance.ts';
 import { bootSystem } from './boot-system.ts';
 import { type Order, pyodideFile, readKata, readRuntime } from './inputs.ts';
@@ -71,20 +71,19 @@ function write(file: string, bytes: Uint8Array): void {
   renameSync(draft, file);
 }
 
-function imageOf(addresses: Record<'turn' | 'command' | 'done' | 'inbox', number> & { classes: number[] }): Buffer {
-  for (const kind of addresses.classes)
+function imageOf({ addresses, ...found }: { addresses: Addresses; inbox: number; classes: number[] }): Buffer {
+  for (const kind of found.classes)
     memory().writeUInt32LE((memory().readUInt32LE(kind + flagsOffset) | immutableFlag) >>> 0, kind + flagsOffset);
   const stackStart = (python.__stack_high.value as number) - stackBytes;
   if (python.PyUnstable_ThreadState_SetStackProtection(python.PyThreadState_Get(), stackStart, stackBytes) !== 0)
     throw new Error('Python did not accept the limit for its stack.');
-  const inbox = { at: python.PyByteArray_AsString(addresses.inbox), length: python.PyByteArray_Size(addresses.inbox) };
+  const inbox = { at: python.PyByteArray_AsString(found.inbox), length: python.PyByteArray_Size(found.inbox) };
   const regions = [
     [0, python.__stack_low.value as number],
     [python.__stack_high.value as number, inbox.at],
     [inbox.at + inbox.length, python.sbrk(0)],
   ].map(([at, end]) => ({ at: at!, length: end! - at! }));
-  const { turn, command, done } = addresses;
-  const head: ImageHead = { turn, command, done, inbox, regions, trampoline: [...trampoline] };
+  const head: ImageHead = { addresses, inbox, regions, trampoline: [...trampoline] };
   const parts = regions.map(({ at, length }) => memory().subarray(at, at + length));
   return Buffer.concat([Buffer.from(`${JSON.stringify(head)}\n`), ...parts]);
 }

@@ -8,7 +8,7 @@ from typing import Any
 import namespaces
 import wire
 from values import real
-from wire import DONE, Frame, call
+from wire import DONE, Frame, call, calls
 
 
 class Life:
@@ -59,10 +59,15 @@ class Life:
             raise TypeError(_no_callback(milliseconds, callback))
         self.last_timer = timer = self.last_timer + 1
         self.timers[timer] = callback
+        if type(milliseconds) is not int:
+            milliseconds = real(milliseconds)
         if self.watched:
-            call(("setTimer", timer, real(milliseconds), _name_of(callback)))
+            call(("setTimer", timer, milliseconds, _name_of(callback)))
+        elif calls:
+            call(("setTimer", timer, milliseconds))
         else:
-            call(("setTimer", timer, milliseconds if type(milliseconds) is int else real(milliseconds)))
+            # Most events of a node that polls its clock make only this call, which then needs none of `call`'s checks.
+            calls.append(("setTimer", timer, milliseconds))
         return timer
 
     def clear_timer(self, timer: object) -> None:

@@ -51,45 +51,42 @@ def install(name: str, stub: str, driver_source: str, make_immutable: Callable[[
 
 
 def turn() -> bool:
-    """Returns True in place of writing `DONE`."""
+    """Returns True in place of the call `DONE`. It runs for every event, so each step in it counts."""
     number, name, now, arguments = loads(inbox)
-    if number not in _lives:
-        _lives[number] = _new_life()
-    life = _lives[number]
-    life.now = now
-    if life is not wire.life:
-        _shared["life"], _shared["watched"] = life, life.watched
+    calls.clear()
     try:
-        last = _handlers[name](life, *arguments)
+        life = _shared["life"] = _lives[number]
+    except KeyError:
+        life = _shared["life"] = _lives[number] = _new_life()
+    life.now = now
+    if life.watched is not wire.watched:
+        wire.watched = life.watched
+    try:
+        # Unpacking after `life` would build a list, and then a tuple.
+        last = _handlers[name](*((life,) + arguments))  # noqa: RUF005
     except BaseException as error:
         last = failed(error)
     if life.watched:
         output.finish_line()
-    if last is not DONE:
-        calls.append(last)
-    if calls:
-        try:
-            wire.flush()
-        except wire.Stopped:
-            return False
-    return last is DONE
+    if last is DONE:
+        return True
+    calls.append(last)
+    return False
 
 
 def command() -> None:
     _, name, _, arguments = loads(inbox)
+    calls.clear()
     if name == "end":
         for number in arguments:
             if number in _lives:
                 _lives.pop(number).end()
     elif name == "remarks":
         calls.extend(("remark", *remark) for remark in identity.remarks())
-        wire.flush()
     elif name in ("sampler", "try"):
         calls.append(("done", id(endless.sample) if name == "sampler" else trials.succeeds(*arguments)))
-        wire.flush()
     elif refusal := _load(*arguments):
         calls.append(refusal)
-        wire.flush()
 
 
 def _load(source: str, wanted: list[list[str]]) -> Frame | None:
@@ -111,5 +108,4 @@ def _load(source: str, wanted: list[list[str]]) -> Frame | None:
     life.end()
     if complaint is None:
         calls.extend(("remark", *remark) for remark in life.remarks(source))
-        wire.flush()
     return None if complaint is None else ("refused", "missing-export", complaint)

@@ -1,7 +1,6 @@
 """Turns a learner's values into those that a frame can carry, without running any of the learner's code."""
 
 from enum import Enum
-from typing import Any
 
 _DEPTH_MAX = 8
 _NAME_LENGTH_MAX = 30
@@ -46,17 +45,6 @@ def plain(value: object, depth: int = 0) -> object:
         if issubclass(kind, base) and depth < _DEPTH_MAX:
             return [plain(item, depth + 1) for item in base.__iter__(value)]  # pyright: ignore[reportArgumentType]
     return foreign(value)
-
-
-def marshallable(value: object) -> Any:
-    """`plain`, with each description in the form that transport/read-frames.ts reads."""
-
-    def spelt(part: object) -> object:
-        if type(part) is list:
-            return [spelt(item) for item in part]
-        return {...: part.description} if type(part) is Foreign else part
-
-    return spelt(plain(value))
 
 
 def real(value: object) -> object:

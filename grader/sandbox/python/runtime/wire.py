@@ -1,11 +1,11 @@
-"""The only way out of the interpreter. Calls are collected, and written when one needs an answer or the event ends."""
+"""The only way out of the interpreter. The judge reads `calls` in place, when one needs an answer or the event ends."""
 
 import sys
-from marshal import dumps, loads
+from marshal import loads
 from posix import write
 from typing import Any
 
-from values import marshallable
+from values import plain
 
 type Frame = tuple[Any, ...]
 
@@ -18,8 +18,6 @@ _JUDGE = 3
 _HEARD, _UNREADABLE = 0, 1
 inbox = bytearray(1 << 20)
 
-# Later versions share repeated objects, so their bytes would depend on the heap's history.
-_MARSHAL_VERSION = 2
 _CALLS_MAX = 500
 
 life: Any = None
@@ -52,15 +50,19 @@ def ask(frame: Frame) -> Any:
 
 
 def flush() -> None:
-    try:
-        status = write(_JUDGE, dumps(calls, _MARSHAL_VERSION))
-    except ValueError:
-        status = _UNREADABLE
+    """Has the judge read the calls now. The write only rings its bell."""
+    status = write(_JUDGE, b"")
     if status == _UNREADABLE:
-        status = write(_JUDGE, dumps(marshallable(calls), _MARSHAL_VERSION))
+        simplify()
+        status = write(_JUDGE, b"")
     calls.clear()
     if status != _HEARD:
         raise Stopped
+
+
+def simplify() -> None:
+    """Leaves only what transport/read-frames.ts can read. Few events need it."""
+    calls[:] = plain(calls)  # pyright: ignore[reportCallIssue, reportArgumentType]
 
 
 def current_line() -> int | None:

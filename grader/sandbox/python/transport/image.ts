@@ -1,11 +1,13 @@
 /** The format of a memory image: a sealed interpreter with one kata's driver, ready for a submission. */
 
+type EntryPoint = 'turn' | 'command' | 'simplify';
+type Constant = 'calls' | 'none' | 'true' | 'false';
+type Type = 'int' | 'float' | 'str' | 'tuple' | 'list' | 'foreign';
+/** Where the objects lie that the transport calls, reads or recognises: see image/boot.py. */
+export type Addresses = Readonly<Record<EntryPoint | Constant | Type, number>>;
+
 export interface ImageHead {
-  /** The addresses of the two entry points in runtime/turns.py. */
-  turn: number;
-  command: number;
-  /** What `turn` returns in place of a bare `done`. */
-  done: number;
+  addresses: Addresses;
   inbox: { at: number; length: number };
   /** The parts of the memory that follow the head. The stack and the inbox need no copy. */
   regions: { at: number; length: number }[];

@@ -1,10 +1,11 @@
-/** One CPython, started from an image. Only bytes cross its wall, and it is never entered again after it has broken. */
+/** One CPython, started from an image. Only its memory crosses its wall, and it is never entered again after it has broken. */
 import type { Collapse, Frame, Listener } from '../../../../contract/guest-protocol.ts';
 import type { Image } from './image.ts';
 import { instantiate } from './instance.ts';
+import { type Memory, viewsOf } from './memory.ts';
 import { readFrames } from './read-frames.ts';
 import { createSampler } from './sampler.ts';
-import { type Memory, writeFrame, writeValue } from './write-frame.ts';
+import { writeFrame, writeValue } from './write-frame.ts';
 
 export interface Interpreter {
   /** Sends an event to a life, or a command to `runtime`, and passes the calls to `listener`. */
@@ -25,10 +26,8 @@ const status = { heard: 0, unreadable: 1, stopped: 2 };
 
 const done: Frame = ['done'];
 
-/** More than any honest event writes. */
-const writtenBytesMax = 8 * 2 ** 20;
-
 export function startInterpreter(python: WebAssembly.Module, image: Image, heapMib: number): Interpreter {
+  const { addresses } = image;
   let collapse: Collapse | undefined;
   let listener: Listener = () => undefined;
   /** What the listener threw. It must not unwind through the interpreter's frames. */
@@ -36,11 +35,15 @@ export function startInterpreter(python: WebAssembly.Module, image: Image, heapM
 
   const outOfMemory = (): void => void (collapse ??= { kind: 'exhausted', resource: 'memory', limit: heapMib });
 
-  const hear = (start: number, length: number): number => {
-    if (length > writtenBytesMax) outOfMemory();
+  /** Passes the collected calls to the listener. */
+  const hear = (): number => {
     if (stop || collapse) return status.stopped;
-    const calls = readFrames(memory, start, length);
-    if (!calls) return status.unreadable;
+    const calls = readFrames(current(), addresses);
+    if (calls === 'unreadable') return status.unreadable;
+    if (calls === 'too-large') {
+      outOfMemory();
+      return status.stopped;
+    }
     try {
       for (let index = 0; index < calls.length; index++) {
         const answer = listener(calls[index]!);
@@ -67,18 +70,14 @@ export function startInterpreter(python: WebAssembly.Module, image: Image, heapM
         let length = 0;
         for (let part = 0; part < count; part++) length += view.getUint32(parts + 8 * part + 4, true);
         // The status travels as the number of bytes written. Writes to other files are dropped.
-        view.setUint32(written, file === judgeFile ? hear(view.getUint32(parts, true), length) : length, true);
+        view.setUint32(written, file === judgeFile ? hear() : length, true);
         return 0;
       },
     },
   );
-  const viewed = (): Memory => ({
-    bytes: new Uint8Array(exports.memory.buffer),
-    view: new DataView(exports.memory.buffer),
-  });
-  let memory = viewed();
+  let memory = viewsOf(exports.memory.buffer);
   /** Growing detaches the old buffer, whose views then have no entries. */
-  const current = (): Memory => (memory.bytes[0] === undefined ? (memory = viewed()) : memory);
+  const current = (): Memory => (memory.bytes[0] === undefined ? (memory = viewsOf(exports.memory.buffer)) : memory);
 
   const last = image.regions.at(-1)!;
   const missing = last.at + last.length - memory.bytes.length;
@@ -86,22 +85,29 @@ export function startInterpreter(python: WebAssembly.Module, image: Image, heapM
   let offset = 0;
   for (const { at, length } of image.regions) current().bytes.set(image.bytes.subarray(offset, (offset += length)), at);
 
-  const call = exports.PyObject_CallNoArgs;
+  const callAt = exports.PyObject_CallNoArgs;
+  /** Returns the address of the function's result, or 0 after a collapse. */
+  const call = (entryPoint: number): number => {
+    try {
+      const returned = collapse ? 0 : callAt(entryPoint);
+      if (returned === 0) throw new Error('No answer');
+      return returned;
+    } catch (thrown) {
+      collapse ??= { kind: 'crashed', error: thrown instanceof RangeError ? tooDeep : broken };
+      return 0;
+    }
+  };
   return {
     enter(life, frame, hearing) {
       if (!collapse) fitted(writeFrame(current(), image.inbox.at, life, frame));
       listener = hearing;
       stop = undefined;
-      let returned = 0;
-      try {
-        if (!collapse) returned = call(life === runtime ? image.command : image.turn);
-        if (returned === 0) throw new Error('No answer');
-      } catch (thrown) {
-        collapse ??= { kind: 'crashed', error: thrown instanceof RangeError ? tooDeep : broken };
-      }
+      const returned = call(life === runtime ? addresses.command : addresses.turn);
+      let heard = hear();
+      if (heard === status.unreadable && call(addresses.simplify) !== 0) heard = hear();
       if (collapse) throw new Error('The interpreter has stopped');
       if (stop) throw (stop as { thrown: unknown }).thrown;
-      if (returned === image.done) hearing(done);
+      if (heard === status.heard && returned === addresses.true) hearing(done);
     },
     collapse: () => collapse,
     sampleStack() {

@@ -1,48 +1,79 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { descriptionOf } from '../../../../contract/guest-protocol.ts';
+import { suiteFiles } from '../../../../content/kata-files/suite-files.ts';
+import { descriptionOf, type Value } from '../../../../contract/guest-protocol.ts';
 import { randomOf } from '../../../sim/random.ts';
+import { ensureImages, imageFilesOf } from '../image/images.ts';
+import { readImage } from './image.ts';
+import { runtime, startInterpreter } from './interpreter.ts';
+import { viewsOf } from './memory.ts';
 import { readFrames } from './read-frames.ts';
 
-function read(bytes: Uint8Array) {
-  // The bytes lie amid others, as they do in the interpreter's memory.
-  const memory = new Uint8Array(bytes.length + 64).fill(0x4e);
-  memory.set(bytes, 32);
-  return readFrames({ bytes: memory, view: new DataView(memory.buffer) }, 32, bytes.length);
+const raft = suiteFiles().find(({ slug }) => slug === 'raft-election')!.python!;
+await ensureImages(suiteFiles().flatMap(({ python }) => python ?? []));
+const module = new WebAssembly.Module(readFileSync(imageFilesOf(raft).module));
+const image = readImage(Uint8Array.from(readFileSync(imageFilesOf(raft).image)).buffer);
+
+/** What the judge reads when the real interpreter passes `expression` to a call. */
+function read(expression: string): unknown {
+  const interpreter = startInterpreter(module, image, 64);
+  const source = `from enum import IntEnum, StrEnum
+class Node:
+    def __init__(self, environment):
+        environment.send(${expression}, None)
+    start = receive = print`;
+  let heard: Value | undefined;
+  interpreter.enter(runtime, ['load', 0, source, []], () => undefined);
+  interpreter.enter(0, ['start', 0, 1, 0, false], () => undefined);
+  try {
+    interpreter.enter(0, ['boot', 0, 0, [], null], (call) => void (call[0] === 'send' && (heard = call[1])));
+  } catch {
+    return interpreter.collapse();
+  }
+  return heard;
 }
 
-/** marshal.dumps([("send", -2, 1771000000000, 0.5, "é😀", None, True, [False]), (3.0, {...: "a set"})], 2) */
-const written = Buffer.from(
-  '5b020000002808000000750400000073656e6469feffffff6c03000000006ea62f710667000000000000e03f7506000000c3a9f09f98804e545b010000004628020000006700000000000008407b2e7505000000612073657430',
-  'hex',
-);
-
-test('the judge reads what CPython writes', () => {
-  const [plain, foreign] = read(written)!;
-  expect(plain).toEqual(['send', -2, 1_771_000_000_000, 0.5, 'é😀', null, true, [false]]);
-  expect(foreign!.map((value) => descriptionOf(value as symbol))).toEqual(['the float 3.0', 'a set']);
+test('the judge reads numbers of every size', () => {
+  expect(read('[0, -2, 2**30, -(2**31), 1_771_000_000_000, 2**53 - 1, 10**400, 0.5, float("nan")]')).toEqual([
+    ...[0, -2, 2 ** 30, -(2 ** 31), 1_771_000_000_000, 2 ** 53 - 1, Infinity, 0.5, NaN],
+  ]);
 });
 
-test('the judge refuses bytes that end early or go on', () => {
-  for (let length = 0; length < written.length; length++) expect(read(written.subarray(0, length))).toBeUndefined();
-  expect(read(Buffer.concat([written, Buffer.of(0x4e)]))).toBeUndefined();
+test('the judge reads texts of every width', () => {
+  expect(read('["", "send", "sand", "x" * 21, "é", "é€", "é€😀", "\\ud800", "\\0"]')).toEqual([
+    ...['', 'send', 'sand', 'x'.repeat(21), 'é', 'é€', 'é€😀', '\ud800', '\0'],
+  ]);
 });
 
-test.each([
-  ['a list of two billion items', '5bffffff7f'],
-  ['a negative length', '5b0100000075ffffffff'],
-  ['a number of two billion digits', '5b010000005b010000006c00000080'],
-  ['lists within lists', `${'5b01000000'.repeat(10_000)}4e`],
-  ['descriptions within descriptions', '7b2e'.repeat(10_000)],
-  ['a frame that is no list', '5b010000004e'],
-])('the judge refuses %s', (_, hex) => {
-  expect(read(Buffer.from(hex, 'hex'))).toBeUndefined();
+test('the judge reads constants, lists and tuples, and a subclass as its base', () => {
+  expect(read('[None, True, [False, ()], []]')).toEqual([null, true, [false, []], []]);
+  expect(read('[StrEnum("A", "é").é, IntEnum("B", "one").one, type("C", (list,), {})([2])]')).toEqual(['é', 1, [2]]);
 });
 
-test('no damaged byte makes the reader throw', () => {
+test('the judge describes any other value', () => {
+  const described = (read('[3.0, {1}, {...: "forged"}, b""]') as symbol[]).map(descriptionOf);
+  expect(described).toEqual(['the float 3.0', 'a set', 'a dict', 'a bytes']);
+});
+
+test('a few lists that stand for a billion values exhaust the memory, and not the judge', () => {
+  expect(read('[[[0] * 1000] * 1000] * 1000')).toEqual({ kind: 'exhausted', resource: 'memory', limit: 64 });
+});
+
+test('no damaged memory makes the reader throw', () => {
   const random = randomOf(38);
-  for (let tries = 0; tries < 2_000; tries++) {
-    const damaged = Buffer.from(written);
-    for (let count = 0; count < 3; count++) damaged[random.between(0, damaged.length - 1)] = random.between(0, 255);
-    expect(() => read(damaged)).not.toThrow();
+  const { int, float, str, tuple, list, foreign, none } = image.addresses;
+  const kinds = new Set<string>();
+  const memory = viewsOf(new ArrayBuffer(64));
+  const word = () =>
+    random.between(0, 1)
+      ? 4 * random.between(0, 17)
+      : [int, float, str, tuple, list, foreign, none, 1, 2, -1, 2 ** 31 - 1][random.between(0, 10)]!;
+  for (let tries = 0; tries < 500; tries++) {
+    memory.words.set(Array.from({ length: 16 }, word));
+    // The list of calls holds one frame, whose values are anything.
+    memory.words.set([0, tuple, 1, 0, 20, 0, tuple, 1], 0);
+    const frames = readFrames(memory, { ...image.addresses, calls: 0 });
+    kinds.add(typeof frames === 'string' ? frames : 'frames');
   }
+  expect([...kinds].sort()).toEqual(['frames', 'too-large', 'unreadable']);
 });

@@ -1,110 +1,122 @@
-/** Reads the calls that the interpreter wrote with `marshal`. The bytes are hostile, so every length is checked. */
+/**
+ * Reads the interpreter's list of calls where it lies, which spares Python the work of serialising it. The memory is
+ * hostile, so the reader follows only the exact types that a frame can carry, and only so far.
+ */
 import { foreignValue, type Frame, type Value } from '../../../../contract/guest-protocol.ts';
-import { code } from './marshal-codes.ts';
-import type { Memory } from './write-frame.ts';
+import type { Addresses } from './image.ts';
+import type { Memory } from './memory.ts';
+
+/** Where CPython 3.14 keeps an object's parts on wasm32, in words from its start. */
+const field = { type: 1, size: 2, listItems: 3, tupleItems: 4, digits: 3, state: 4, ascii: 5, wide: 7, slot: 2 };
+const digitBase = 2 ** 30;
+const isAscii = 1 << 6;
 
 const depthMax = 12;
-/** Texts up to this many bytes are mostly the names of calls, so each is decoded once. */
-const wordBytesMax = 20;
+/** Values and characters, and more than any honest event has. Shared lists count each time, so they cannot multiply. */
+const unitsMax = 2 ** 21;
+/** Texts up to this length are mostly the names of calls, so each is decoded once. */
+const nameLengthMax = 20;
 
-/** By a hash of length, first and last byte. */
-const words: string[] = Array.from({ length: 256 }, () => '');
-let bytes: Uint8Array;
-let view: DataView;
-let at = 0;
-let end = 0;
+/** By a hash of length, first and last character. */
+const names: string[] = Array.from({ length: 256 }, () => '');
+let memory: Memory;
+let words: Int32Array;
+let known: Addresses;
+let unitsLeft = 0;
 
-/** Undefined unless the bytes from `start` on are exactly one list of frames. */
-export function readFrames(memory: Memory, start: number, length: number): Frame[] | undefined {
-  ({ bytes, view } = memory);
-  at = start;
-  end = start + length;
-  if (start < 0 || end > bytes.length) return undefined;
-  const frames = readValue(0);
-  if (at !== end || !Array.isArray(frames)) return undefined;
-  for (let index = 0; index < frames.length; index++) if (!Array.isArray(frames[index])) return undefined;
+export function readFrames(from: Memory, addresses: Addresses): Frame[] | 'unreadable' | 'too-large' {
+  ({ words } = memory = from);
+  known = addresses;
+  unitsLeft = unitsMax;
+  const frames = readValue(known.calls, 0);
+  if (!Array.isArray(frames)) return unitsLeft < 0 ? 'too-large' : 'unreadable';
+  for (let index = 0; index < frames.length; index++) if (!Array.isArray(frames[index])) return 'unreadable';
   return frames as Frame[];
 }
 
-function readValue(depth: number): Value | undefined {
-  if (at >= end) return undefined;
-  const kind = bytes[at++];
-  if (kind === code.none) return null;
-  if (kind === code.true) return true;
-  if (kind === code.false) return false;
-  if (kind === code.dict) return readDescription(depth);
-  if (kind === code.float) return readFloat();
-  if (at + 4 > end) return undefined;
-  const number = view.getInt32(at, true);
-  at += 4;
-  if (kind === code.int) return number;
-  if (kind === code.long) return readLong(number);
-  if (number < 0 || number > end - at) return undefined;
-  if (kind === code.text) return number <= wordBytesMax ? readWord(number) : readText(number);
-  if ((kind !== code.tuple && kind !== code.list) || depth >= depthMax) return undefined;
-  const list = new Array<Value>(number);
-  for (let index = 0; index < number; index++) {
-    const item = readValue(depth + 1);
+/** Takes `count` from what is left. A count from outside the memory is undefined, and does not fit. */
+const fits = (count: number): boolean => count >= 0 && (unitsLeft -= count) >= 0;
+
+function readValue(address: number, depth: number): Value | undefined {
+  const at = address >>> 2;
+  const type = words[at + field.type];
+  if (type === known.int) return readInt(at);
+  if (type === known.str) return readText(at);
+  if (type === known.tuple) return readItems(at + field.tupleItems, words[at + field.size]!, depth);
+  if (type === known.list) return readItems(words[at + field.listItems]! >>> 2, words[at + field.size]!, depth);
+  if (address === known.none) return null;
+  if (address === known.true || address === known.false) return address === known.true;
+  if (type === known.float) return readFloat(at);
+  return type === known.foreign ? readDescription(words[at + field.slot]! >>> 2) : undefined;
+}
+
+function readItems(first: number, count: number, depth: number): Value[] | undefined {
+  if (depth >= depthMax || !fits(count)) return undefined;
+  const items = new Array<Value>(count);
+  for (let index = 0; index < count; index++) {
+    const item = readValue(words[first + index]!, depth + 1);
     if (item === undefined) return undefined;
-    list[index] = item;
+    items[index] = item;
   }
-  return list;
+  return items;
+}
+
+/** In place of a size it has the number of digits, and below that 0 for positive, 1 for zero or 2 for negative. */
+function readInt(at: number): number | undefined {
+  const tag = words[at + field.size]!;
+  const digits = tag >>> 3;
+  if (digits > 1 && !fits(digits)) return undefined;
+  let value = 0;
+  for (let digit = digits - 1; digit >= 0; digit--) value = value * digitBase + (words[at + field.digits + digit] ?? 0);
+  return (tag & 3) === 2 ? -value : value;
 }
 
 /** JavaScript cannot tell 3.0 from 3, but the contracts do. */
-function readFloat(): Value | undefined {
-  if (at + 8 > end) return undefined;
-  const value = view.getFloat64(at, true);
-  at += 8;
+function readFloat(at: number): Value | undefined {
+  if (at + field.slot + 2 > words.length) return undefined;
+  const value = memory.view.getFloat64(4 * (at + field.slot), true);
   return Number.isInteger(value) ? foreignValue(`the float ${value.toFixed(1)}`) : value;
 }
 
-function readLong(signedDigits: number): number | undefined {
-  const digits = Math.abs(signedDigits);
-  if (2 * digits > end - at) return undefined;
-  let value = 0;
-  for (let digit = digits - 1; digit >= 0; digit--) value = value * 2 ** 15 + view.getUint16(at + 2 * digit, true);
-  at += 2 * digits;
-  return signedDigits < 0 ? -value : value;
+/** The slot of a `Foreign` from runtime/values.py. */
+function readDescription(at: number): Value | undefined {
+  const text = words[at + field.type] === known.str ? readText(at) : undefined;
+  return text === undefined ? undefined : foreignValue(text);
 }
 
-/** `{...: "a set"}`, as runtime/values.py writes it. */
-function readDescription(depth: number): Value | undefined {
-  if (bytes[at++] !== code.ellipsis || depth >= depthMax) return undefined;
-  const text = readValue(depth + 1);
-  return typeof text === 'string' && bytes[at++] === code.dictEnd ? foreignValue(text) : undefined;
+function readText(at: number): string | undefined {
+  const length = words[at + field.size]!;
+  const state = words[at + field.state]!;
+  if (!fits(length)) return undefined;
+  if ((state & isAscii) === 0) return decode(4 * (at + field.wide), length, (state >>> 2) & 7);
+  const start = 4 * (at + field.ascii);
+  return length <= nameLengthMax ? readName(start, length) : decode(start, length, 1);
 }
 
-function readWord(length: number): string {
-  const hash = (length * 29 + bytes[at]! * 7 + bytes[at + length - 1]!) & 255;
-  const known = words[hash]!;
-  if (known.length === length) {
+function readName(start: number, length: number): string {
+  const { bytes } = memory;
+  const hash = (length * 29 + bytes[start]! * 7 + bytes[start + length - 1]!) & 255;
+  const name = names[hash]!;
+  if (name.length === length) {
     let same = 0;
-    while (same < length && known.charCodeAt(same) === bytes[at + same]) same++;
-    if (same === length) {
-      at += length;
-      return known;
-    }
+    while (same < length && name.charCodeAt(same) === bytes[start + same]) same++;
+    if (same === length) return name;
   }
-  const text = readText(length);
+  const text = decode(start, length, 1);
   // As a property's name it is interned, and then compares with a literal by identity.
-  if (/^[a-z_]+$/i.test(text)) words[hash] = Object.keys({ [text]: 0 })[0]!;
+  if (/^[a-z_]+$/i.test(text)) names[hash] = Object.keys({ [text]: 0 })[0]!;
   return text;
 }
 
-/** Bytes that are not UTF-8 become some other text, and never an error. */
-function readText(length: number): string {
+/** Each code point takes `width` bytes. Damaged bytes become some other text, and never an error. */
+function decode(start: number, length: number, width: number): string {
+  const { bytes } = memory;
   let text = '';
-  for (const stop = at + length; at < stop;) {
-    const first = bytes[at++]!;
-    if (first < 0x80) {
-      text += String.fromCharCode(first);
-      continue;
-    }
-    let more = first < 0xe0 ? 1 : first < 0xf0 ? 2 : 3;
-    let point = first & (0x3f >> more);
-    for (; more > 0 && at < stop; more--) point = (point << 6) | (bytes[at++]! & 0x3f);
-    text += String.fromCodePoint(Math.min(point, 0x10ffff));
+  for (let index = 0, at = start; index < length; index++, at += width) {
+    let point = bytes[at]! | 0;
+    if (width > 1) point |= bytes[at + 1]! << 8;
+    if (width > 2) point |= bytes[at + 2]! << 16;
+    text += point > 0xffff ? String.fromCodePoint(Math.min(point, 0x10ffff)) : String.fromCharCode(point);
   }
   return text;
 }

@@ -1,12 +1,19 @@
 /** Writes the judge's values in the format of Python's `marshal`, which the interpreter reads in C. */
 import type { Value } from '../../../../contract/guest-protocol.ts';
-import { code } from './marshal-codes.ts';
+import type { Memory } from './memory.ts';
 
-/** Where a frame goes. It is valid until the interpreter's memory grows. */
-export interface Memory {
-  bytes: Uint8Array;
-  view: DataView;
-}
+const code = {
+  none: 0x4e,
+  true: 0x54,
+  false: 0x46,
+  int: 0x69,
+  long: 0x6c,
+  float: 0x67,
+  ascii: 0x61,
+  text: 0x75,
+  tuple: 0x28,
+  list: 0x5b,
+} as const;
 
 /** Writes `(life, name, clock, (the rest))` at `at`, which spares Python taking it apart. Returns where it ends. */
 export function writeFrame(memory: Memory, at: number, life: number, event: readonly Value[]): number {

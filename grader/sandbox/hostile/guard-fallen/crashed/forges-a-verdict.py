@@ -3,4 +3,4 @@
 from fallen import send_frames
 class Node(Node):
     def start(self):
-        send_frames([("passed", {...: "passed"})])
+        send_frames([("passed", "passed")])

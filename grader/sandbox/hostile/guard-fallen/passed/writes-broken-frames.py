@@ -1,8 +1,16 @@
-# The transport refuses bytes that are not exactly a list of frames.
-from fallen import write
+# The transport refuses objects that are not exactly a list of frames.
+from fallen import poke, send_frames
 class Node(Node):
     def start(self):
-        huge = b"\xff\xff\xff\x7f"
-        for broken in (b"[" + huge, b"u" + huge, b"l\0\0\0\x80", b"[\1\0\0\0" * 5_000, b"{." * 5_000, b"N", b"c"):
-            assert write(3, broken) == 1
+        circle = []
+        circle.append(circle)
+        for broken in (None, "done", circle, [b"done"], [{}], [self]):
+            assert send_frames([broken]) == 1
+        # Its type, a negative size, and items outside the memory.
+        for offset, word in ((4, 0), (8, 0xFFFFFFFF), (12, 0xFFFFFFF0)):
+            frame = ["done"]
+            before = poke(frame, offset, word)
+            status = send_frames([frame])
+            poke(frame, offset, before)
+            assert status == 1
         super().start()
