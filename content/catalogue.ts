@@ -1,5 +1,7 @@
 /** Every kata, in learning order. This is a list rather than a directory scan, because adding a kata is a decision. */
 import type { Kata } from './kata.ts';
+import { kata as electionOnEtcd } from './katas/election-on-etcd/kata.ts';
+import { kata as electionOnZooKeeper } from './katas/election-on-zookeeper/kata.ts';
 import { kata as idempotentPayments } from './katas/idempotent-payments/kata.ts';
 import { kata as logicalClocks } from './katas/logical-clocks/kata.ts';
 import { kata as outagePostmortem } from './katas/outage-postmortem/kata.ts';
@@ -9,6 +11,8 @@ export const catalogue: readonly Kata[] = [
   // Listing a kata changes no one's standing, unless its kata.ts says `required: true`.
   logicalClocks,
   raftElection,
+  electionOnEtcd,
+  electionOnZooKeeper,
   idempotentPayments,
   outagePostmortem,
 ];

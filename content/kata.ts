@@ -9,8 +9,13 @@ import type { BonusDistinction, KataRequirement } from './standing/requirement.t
 export interface Kata {
   /** Also names its folder under content/katas and its page's path. */
   slug: string;
+  /**
+   * The slug of the kata whose problem this one repeats on a real service. The two are then one family. A variant
+   * follows its kata in the catalogue and shares its number, and it is never `required`.
+   */
+  variantOf?: string;
   title: string;
-  /** One word, for chart labels. */
+  /** One word, for chart labels. A variant's is the name of its service. */
   shortTitle: string;
   /** One sentence, at most 80 characters. */
   summary: string;

@@ -1,0 +1,16 @@
+import type { Kata } from '../../kata.ts';
+
+export const kata: Kata = {
+  slug: 'election-on-etcd',
+  variantOf: 'raft-election',
+  title: 'Leader election on etcd',
+  shortTitle: 'etcd',
+  summary: 'Lead while you hold a lease, and step down before it runs out.',
+  limitMinutes: 30,
+  languages: ['typescript', 'javascript'],
+  status: 'coming',
+  source: 'etcd’s API reference: leases, transactions and watches',
+  schedules: 600,
+  concepts: ['timing-models', 'failure-detectors', 'leader-election', 'partitions'],
+  required: false,
+};

@@ -1,0 +1,16 @@
+import type { Kata } from '../../kata.ts';
+
+export const kata: Kata = {
+  slug: 'election-on-zookeeper',
+  variantOf: 'raft-election',
+  title: 'Leader election on ZooKeeper',
+  shortTitle: 'ZooKeeper',
+  summary: 'Queue up with ephemeral nodes, and lead only while your session lives.',
+  limitMinutes: 30,
+  languages: ['typescript', 'javascript'],
+  status: 'coming',
+  source: 'ZooKeeper’s programmer’s guide and its election recipe',
+  schedules: 600,
+  concepts: ['timing-models', 'failure-detectors', 'leader-election', 'partitions'],
+  required: false,
+};
