@@ -91,7 +91,7 @@ export default tseslint.config(
   },
   {
     // All code that must give the same result for the same seed.
-    files: ['grader/{sim,check,kit}/**/*.ts', 'content/{katas,examples}/*/suite/**/*.ts'],
+    files: ['grader/{sim,check,kit}/**/*.ts', 'content/{katas,families,examples}/*/{suite,world}/**/*.ts'],
     // A suite's static checks run outside the isolate and replay nothing.
     ignores: ['**/*.test.ts', '**/testing/**', 'content/katas/*/suite/static/**'],
     rules: replayable,

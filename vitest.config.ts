@@ -9,7 +9,7 @@ const database = '**/*.database.test.ts';
 const judge = [
   '{grader,worker,ops/bench}/**/*.test.ts',
   'ops/grade.test.ts',
-  'content/katas/*/**/*.test.ts',
+  'content/{katas,families}/*/**/*.test.ts',
   'content/examples/recipe.test.ts',
 ];
 /** The judge tests that take minutes. Their files are tiny, so vitest, which goes by size, would start them last. */

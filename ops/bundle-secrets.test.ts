@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { dirname, join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { canaries, findLeaks, longStrings } from './bundle-secrets.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -11,6 +11,26 @@ describe('canaries', () => {
     const source =
       "const a = 'short'; const b = 'a sentence that only the suite knows'; const c = `${x} then a long tail of words ${y}`;";
     expect(longStrings(source)).toEqual(['a sentence that only the suite knows', 'then a long tail of words']);
+  });
+
+  it('cover a family’s suite and the mistakes in the wild, but no public world', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-canaries-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const sentences = (place: string) =>
+      Array.from({ length: 10 }, (_, at) => `sentence ${at}, known only to ${place}`);
+    const secret = ['content/families/a/suite/rules.ts', 'content/katas/b/wild.ts'];
+    const open = [
+      'content/families/a/world/trace.ts',
+      'content/katas/b/world/b.ts',
+      'app/a',
+      'contract/a',
+      'records/a',
+    ];
+    for (const file of [...secret, ...open]) {
+      mkdirSync(dirname(join(folder, file)), { recursive: true });
+      writeFileSync(join(folder, file), JSON.stringify(sentences(file)));
+    }
+    expect(canaries(folder).toSorted()).toEqual(secret.flatMap(sentences).toSorted());
   });
 
   it('come from this repository in numbers', () => {

@@ -2,7 +2,7 @@
  * Copies every open kata's rule descriptions into content/generated/rules.json, which the site reads with
  * content/kata-files/read-rules.ts.
  */
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { judgedKatas } from '../content/catalogue.ts';
@@ -12,7 +12,7 @@ import { writeKataLists } from './write-kata-lists.ts';
 
 const content = join(import.meta.dirname, '../content');
 const suiteFile = (kata: string, file = ''): string => join(content, 'katas', kata, 'suite', file);
-const load = (kata: string, file: string): Promise<object> => import(suiteFile(kata, file)) as Promise<object>;
+const load = (path: string): Promise<object> => import(path) as Promise<object>;
 
 const described = z.object({ id: z.string(), title: z.string(), explanation: z.string(), source: z.string() });
 const describedIn = (exported: unknown[]) => exported.flatMap((value) => described.safeParse(value).data ?? []);
@@ -33,19 +33,35 @@ await runCommand(async () => {
  * Lists the suite's rules in order, then its static checks, then the bonuses. Throws if a listed rule isn't exported.
  */
 async function rulesOf(kata: string): Promise<RuleWords[]> {
-  const files = readdirSync(suiteFile(kata), { recursive: true, encoding: 'utf8' });
-  const modules = files.filter((file) => /\.ts$/.test(file) && !/\.test\.ts$|^testing\b/.test(file));
-  const exported = await Promise.all(modules.map(async (file) => Object.values(await load(kata, file))));
-  const words = new Map(describedIn(exported.flat()).map((rule) => [rule.id, rule]));
+  const modules = modulesIn(suiteFile(kata));
+  const [own, shared] = await Promise.all([wordsIn(modules), wordsIn(sharedSuitesOf(modules).flatMap(modulesIn))]);
 
   const lists = ['index.ts', 'static/index.ts'].filter((file) => existsSync(suiteFile(kata, file)));
-  const loaded = await Promise.all(lists.map(async (file) => listed.parse(await load(kata, file))));
+  const loaded = await Promise.all(lists.map(async (file) => listed.parse(await load(suiteFile(kata, file)))));
   const required = loaded.flatMap(({ default: { invariants } }) => invariants);
-  const bonuses = [...words.keys()].filter((id) => !required.includes(id));
+  const bonuses = [...own.keys()].filter((id) => !required.includes(id));
   return [...required, ...bonuses].map((id) => {
-    const rule = words.get(id);
+    const rule = own.get(id) ?? shared.get(id);
     if (!rule)
       throw new OperatorError(`${kata}: rule ${id} is not exported. Export it by name from a file in the suite.`);
     return { ...rule, bonus: bonuses.includes(id) };
   });
+}
+
+function modulesIn(folder: string): string[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.ts$/.test(file) && !/\.test\.ts$|^testing\b/.test(file))
+    .map((file) => join(folder, file));
+}
+
+/** The folders of the families' suites from which these modules import. */
+function sharedSuitesOf(modules: readonly string[]): string[] {
+  const named = modules.flatMap((path) => readFileSync(path, 'utf8').match(/families\/[\w-]+\/suite(?=\/)/g) ?? []);
+  return [...new Set(named)].map((folder) => join(content, folder));
+}
+
+/** The rules that these modules export, by id. */
+async function wordsIn(modules: readonly string[]): Promise<Map<string, z.infer<typeof described>>> {
+  const exported = await Promise.all(modules.map(async (path) => Object.values(await load(path))));
+  return new Map(describedIn(exported.flat()).map((rule) => [rule.id, rule]));
 }
