@@ -20,6 +20,9 @@ export const catalogue: readonly Kata[] = [
 /** The katas that have a suite and accept code. */
 export const judgedKatas = catalogue.filter(({ status, languages }) => status === 'open' && languages.length > 0);
 
+/** They belong to no requirement, so instructors' pages and exports list them apart. */
+export const variants = catalogue.filter(({ variantOf }) => variantOf !== undefined);
+
 export const findKata = (slug: string): Kata | undefined => catalogue.find((kata) => kata.slug === slug);
 
 /** The kata that a new learner starts with, unless their cohort has another one due first. */

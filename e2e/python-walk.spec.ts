@@ -234,10 +234,10 @@ test('home leads a learner who met the standard to Python, and on to Fluent @ful
   for (const kata of ['raft-election', 'idempotent-payments']) {
     await page.goto('/');
     const repeat = page.getByText('To make it stick');
-    await expect(repeat).toContainText(/ in Python .*A second language counts towards Fluent\./);
+    await expect(repeat).toContainText(/ in Python\b.* counts towards Fluent\./);
     await repeat.scrollIntoViewIfNeeded();
     await takeScreenshots(page, 'python-repeat');
-    await repeat.getByRole('link').click();
+    await repeat.getByRole('link', { name: /in Python/ }).click();
     await expect(page).toHaveURL(new RegExp(`/katas/${kata}`));
     await pass(kata);
   }

@@ -3,11 +3,32 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { catalogue } from '../catalogue.ts';
+import { isVariant, kataFamily, numberOf } from '../variants.ts';
 import { readKataTexts } from './read-kata.ts';
 
 test('slugs are unique and every summary fits', () => {
   expect(new Set(catalogue.map(({ slug }) => slug)).size).toBe(catalogue.length);
   for (const { summary } of catalogue) expect(summary.length).toBeLessThanOrEqual(80);
+});
+
+test('variants follow their kata and share its number', () => {
+  const families = catalogue.filter((kata) => !isVariant(kata)).map((kata) => kataFamily(kata, catalogue));
+  expect(families.flat()).toEqual(catalogue);
+  expect(Object.fromEntries(catalogue.map((kata) => [kata.slug, numberOf(kata, catalogue)]))).toMatchObject({
+    'logical-clocks': 1,
+    'raft-election': 2,
+    'election-on-etcd': 2,
+    'election-on-zookeeper': 2,
+    'idempotent-payments': 3,
+    'outage-postmortem': 4,
+  });
+});
+
+test('a variant takes code, and adds nothing to the standard', () => {
+  for (const { slug, languages, required, requirement, explanation } of catalogue.filter(isVariant)) {
+    expect(languages, slug).not.toEqual([]);
+    expect([required, requirement, explanation], slug).toEqual([false, undefined, undefined]);
+  }
 });
 
 test('every open kata has its content contract tried', () => {

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { distinctionsOf, otherLanguageFor } from './distinctions.ts';
+import { distinctionsOf, secondWayFor } from './distinctions.ts';
 import type { Kata } from '../kata.ts';
 import { staleClaimRecovered } from '../katas/idempotent-payments/suite/rules/failures.ts';
 import { partitionMajorityElects } from '../katas/raft-election/suite/rules/live.ts';
-import type { StandingRecord } from './standing-record.ts';
+import type { Mode } from '../../contract/attempt.ts';
+import type { AttemptRecord, StandingRecord } from './standing-record.ts';
 import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/standing-records.ts';
 
 const distinction = (id: string, ...records: StandingRecord[]) =>
@@ -12,7 +13,7 @@ const pass = (kata: string, more: Parameters<typeof submission>[1] = {}) => subm
 const analysed = (incident: string) =>
   analysis(attempt('outage-postmortem', 'timed', { incident }), { review: accepted });
 
-describe('“fluent”: every kata at least twice, code katas in two languages (TypeScript and JavaScript are one) or against two services or stores, as these arrive', () => {
+describe('Fluent', () => {
   const everyKataTwice = [
     ...['logical-clocks', 'raft-election', 'idempotent-payments'].flatMap((kata) => [
       pass(kata),
@@ -26,7 +27,7 @@ describe('“fluent”: every kata at least twice, code katas in two languages (
   );
   it('is earned once every coding kata is also passed in Python', () => {
     expect(distinction('fluent', ...everyKataTwice, ...inPython.slice(1))).toMatchObject({
-      text: expect.stringContaining('4 of 4 katas passed twice, 2 of 3 in two languages.'),
+      text: expect.stringContaining('4 of 4 katas passed twice, 2 of 3 in two languages or with a variant.'),
       state: { kind: 'open' },
     });
     expect(distinction('fluent', ...everyKataTwice, ...inPython).state.kind).toBe('earned');
@@ -38,10 +39,33 @@ describe('“fluent”: every kata at least twice, code katas in two languages (
   it('names the language that a kata still lacks', () => {
     const raft = allOpen.find(({ slug }) => slug === 'raft-election')!;
     const practised = submission(attempt(raft.slug, 'practice'), { language: 'python' });
-    expect(otherLanguageFor([], raft)).toBeNull();
-    expect(otherLanguageFor([...everyKataTwice, practised], raft)).toBe('python');
-    expect(otherLanguageFor(inPython, raft)).toBe('typescript');
-    expect(otherLanguageFor([...everyKataTwice, ...inPython], raft)).toBeNull();
+    expect(secondWayFor([], raft, allOpen)).toBeNull();
+    expect(secondWayFor([...everyKataTwice, practised], raft, allOpen)?.language).toBe('python');
+    expect(secondWayFor(inPython, raft, allOpen)?.language).toBe('typescript');
+    expect(secondWayFor([...everyKataTwice, ...inPython], raft, allOpen)).toBeNull();
+  });
+  it('names a kata’s open variants, until one of them is passed', () => {
+    const [raft, etcd] = ['raft-election', 'election-on-etcd'].map((slug) => allOpen.find((one) => one.slug === slug)!);
+    const offered = (records: StandingRecord[], katas: Kata[] = allOpen) =>
+      secondWayFor(records, raft!, katas)?.variants.map(({ shortTitle }) => shortTitle);
+    const onlyEtcd = allOpen.map((kata) => (kata === etcd ? kata : { ...kata, status: 'coming' as const }));
+    expect(offered(everyKataTwice)).toEqual(['etcd', 'ZooKeeper']);
+    expect(offered(everyKataTwice, onlyEtcd)).toEqual(['etcd']);
+    expect(offered([...everyKataTwice, pass('election-on-etcd')])).toBeUndefined();
+    expect(secondWayFor([pass('election-on-etcd')], etcd!, allOpen)).toBeNull();
+  });
+  const etcd = (...how: [Mode, Partial<AttemptRecord>?]) => submission(attempt('election-on-etcd', ...how));
+  it.each([
+    ['Raft and etcd in one language', 'earned', [pass('raft-election'), etcd('timed')]],
+    ['Raft and etcd from memory', 'earned', [pass('raft-election'), etcd('from-memory')]],
+    ['Raft and ZooKeeper', 'earned', [pass('raft-election', { language: 'python' }), pass('election-on-zookeeper')]],
+    ['both variants without Raft', 'open', [etcd('timed'), pass('election-on-zookeeper')]],
+    ['Raft, and etcd in practice', 'open', [pass('raft-election'), etcd('practice')]],
+    ['Raft, and etcd given up', 'open', [pass('raft-election'), etcd('timed', { end: 'abandoned' })]],
+    ['Raft in practice, and etcd', 'open', [submission(attempt('raft-election', 'practice')), etcd('timed')]],
+  ])('with %s is %s', (_what, state, family) => {
+    const rest = [...everyKataTwice, ...inPython].filter(({ kata }) => kata !== 'raft-election');
+    expect(distinction('fluent', ...rest, ...family).state.kind).toBe(state);
   });
   it('needs two attempts that count, in a catalogue that lacks no language', () => {
     const prose = allOpen.filter(({ languages }) => languages.length === 0);

@@ -1,16 +1,16 @@
 /** Distinctions go beyond the standard, under the same rule: only whole passes within a time limit count. Pure. */
 import { type Language, languageRecords } from '../../contract/languages.ts';
-import { analysesOf, attemptsOf, isWhole } from './evidence.ts';
+import { analysesOf, attemptsOf, passesThatCount } from './evidence.ts';
 import type { Kata } from '../kata.ts';
+import { kataFamily, variantsOf } from '../variants.ts';
 import type { StandingRecord, SubmissionRecord } from './standing-record.ts';
 import type { Distinction } from './standing.ts';
 
 /** Fluent comes first, if it is on offer, then each open kata's own distinctions. */
 export function distinctionsOf(records: readonly StandingRecord[], katas: readonly Kata[]): Distinction[] {
-  const required = katas.filter((kata) => kata.required);
   const open = katas.filter(({ status }) => status === 'open');
   return [
-    ...(canBeFluent(required) ? [fluency(records, required)] : []),
+    ...(canBeFluent(katas) ? [fluency(records, katas)] : []),
     ...open.flatMap((kata) => bonusesOf(records, kata)),
   ];
 }
@@ -32,36 +32,57 @@ const inTime = (records: readonly StandingRecord[], kata: string): SubmissionRec
 const familiesPassed = (records: readonly StandingRecord[], kata: string): Set<string> =>
   new Set(inTime(records, kata).map(({ language }) => languageRecords[language].family));
 
-/** The language in which one more pass brings Fluent closer. Null unless the kata is passed in exactly one family. */
-export function otherLanguageFor(records: readonly StandingRecord[], { slug, languages }: Kata): Language | null {
-  const passed = familiesPassed(records, slug);
-  if (passed.size !== 1) return null;
-  return languages.find((language) => !passed.has(languageRecords[language].family)) ?? null;
+/** What one more pass could differ in. At least one of the two is on offer. */
+export interface SecondWay {
+  language: Language | null;
+  /** The open ones. */
+  variants: readonly Kata[];
 }
 
-/** Fluency is offered only if every coding kata has a second language to earn it in. */
+/** How one more pass brings Fluent closer. Null unless the kata is required, and passed in exactly one way. */
+export function secondWayFor(records: readonly StandingRecord[], kata: Kata, katas: readonly Kata[]): SecondWay | null {
+  if (!kata.required || waysPassed(records, kata, katas) !== 1) return null;
+  const passed = familiesPassed(records, kata.slug);
+  const language = kata.languages.find((one) => !passed.has(languageRecords[one].family)) ?? null;
+  const variants = variantsOf(kata, katas).filter(({ status }) => status === 'open');
+  return language === null && variants.length === 0 ? null : { language, variants };
+}
+
+/** Counts the kata's languages and its variants that have a pass. Variants count only once the kata itself has one. */
+function waysPassed(records: readonly StandingRecord[], kata: Kata, katas: readonly Kata[]): number {
+  const languages = familiesPassed(records, kata.slug).size;
+  return languages && languages + variantsOf(kata, katas).filter(({ slug }) => inTime(records, slug).length > 0).length;
+}
+
+/** Fluency is offered only if every required coding kata has a second language or service to earn it in. */
 const canBeFluent = (katas: readonly Kata[]): boolean =>
-  katas.every(({ languages }) => new Set(languages.map((language) => languageRecords[language].family)).size !== 1);
+  katas.every(
+    (kata) =>
+      !kata.required ||
+      new Set(kata.languages.map((language) => languageRecords[language].family)).size !== 1 ||
+      variantsOf(kata, katas).some(({ status }) => status === 'open'),
+  );
 
 /**
- * Needs every required kata twice, and each coding kata in two languages. TypeScript and JavaScript count as one. Two
- * coordination services or stores will also qualify, once katas offer them.
+ * Needs two attempts that count in each required kata's family, one of them of the kata itself. For code, two passes
+ * must differ in language or in service. TypeScript and JavaScript count as one.
  */
 function fluency(records: readonly StandingRecord[], katas: readonly Kata[]): Distinction {
   const timesOf = ({ slug, languages }: Kata): number =>
-    (languages.length > 0 ? attemptsOf(records, slug) : analysesOf(records, slug)).filter(
-      (one) => one.counting.kind === 'counts' && isWhole(one),
-    ).length;
-  const code = katas.filter(({ languages }) => languages.length > 0);
-  const twice = katas.filter((kata) => timesOf(kata) >= 2).length;
-  const inTwoLanguages = code.filter(({ slug }) => familiesPassed(records, slug).size >= 2).length;
+    languages.length > 0
+      ? passesThatCount(records, slug).length
+      : analysesOf(records, slug).filter(({ counting }) => counting.kind === 'counts').length;
+  const isRepeated = (kata: Kata): boolean =>
+    timesOf(kata) > 0 && kataFamily(kata, katas).reduce((sum, one) => sum + timesOf(one), 0) >= 2;
+  const required = katas.filter((kata) => kata.required);
+  const code = required.filter(({ languages }) => languages.length > 0);
+  const twice = required.filter(isRepeated).length;
+  const inTwoWays = code.filter((kata) => waysPassed(records, kata, katas) >= 2).length;
   return {
     id: 'fluent',
     title: 'Fluent',
-    text: `${twice} of ${katas.length} katas passed twice, ${inTwoLanguages} of ${code.length} in two languages. TypeScript and JavaScript count as one.`,
+    text: `${twice} of ${required.length} katas passed twice, ${inTwoWays} of ${code.length} in two languages or with a variant. TypeScript and JavaScript count as one.`,
     state:
-      twice === katas.length && inTwoLanguages === code.length
-        ? { kind: 'earned', submission: null }
-        : { kind: 'open' },
+      twice === required.length && inTwoWays === code.length ? { kind: 'earned', submission: null } : { kind: 'open' },
   };
 }

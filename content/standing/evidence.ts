@@ -71,6 +71,10 @@ export function attemptsOf(records: readonly StandingRecord[], kata: string): At
   );
 }
 
+/** The attempts of the kata whose whole pass counts, fastest first. */
+export const passesThatCount = (records: readonly StandingRecord[], kata: string): AttemptEvidence[] =>
+  attemptsOf(records, kata).filter((one) => one.counting.kind === 'counts' && isWhole(one));
+
 /** Like `attemptsOf`, but a pass counts only if the same attempt submitted an argument in time. */
 export function attemptsWithArgument(records: readonly StandingRecord[], kata: string): AttemptEvidence[] {
   const written = records.filter(

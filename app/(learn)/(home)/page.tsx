@@ -1,5 +1,7 @@
 import type { Metadata } from 'next';
 import { cookies } from 'next/headers';
+import type { Kata } from '../../../content/kata.ts';
+import { isVariant, numberOf, variantsOf } from '../../../content/variants.ts';
 import { requireActor } from '../../_server/account/session.ts';
 import { selectOptionalQuestion } from '../../_server/cohort/agreement.ts';
 import { readDisk } from '../../_server/installation/disk.ts';
@@ -30,6 +32,12 @@ export default async function HomePage() {
     actor.operator ? readDisk() : null,
   ]);
   const { katas, summaries, standing, next, violation, recent, dates, mixed, repetition, now } = home;
+  const rowOf = (kata: Kata) => ({
+    kata,
+    summary: summaries[kata.slug]!,
+    needed: home.steps[kata.slug] ?? null,
+    date: dates[kata.slug] && <KataDate date={dates[kata.slug]!} mixed={mixed} />,
+  });
   return (
     <HomeFrame
       cohorts={home.cohorts}
@@ -50,17 +58,16 @@ export default async function HomePage() {
       )}
       {(steps === null || recent.length > 0) && <NextPanel next={next} violation={violation} />}
       <ol>
-        {katas.map((kata, index) => (
-          <KataRow
-            key={kata.slug}
-            kata={kata}
-            number={index + 1}
-            summary={summaries[kata.slug]!}
-            needed={home.steps[kata.slug] ?? null}
-          >
-            {dates[kata.slug] && <KataDate date={dates[kata.slug]!} mixed={mixed} />}
-          </KataRow>
-        ))}
+        {katas
+          .filter((kata) => !isVariant(kata))
+          .map((kata) => (
+            <KataRow
+              key={kata.slug}
+              {...rowOf(kata)}
+              number={numberOf(kata, katas)}
+              variants={variantsOf(kata, katas).map(rowOf)}
+            />
+          ))}
       </ol>
       {repetition && <RepetitionLine {...repetition} now={now} />}
     </HomeFrame>

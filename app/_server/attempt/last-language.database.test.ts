@@ -34,5 +34,7 @@ it('offers the language last used for this kata, or else for any kata', async ()
   });
   expect(await lastFor('idempotent-payments')).toBe('python');
   expect(await lastFor('logical-clocks')).toBe('javascript');
+  // A variant has no Python.
+  expect(await lastFor('election-on-etcd')).toBe('javascript');
   expect(await lastFor('logical-clocks', await someActor())).toBeNull();
 });

@@ -1,9 +1,11 @@
 /** What a page needs to suggest a next step: the learner's standing, their own time limits and their cohorts' dates. */
 import type { Kata } from '../../../content/kata.ts';
 import { forCohort } from '../../../content/standing/cohort-count.ts';
+import { passesThatCount } from '../../../content/standing/evidence.ts';
 import { isOwed, nextBestStep } from '../../../content/standing/next-best-step.ts';
 import { standingOf } from '../../../content/standing/standard.ts';
 import type { NextBestStep, RequirementStanding, Standing } from '../../../content/standing/standing.ts';
+import { isVariant } from '../../../content/variants.ts';
 import type { Actor } from '../account/actor.ts';
 import { inOrderOfDates, type NextDate } from '../assignment/next-date.ts';
 import { selectNextDates } from '../assignment/select-next-dates.ts';
@@ -31,7 +33,7 @@ export interface Progress {
    * because work that meets that count also meets the learner's own.
    */
   byDate: readonly RequirementStanding[];
-  /** By slug, for the katas that the learner still owes. */
+  /** By slug, for the katas that the learner still owes. A variant is owed until a pass counts. */
   dates: Readonly<Record<string, NextDate>>;
   /** Whether `dates` come from several cohorts. */
   mixed: boolean;
@@ -49,9 +51,12 @@ export async function selectProgress(actor: Actor, at: Date = now()): Promise<Pr
   const standing = standingOf(read.records, katas);
   const cohort = names.length > 0 ? { names, standing: standingOf(forCohort(read.records), katas) } : null;
   const { requirements } = cohort?.standing ?? standing;
-  const owed = requirements
-    .filter(isOwed)
-    .flatMap(({ requirement }) => (requirement.katas.length === 1 ? requirement.katas : []));
+  const owed = [
+    ...requirements
+      .filter(isOwed)
+      .flatMap(({ requirement }) => (requirement.katas.length === 1 ? requirement.katas : [])),
+    ...katas.filter(isVariant).flatMap(({ slug }) => (passesThatCount(read.records, slug).length === 0 ? slug : [])),
+  ];
   const dates = Object.fromEntries(Object.entries(next).filter(([kata]) => owed.includes(kata)));
   return { read, katas, standing, cohort, byDate: inOrderOfDates(requirements, dates), dates, mixed };
 }

@@ -1,9 +1,10 @@
 'use client';
 /** The frame of every kata's start page: a wide text to read, and beside it the form that starts an attempt. */
 import { Check } from 'lucide-react';
-import { useRef, type ReactNode } from 'react';
+import { Fragment, useRef, type ReactNode } from 'react';
 import { catalogue } from '../../../content/catalogue.ts';
 import type { Kata } from '../../../content/kata.ts';
+import { isVariant, kataFamily, numberOf, onService } from '../../../content/variants.ts';
 import { useCaughtKeys } from '../desk/use-shortcuts.ts';
 import { icon } from '../icon.ts';
 import { Link } from '../link.tsx';
@@ -34,8 +35,8 @@ export function StartLayout({ person, kata, href, title, notes, attempt, form, c
       <main id="main" tabIndex={-1} className="page start-page outline-none">
         <div className="min-w-0">
           <p className="text-13 text-ink-3">
-            Kata {catalogue.findIndex(({ slug }) => slug === kata.slug) + 1} ·{' '}
-            {href === undefined ? kata.title : <Link href={href}>{kata.title}</Link>}
+            Kata {numberOf(kata, catalogue)} · {href === undefined ? kata.title : <Link href={href}>{kata.title}</Link>}
+            <Relatives kata={kata} />
           </p>
           <h1 className="mt-1">{title}</h1>
           <div className="print:hidden">
@@ -58,5 +59,23 @@ export function StartLayout({ person, kata, href, title, notes, attempt, form, c
         </section>
       </main>
     </>
+  );
+}
+
+/** Links to the rest of the kata's family. */
+function Relatives({ kata }: { kata: Kata }) {
+  const others = kataFamily(kata, catalogue).filter(({ slug, status }) => slug !== kata.slug && status === 'open');
+  const shown = isVariant(kata) ? others.filter((other) => !isVariant(other)) : others;
+  if (shown.length === 0) return null;
+  return (
+    <span className="print:hidden">
+      {isVariant(kata) ? ' · A variant of ' : ' · Variants: '}
+      {shown.map((other, index) => (
+        <Fragment key={other.slug}>
+          {index > 0 && ', '}
+          <Link href={`/katas/${other.slug}`}>{isVariant(other) ? onService(other) : other.title}</Link>
+        </Fragment>
+      ))}
+    </span>
   );
 }

@@ -1,72 +1,113 @@
-/** One kata's row: its title, the learner's progress and its next step. A coming kata has no link. */
+/** One kata's row: its title, the learner's progress, its next step and its variants. A coming kata has no link. */
+import { CornerDownRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import type { RequirementStep } from '../../../../content/standing/next-best-step.ts';
-import { requiredKatas } from '../../../../content/standing/required-katas.ts';
+import { isVariant } from '../../../../content/variants.ts';
 import { languageRecords } from '../../../../contract/languages.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
+import { smallIcon } from '../../../_ui/icon.ts';
 import { Link } from '../../../_ui/link.tsx';
 import type { KataSummary } from './kata-summary.ts';
 import { ProgressCell } from './progress-cell.tsx';
 
 const columns =
-  'grid grid-cols-[2rem_minmax(0,1fr)_auto_9.5rem_10.5rem] items-center gap-x-5 border-b border-line py-4 ' +
+  'grid grid-cols-[2rem_minmax(0,1fr)_auto_9.5rem_10.5rem] items-center gap-x-5 ' +
   'max-wide:grid-cols-[1.5rem_minmax(0,1fr)_auto] max-wide:gap-x-3 max-wide:gap-y-2';
 
-interface KataRowProps {
+interface Row {
   kata: Kata;
-  number: number;
   summary: KataSummary;
   /** The step that the standard still needs for this kata. */
   needed: RequirementStep | null;
   /** A cohort's date, shown below the row. */
-  children?: ReactNode;
+  date: ReactNode;
 }
 
-export function KataRow({ kata, number, summary, needed, children }: KataRowProps) {
+export function KataRow({ number, variants, ...row }: Row & { number: number; variants: readonly Row[] }) {
+  const { kata } = row;
+  return (
+    <li className="border-b border-line py-4">
+      <div className={columns}>
+        <span className="self-start font-serif text-20 leading-[1.3] text-ink-3" aria-hidden="true">
+          {number}
+        </span>
+        <div className="max-wide:col-span-2">
+          <h2 className="text-17">
+            <Title kata={kata} />
+          </h2>
+          <p className="mt-0.5 text-13 text-ink-2">{kata.summary}</p>
+          <About {...row} />
+        </div>
+        <Progress {...row} />
+      </div>
+      {variants.length > 0 && (
+        <ul aria-label={`Variants of ${kata.title}`} className="mt-3 -mb-2">
+          {variants.map((variant) => (
+            <VariantRow key={variant.kata.slug} {...variant} />
+          ))}
+        </ul>
+      )}
+    </li>
+  );
+}
+
+/** Smaller than its kata's row, and in the same columns. */
+const VariantRow = (row: Row) => (
+  <li className={`${columns} py-2`}>
+    <CornerDownRight {...smallIcon} className="mt-0.5 self-start justify-self-end text-ink-3" />
+    <div className="max-wide:col-span-2">
+      <h3 className="text-14">
+        <Title kata={row.kata} />
+      </h3>
+      <About {...row} />
+    </div>
+    <Progress {...row} />
+  </li>
+);
+
+const Title = ({ kata }: Pick<Row, 'kata'>) =>
+  kata.status === 'open' ? (
+    <Link className="quiet hover:underline" href={`/katas/${kata.slug}`}>
+      {kata.title}
+    </Link>
+  ) : (
+    <span className="text-ink-2">{kata.title}</span>
+  );
+
+const About = ({ kata, summary }: Row) => (
+  <p className="mt-0.5 text-12 text-ink-3">
+    {kata.languages.length > 0 ? kata.languages.map((one) => languageRecords[one].name).join(', ') : 'Prose'}
+    {!kata.required && ' · Optional'}
+    {kata.languages.length > 0 && summary.solved && !summary.running && (
+      <>
+        {' · '}
+        <Link href={`/katas/${kata.slug}/passed#solutions`}>
+          Other solutions<span className="sr-only"> of {kata.title}</span>
+        </Link>
+      </>
+    )}
+  </p>
+);
+
+/** The cells after the title. */
+function Progress({ kata, summary, needed, date }: Row) {
   const open = kata.status === 'open';
   return (
-    <li className={columns}>
-      <span className="self-start font-serif text-20 leading-[1.3] text-ink-3" aria-hidden="true">
-        {number}
-      </span>
-      <div className="max-wide:col-span-2">
-        <h2 className="text-17">
-          {open ? (
-            <Link className="quiet hover:underline" href={`/katas/${kata.slug}`}>
-              {kata.title}
-            </Link>
-          ) : (
-            <span className="text-ink-2">{kata.title}</span>
-          )}
-        </h2>
-        <p className="mt-0.5 text-13 text-ink-2">{kata.summary}</p>
-        <p className="mt-0.5 text-12 text-ink-3">
-          {kata.languages.length > 0 ? kata.languages.map((one) => languageRecords[one].name).join(', ') : 'Prose'}
-          {!requiredKatas.includes(kata.slug) && ' · Optional'}
-          {kata.languages.length > 0 && summary.solved && !summary.running && (
-            <>
-              {' · '}
-              <Link href={`/katas/${kata.slug}/passed#solutions`}>
-                Other solutions<span className="sr-only"> of {kata.title}</span>
-              </Link>
-            </>
-          )}
-        </p>
-      </div>
+    <>
       <Facts kata={kata} summary={summary} />
       <div className="flex flex-col text-13 max-wide:col-start-2 max-wide:row-start-3">
         {open ? <ProgressCell summary={summary} needed={needed} /> : <span className="text-ink-3">Coming</span>}
       </div>
       {open && <Way kata={kata} summary={summary} needed={needed} />}
-      {children && <div className="col-[2/-1] mt-1.5 max-wide:mt-0">{children}</div>}
-    </li>
+      {date && <div className="col-[2/-1] mt-1.5 max-wide:mt-0">{date}</div>}
+    </>
   );
 }
 
 /** No link starts the clock. A kata with nothing left to do gets a quiet one, so that the others stand out. */
-function Way({ kata, summary, needed }: Pick<KataRowProps, 'kata' | 'summary' | 'needed'>) {
+function Way({ kata, summary, needed }: Pick<Row, 'kata' | 'summary' | 'needed'>) {
   const page = `/katas/${kata.slug}`;
   const step = summary.running ? { act: 'Continue', href: page } : needed?.step;
   return (
@@ -100,7 +141,7 @@ function Facts({ kata, summary }: { kata: Kata; summary: KataSummary }) {
     <dl className="grid grid-cols-[3.25rem_3.25rem_3.5rem] gap-x-2 text-right max-wide:col-[2/-1] max-wide:row-start-2 max-wide:text-left">
       {facts.map(([term, value]) => (
         <div key={term}>
-          <dt className="text-12 text-ink-3">{term}</dt>
+          <dt className={`text-12 text-ink-3 ${isVariant(kata) ? 'wide:sr-only' : ''}`}>{term}</dt>
           <dd>{value}</dd>
         </div>
       ))}

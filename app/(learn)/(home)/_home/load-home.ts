@@ -1,12 +1,11 @@
 /** Computes everything on the home page from one read of the learner's records. */
 import type { Kata } from '../../../../content/kata.ts';
 import { countsLess } from '../../../../content/standing/cohort-count.ts';
-import { otherLanguageFor } from '../../../../content/standing/distinctions.ts';
+import { secondWayFor, type SecondWay } from '../../../../content/standing/distinctions.ts';
 import { nextBestStep, stepForKata, type RequirementStep } from '../../../../content/standing/next-best-step.ts';
 import type { StandingRecord } from '../../../../content/standing/standing-record.ts';
 import type { Standing } from '../../../../content/standing/standing.ts';
 import { ofKata } from '../../../../content/words/lookup.ts';
-import type { Language } from '../../../../contract/languages.ts';
 import type { Violation } from '../../../../contract/verdict.ts';
 import type { Actor } from '../../../_server/account/actor.ts';
 import type { NextDate } from '../../../_server/assignment/next-date.ts';
@@ -30,8 +29,8 @@ export interface Home {
   /** Null unless the learner's cohorts count less than `standing`. */
   cohort: CohortStanding | null;
   next: NextStep;
-  /** Null until every requirement is met. `language` is set if the kata still lacks a second one. */
-  repetition: { kata: Kata; dueAt: number; language: Language | null } | null;
+  /** Null until every requirement is met. `second` is set if Fluent still needs another kind of pass of the kata. */
+  repetition: { kata: Kata; dueAt: number; second: SecondWay | null } | null;
   /** The token of the learner's record of completion. */
   record: string | null;
   /** The worst violation in the submission that needs fixing, if it broke a rule. */
@@ -59,7 +58,7 @@ export async function loadHome(actor: Actor): Promise<Home> {
   return {
     ...{ katas, summaries, standing, next, record, dates, mixed },
     steps: Object.fromEntries(katas.map(({ slug }) => [slug, stepForKata(byDate, katas, slug)])),
-    repetition: due && { ...due, language: otherLanguageFor(read.records, due.kata) },
+    repetition: due && { ...due, second: secondWayFor(read.records, due.kata, katas) },
     cohorts: cohort?.names ?? [],
     cohort: cohort && countsLess(cohort.standing, standing) ? cohort : null,
     violation: mend?.outcome === 'failed' && !mend.unfinished ? await firstViolation(actor, mend.id) : null,

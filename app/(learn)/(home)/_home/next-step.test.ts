@@ -76,3 +76,8 @@ test('with everything met the record stays the next step, and the repetition is 
   expect(nextRepetition(situation(all, inTenYears))?.kata.slug).toBe('idempotent-payments');
   expect(nextRepetition(situation([]))).toBeNull();
 });
+
+test('a passed variant comes up for repetition on a schedule of its own', () => {
+  const records = [pass('election-on-etcd'), pass('raft-election')];
+  expect(nextRepetition(situation(records))?.kata.slug).toBe('election-on-etcd');
+});

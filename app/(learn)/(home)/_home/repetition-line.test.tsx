@@ -1,14 +1,21 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { findKata } from '../../../../content/catalogue.ts';
+import { findKata, variants } from '../../../../content/catalogue.ts';
 import { RepetitionLine } from './repetition-line.tsx';
 
+const inPython = '/katas/raft-election?start=timed&amp;language=python';
+
 test.each([
-  ['python', '?start=timed&amp;language=python"', '</a> in Python '],
-  [null, '?start=from-memory"', '</a> from memory '],
-] as const)('home offers a repeat whose missing language is %s', (language, query, words) => {
+  ['from memory today.', null, ['/katas/raft-election?start=from-memory']],
+  ['in Python today. A second language counts towards Fluent.', { language: 'python', variants: [] }, [inPython]],
+  [
+    'in Python, on etcd or on ZooKeeper today. A timed pass of any of these counts towards Fluent.',
+    { language: 'python', variants },
+    [inPython, '/katas/election-on-etcd', '/katas/election-on-zookeeper'],
+  ],
+] as const)('home offers to repeat Raft %s', (words, second, links) => {
   const kata = findKata('raft-election')!;
-  const html = renderToStaticMarkup(<RepetitionLine {...{ kata, language }} dueAt={0} now={new Date(0)} />);
-  expect(html).toContain(`href="/katas/raft-election${query}`);
-  expect(html).toContain(words);
+  const html = renderToStaticMarkup(<RepetitionLine {...{ kata, second }} dueAt={0} now={new Date(0)} />);
+  expect(html.replaceAll(/<.*?>/g, '')).toBe(`To make it stick, repeat Raft leader election ${words}`);
+  expect([...html.matchAll(/href="(.*?)"/g)].map(([, href]) => href)).toEqual(links);
 });

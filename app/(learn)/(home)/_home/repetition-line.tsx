@@ -1,24 +1,42 @@
 /** The next repetition, for a learner who has met the standard. */
+import { Fragment } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
+import type { SecondWay } from '../../../../content/standing/distinctions.ts';
 import { wayInto } from '../../../../content/standing/next-best-step.ts';
-import { type Language, languageRecords } from '../../../../contract/languages.ts';
+import { onService } from '../../../../content/variants.ts';
+import { languageRecords } from '../../../../contract/languages.ts';
 import { Link } from '../../../_ui/link.tsx';
 import { dueWords } from './due-words.ts';
 import type { Home } from './load-home.ts';
 
-export function RepetitionLine({ kata, dueAt, language, now }: NonNullable<Home['repetition']> & { now: Date }) {
-  const { href, how } = wayToRepeat(kata, language);
+export function RepetitionLine({ kata, dueAt, second, now }: NonNullable<Home['repetition']> & { now: Date }) {
+  const ways = waysToRepeat(kata, second);
   return (
     <p className="mt-4 text-ink-2">
-      To make it stick, repeat <Link href={href}>{kata.title}</Link>
-      {how} {dueWords(dueAt, now.getTime())}.{language && ' A second language counts towards Fluent.'}
+      To make it stick, repeat{' '}
+      {ways.map(({ href, how }, index) => (
+        <Fragment key={href}>
+          {index > 0 && (index < ways.length - 1 ? ', ' : ' or ')}
+          <Link href={href}>{index === 0 ? `${kata.title} ${how}`.trim() : how}</Link>
+        </Fragment>
+      ))}{' '}
+      {dueWords(dueAt, now.getTime())}.
+      {second &&
+        ` ${second.variants.length > 0 ? 'A timed pass of any of these' : 'A second language'} counts towards Fluent.`}
     </p>
   );
 }
 
-/** A new language needs the contract, so that attempt is timed. From memory, it might also cover only a part. */
-function wayToRepeat(kata: Kata, language: Language | null): { href: string; how: string } {
-  if (kata.languages.length === 0) return { href: `/katas/${kata.slug}`, how: '' };
-  if (language === null) return { href: wayInto(kata, 'from-memory').href, how: ' from memory' };
-  return { href: `${wayInto(kata, 'timed').href}&language=${language}`, how: ` in ${languageRecords[language].name}` };
+/**
+ * A new language needs the contract, so that attempt is timed. From memory, it might also cover only a part. A variant
+ * may be new to the learner, so its own page chooses the mode.
+ */
+function waysToRepeat(kata: Kata, second: SecondWay | null): { href: string; how: string }[] {
+  if (kata.languages.length === 0) return [{ href: `/katas/${kata.slug}`, how: '' }];
+  if (second === null) return [{ href: wayInto(kata, 'from-memory').href, how: 'from memory' }];
+  const { language, variants } = second;
+  const services = variants.map((variant) => ({ href: `/katas/${variant.slug}`, how: onService(variant) }));
+  if (language === null) return services;
+  const href = `${wayInto(kata, 'timed').href}&language=${language}`;
+  return [{ href, how: `in ${languageRecords[language].name}` }, ...services];
 }

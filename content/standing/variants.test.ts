@@ -1,0 +1,72 @@
+/** Compares standings with and without the variants, over seeded histories. */
+import { expect, test } from 'vitest';
+import { modes } from '../../contract/attempt.ts';
+import { randomOf } from '../../grader/sim/random.ts';
+import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/standing-records.ts';
+import { isVariant } from '../variants.ts';
+import { analysesOf, attemptsOf, isWhole } from './evidence.ts';
+import { requiredKatas } from './required-katas.ts';
+import { standingOf } from './standard.ts';
+import type { StandingRecord } from './standing-record.ts';
+
+const withoutVariants = allOpen.filter((kata) => !isVariant(kata));
+
+/** Several attempts per kata, in every mode, language and ending, some of them in overtime. */
+function someHistory(seed: number): StandingRecord[] {
+  const random = randomOf(seed);
+  const some = <T>(most: number, make: (index: number) => T[]): T[] =>
+    Array.from({ length: random.between(1, most) }, (_, index) => make(index)).flat();
+  return allOpen.flatMap(({ slug, languages, limitMinutes, variantOf }) =>
+    some<StandingRecord>(variantOf ? 2 : 9, (index) => {
+      const end = random.chance(0.1) ? 'abandoned' : 'handed-in';
+      const incident = languages.length === 0 ? `incident ${index}` : null;
+      const started = attempt(slug, random.pick(modes), { end, incident });
+      if (incident) return [analysis(started, { review: accepted })];
+      return some(3, () => [
+        submission(started, {
+          at: into(started, random.below(limitMinutes + 3)),
+          language: random.pick(languages),
+          outcome: random.chance(0.8) ? 'passed' : 'failed',
+        }),
+      ]);
+    }),
+  );
+}
+
+/** Fluent as it was defined before variants: every required kata twice, and its code in Python and in JavaScript. */
+const isFluentByLanguage = (records: readonly StandingRecord[]): boolean =>
+  requiredKatas.every((kata) => {
+    const counted = [...attemptsOf(records, kata), ...analysesOf(records, kata)].filter(
+      (one) => one.counting.kind === 'counts' && isWhole(one),
+    );
+    const inPython = records
+      .flatMap((record) => attemptsOf([record], kata))
+      .filter(({ counting }) => counting.kind === 'counts')
+      .map(({ submission }) => submission.language === 'python');
+    return counted.length >= 2 && (kata === 'outage-postmortem' || new Set(inPython).size === 2);
+  });
+
+const isFluent = (records: readonly StandingRecord[]): boolean =>
+  standingOf(records, allOpen).distinctions.find(({ id }) => id === 'fluent')!.state.kind === 'earned';
+
+const histories = Array.from({ length: 200 }, (_, seed) => {
+  const all = someHistory(seed);
+  return { all, required: all.filter(({ kata }) => requiredKatas.includes(kata)) };
+});
+
+test('work on a variant changes no requirement, no bonus and no next step', () => {
+  for (const { all, required } of histories) {
+    const [before, after] = [standingOf(required, withoutVariants), standingOf(all, allOpen)];
+    const apartFromFluent = ({ distinctions: [_fluent, ...bonuses], ...rest }: typeof before) => ({ ...rest, bonuses });
+    expect(apartFromFluent(after)).toEqual(apartFromFluent(before));
+  }
+});
+
+test('variants take Fluent from nobody, and give it only to learners who passed one', () => {
+  const seen = new Set<string>();
+  for (const { all, required } of histories) {
+    expect(isFluent(required)).toBe(isFluentByLanguage(required));
+    seen.add(`${isFluent(required)}, then ${isFluent(all)}`);
+  }
+  expect([...seen].toSorted()).toEqual(['false, then false', 'false, then true', 'true, then true']);
+});

@@ -1,0 +1,19 @@
+/** A kata and its variants, which repeat its problem on real services, are a family. Pure. */
+import type { Kata } from './kata.ts';
+
+export const isVariant = ({ variantOf }: Kata): boolean => variantOf !== undefined;
+
+export const variantsOf = ({ slug }: Kata, katas: readonly Kata[]): Kata[] =>
+  katas.filter(({ variantOf }) => variantOf === slug);
+
+/** Takes any member, and returns the kata followed by its variants. */
+export function kataFamily({ slug, variantOf: head = slug }: Kata, katas: readonly Kata[]): Kata[] {
+  return katas.filter((kata) => (kata.variantOf ?? kata.slug) === head);
+}
+
+/** Counts from 1. A family shares one number, so a new variant shifts none. */
+export const numberOf = ({ slug, variantOf: head = slug }: Kata, katas: readonly Kata[]): number =>
+  katas.filter((kata) => !isVariant(kata)).findIndex((kata) => kata.slug === head) + 1;
+
+/** A variant's name beside its kata's: "on etcd". */
+export const onService = ({ shortTitle }: Kata): string => `on ${shortTitle}`;
