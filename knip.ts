@@ -25,7 +25,7 @@ export default {
     'content/{katas,examples}/*/suite/{index,parts/*,static/index,static/rules}.ts',
     'content/{katas,examples}/*/mutants/*.ts',
     'content/examples/*/content.test.ts',
-    'content/{katas,examples}/*/{rubric-key,words/words}.ts',
+    'content/{katas,examples}/*/{rubric-key,wild,words/words}.ts',
     'content/testing/{describe-kata,print-mutant}.ts',
     'grader/sandbox/testing/static-toy.ts',
     'ops/{start,dev,web,test,e2e,generate,import-text,operator,regrade,seed-demo,bench-load,bench-mutate,bench-pages,bench-steps,bench-turns,write-rules}.ts',

@@ -72,5 +72,16 @@ export interface ExplanationTask {
   reader: string;
 }
 
+/** A public report of a real system that broke some of a kata's rules. A kata's wild.ts lists them, for after a pass. */
+export interface WildMistake {
+  /** The ids of the rules that this mistake breaks. */
+  rules: readonly string[];
+  /** One sentence in our own words, which claims no more than the report does. Code is in backticks. */
+  what: string;
+  /** The link's text: the project, and the report's number. */
+  where: string;
+  url: string;
+}
+
 /** The name by which Python imports a kata's contract: `raft_election`. */
 export const pythonModuleOf = (slug: string): string => slug.replaceAll('-', '_');

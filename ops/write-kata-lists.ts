@@ -1,6 +1,7 @@
 /**
- * Writes lists of the katas' words and rubrics to content/generated, so that only the catalogue has to name a new kata.
- * The catalogue can't import these itself: every page would then carry all the words, and browsers would get the keys.
+ * Writes lists of the katas' words, rubrics and mistakes in the wild to content/generated, so that only the catalogue
+ * has to name a new kata. The catalogue can't import these itself: every page would then carry all the words, and
+ * browsers would get the keys.
  */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
@@ -12,6 +13,7 @@ const content = join(import.meta.dirname, '../content');
 const lists = [
   { name: 'words', file: 'words/words.ts', list: 'generated/words.ts' },
   { name: 'rubrics', file: 'rubric-key.ts', list: 'generated/rubric-key.ts' },
+  { name: 'wild', file: 'wild.ts', list: 'generated/wild.ts' },
 ];
 
 export function writeKataLists(): void {

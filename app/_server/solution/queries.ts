@@ -1,17 +1,22 @@
-/** The only way from a kata's solutions to a page. */
+/** The only way from a kata's solutions and its mistakes in the wild to a page. */
 import type { Kata } from '../../../content/kata.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectRecords } from '../standing/queries.ts';
 import { accessToSolutions, type SolutionAccess } from './policy.ts';
 import { readSolutions, type KataSolution } from '../../../content/solution-files/read-solutions.ts';
+import { listWild, type RuleInTheWild } from './wild.ts';
 
+export type { RuleInTheWild } from './wild.ts';
 export type { KataSolution } from '../../../content/solution-files/read-solutions.ts';
 
 export type RefusedSolutions = Exclude<SolutionAccess, { kind: 'shown' }>;
-export type SeenSolutions = (SolutionAccess & { kind: 'shown'; solutions: KataSolution[] }) | RefusedSolutions;
+export type SeenSolutions =
+  (SolutionAccess & { kind: 'shown'; solutions: KataSolution[]; wild: RuleInTheWild[] }) | RefusedSolutions;
 
 /** The solutions of a coding kata, or why this actor may not see them now. */
 export async function selectSolutions(actor: Actor, kata: Kata): Promise<SeenSolutions> {
   const access = accessToSolutions(kata.slug, await selectRecords(actor));
-  return access.kind === 'shown' ? { ...access, solutions: await readSolutions(kata) } : access;
+  if (access.kind !== 'shown') return access;
+  const [solutions, wild] = await Promise.all([readSolutions(kata), listWild(actor.id, kata.slug)]);
+  return { ...access, solutions, wild };
 }

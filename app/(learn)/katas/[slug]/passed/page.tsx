@@ -4,8 +4,10 @@ import { notFound } from 'next/navigation';
 import { findKata } from '../../../../../content/catalogue.ts';
 import { requireActor } from '../../../../_server/account/session.ts';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
+import { InTheWild } from './_passed/in-the-wild.tsx';
 import { KeepFresh } from './_passed/keep-fresh.tsx';
 import { loadPassed } from './_passed/load-passed.ts';
+import { MoreVariants } from './_passed/more-variants.tsx';
 import { NextSteps } from './_passed/next-steps.tsx';
 import { OtherSolutions } from './_passed/other-solutions.tsx';
 import { PassedHead } from './_passed/passed-head.tsx';
@@ -35,6 +37,8 @@ export default async function PassedPage({ params, searchParams }: PassedPagePro
           <>
             <PassedHead kata={kata} passed={passed} />
             <NextSteps progress={passed.progress} kata={kata.slug} />
+            <MoreVariants kata={kata} progress={passed.progress} />
+            <InTheWild wild={passed.wild} pass={passed.pass} />
             {passed.compared ? (
               <OtherSolutions
                 {...passed.compared}

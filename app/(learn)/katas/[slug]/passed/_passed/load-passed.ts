@@ -6,7 +6,12 @@ import type { Verdict } from '../../../../../../contract/verdict.ts';
 import type { Actor } from '../../../../../_server/account/actor.ts';
 import { listAttempts, type AttemptRow } from '../../../../../_server/attempt/history.ts';
 import { passesOf } from '../../../../../_server/solution/policy.ts';
-import { selectSolutions, type KataSolution, type RefusedSolutions } from '../../../../../_server/solution/queries.ts';
+import {
+  selectSolutions,
+  type KataSolution,
+  type RefusedSolutions,
+  type RuleInTheWild,
+} from '../../../../../_server/solution/queries.ts';
 import { selectProgress, type Progress } from '../../../../../_server/standing/progress.ts';
 import { selectOptionalSubmission } from '../../../../../_server/submission/queries.ts';
 import { attemptsMax } from '../../result.ts';
@@ -20,6 +25,8 @@ export interface Passed {
   attempts: readonly AttemptRow[];
   /** The kata's solutions, and the learner's latest whole pass. Null before they have one. */
   compared: { solutions: readonly KataSolution[]; own: { source: string; language: Language } } | null;
+  /** Empty before a whole pass. */
+  wild: readonly RuleInTheWild[];
   progress: Progress;
 }
 
@@ -37,7 +44,8 @@ export async function loadPassed(actor: Actor, kata: Kata): Promise<Passed | Ref
   if (whole && latest?.state.kind === 'done' && latest.state.verdict.kind === 'passed') {
     const own = { source: whole.source, language: whole.language };
     const compared = seen.kind === 'shown' ? { solutions: seen.solutions, own } : null;
-    return { kind: 'shown', pass, verdict: latest.state.verdict, attempts, compared, progress };
+    const wild = seen.kind === 'shown' ? seen.wild : [];
+    return { kind: 'shown', pass, verdict: latest.state.verdict, attempts, compared, wild, progress };
   }
   // An attempt from memory that has just begun in another tab hides the pass.
   const again = await selectSolutions(actor, kata);

@@ -1,0 +1,23 @@
+/** The variants in the kata's family that the learner has yet to pass. */
+import type { Kata } from '../../../../../../content/kata.ts';
+import { isVariant, kataFamily } from '../../../../../../content/variants.ts';
+import { passesOf } from '../../../../../_server/solution/policy.ts';
+import type { Progress } from '../../../../../_server/standing/progress.ts';
+import { Link } from '../../../../../_ui/link.tsx';
+
+export function MoreVariants({ kata, progress: { katas, read } }: { kata: Kata; progress: Progress }) {
+  const left = kataFamily(kata, katas).filter(
+    (one) => isVariant(one) && one.status === 'open' && passesOf(one.slug, read.records).length === 0,
+  );
+  if (left.length === 0) return null;
+  return (
+    <p className="mt-3 flex flex-wrap gap-x-4 text-13 text-ink-2 max-wide:leading-8">
+      Optional: solve the same problem on {isVariant(kata) ? 'another' : 'a real'} service.
+      {left.map(({ slug, title }) => (
+        <Link key={slug} href={`/katas/${slug}`}>
+          {title}
+        </Link>
+      ))}
+    </p>
+  );
+}

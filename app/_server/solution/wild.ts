@@ -1,0 +1,22 @@
+/** Finds the real systems that broke the same rules as a learner. It checks no policy: queries.ts does. */
+import { wild } from '../../../content/generated/wild.ts';
+import type { WildMistake } from '../../../content/kata.ts';
+import { brokenRulesOf } from '../../../content/trouble/broken-rules.ts';
+import { readTries, triesOf } from '../cohort/learner-rows.ts';
+
+export interface RuleInTheWild {
+  /** The id of a rule that the learner broke. */
+  rule: string;
+  mistakes: readonly WildMistake[];
+}
+
+const wildByKata = new Map<string, readonly WildMistake[]>(wild);
+
+/** In the order in which the learner first broke them. A mistake that breaks several stands under the first. */
+export async function listWild(accountId: string, kata: string): Promise<RuleInTheWild[]> {
+  const known = wildByKata.get(kata);
+  if (known === undefined) return [];
+  const broken = brokenRulesOf((await readTries([accountId], kata)).flatMap(triesOf)).map(({ rule }) => rule);
+  const byRule = Map.groupBy(known, ({ rules }) => broken.find((rule) => rules.includes(rule)));
+  return broken.flatMap((rule) => (byRule.has(rule) ? { rule, mistakes: byRule.get(rule)! } : []));
+}
