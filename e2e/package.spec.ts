@@ -6,7 +6,7 @@ import { execFile } from 'node:child_process';
 import { copyFileSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { catalogue } from '../content/catalogue.ts';
+import { judgedKatas } from '../content/catalogue.ts';
 import { choosePort } from '../prisma/free-port.ts';
 import { openOperatorFolder } from './harness/operator-folder.ts';
 import { correct } from './harness/sources.ts';
@@ -33,7 +33,7 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
   expect(await succeed('npx quorum-dojo')).toMatch(/start .*\n +grade KATA FILE/);
 
   const gradeEveryStarter = async () => {
-    for (const { slug } of catalogue.filter(({ languages }) => languages.length > 0)) {
+    for (const { slug } of judgedKatas) {
       copyFileSync(join(root, 'content/katas', slug, 'starter.ts'), join(folder, 'starter.ts'));
       const { code, stdout } = await operator.run(`npx quorum-dojo grade ${slug} starter.ts --json --schedules 20`);
       expect([code, JSON.parse(stdout).kata]).toEqual([1, slug]);

@@ -1,6 +1,6 @@
 /**
  * `npm run compare-verdicts -- COMMIT [--seed N]`: judges every solution and mutant here and at that commit. Exits 1 if
- * a verdict differs in more than its wording. It skips Python if that commit cannot judge it.
+ * a verdict differs in more than its wording. It skips the katas and the language unknown to that commit.
  */
 import { parseArgs } from 'node:util';
 import { suiteFiles } from '../content/kata-files/suite-files.ts';
@@ -28,6 +28,10 @@ await runCommand(async () => {
   if (!earlier.judgesPython) console.log(`Skipping Python, which ${earlier.commit} cannot judge.`);
   let differing = 0;
   for (const kata of await measuredKatas()) {
+    if (!earlier.judges(kata.slug)) {
+      console.log(`Skipping ${kata.slug}, which ${earlier.commit} cannot judge.`);
+      continue;
+    }
     const python = [...kata.python.solutions, ...kata.python.mutants];
     const programs = [...kata.solutions, ...kata.mutants, ...(earlier.judgesPython ? python : [])];
     const { same, reworded, different } = await compareKata(judges, kata, programs, seed, console.log);

@@ -38,7 +38,7 @@ export async function measureAgainst(
     { name: 'now', open: (children) => createJudge({ katas: suiteFiles(), children, log }) },
   ];
   const figures: Figure[] = [];
-  for (const kata of katas) {
+  for (const kata of katas.filter(({ slug }) => earlier.judges(slug))) {
     log(`${kata.slug}: ${submissionsTimed} sequential submissions`);
     figures.push(...(await measureCpu(contenders, kata)));
     if (kata.slug !== burst.kata) continue;

@@ -10,6 +10,8 @@ export interface EarlierJudge {
   commit: string;
   /** Whether that commit has a Python engine. */
   judgesPython: boolean;
+  /** Whether that commit has the kata's suite. */
+  judges(kata: string): boolean;
   /** With that commit's katas. */
   createJudge(options: Omit<JudgeOptions, 'katas'>): Judge;
 }
@@ -27,7 +29,9 @@ export async function checkOut(name: string): Promise<EarlierJudge | undefined> 
   const { createJudge } = (await import(join(folder, 'grader/judge.ts'))) as { createJudge(options: object): Judge };
   const katas = await katasIn(folder);
   const judgesPython = existsSync(join(folder, 'grader/sandbox/python'));
-  return { commit, judgesPython, createJudge: (options) => createJudge({ ...options, katas }) };
+  const judges = (kata: string): boolean =>
+    katas?.some(({ slug }) => slug === kata) ?? existsSync(join(folder, 'content/katas', kata, 'suite/index.ts'));
+  return { commit, judgesPython, judges, createJudge: (options) => createJudge({ ...options, katas }) };
 }
 
 /** Undefined for an older judge, which reads the catalogue itself. */
