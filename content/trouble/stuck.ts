@@ -26,6 +26,10 @@ export const stuckThresholds = {
   timeLeftMs: 5 * minuteMs,
 } as const;
 
+/** A learner may drop an optional kata. Its last tries must not mark them as stuck for ever. */
+export const isSetAside = (triedAt: Date, now: Date): boolean =>
+  now.getTime() - triedAt.getTime() >= stuckThresholds.idleMs;
+
 /** A judged submission. Callers leave out internal errors, which aren't the learner's fault. */
 export interface Try {
   outcome: Exclude<Verdict['kind'], 'internal-error'>;
@@ -41,7 +45,7 @@ const isFailure = ({ outcome, progress }: Try): boolean => outcome !== 'passed' 
 /** A learner's work on one kata. */
 export interface KataWork {
   kata: string;
-  /** The learner has nothing left to do: its requirement is met or awaits review. */
+  /** Nothing is left to do: its requirement is met or awaits review, or it is optional and passed or set aside. */
   done: boolean;
   /** Oldest first. Empty for a prose kata. */
   tries: readonly Try[];

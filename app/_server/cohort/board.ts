@@ -2,7 +2,7 @@
 import type { RequirementState } from '../../../content/standing/standing.ts';
 import type { StuckWords } from '../../../content/trouble/stuck-words.ts';
 
-/** One learner's progress on one requirement. */
+/** One learner's progress on one requirement, or on a variant, which one pass that counts meets. */
 export interface BoardCell {
   state: RequirementState;
   /** The learner has `have` of the `need` passes, analyses or explanations. */
@@ -28,12 +28,14 @@ export interface BoardRow {
   work: {
     /** One for each requirement of the standard, in order. */
     cells: readonly BoardCell[];
+    /** One for each variant, in catalogue order. */
+    variants: readonly BoardCell[];
     met: number;
     /** When the server last received anything from them, in ms since 1970. Null until they begin. */
     seenMs: number | null;
     /** Why they need help now, most urgent reason first. */
     stuck: readonly StuckWords[];
-    /** The indexes in `cells` of overdue katas for which they still owe work. */
+    /** The overdue katas for which they still owe work, as indexes in `cells` followed by `variants`. */
     late: readonly number[];
   } | null;
 }
@@ -60,7 +62,7 @@ export interface BrokenRule {
   triesUntilMended: number | null;
 }
 
-/** The due date of a requirement's kata, in the cohort's time zone. */
+/** The due date of a kata, in the cohort's time zone. */
 export interface BoardDue {
   wall: string;
   /** ms since 1970. */
@@ -68,11 +70,11 @@ export interface BoardDue {
 }
 
 export interface Board {
-  /** One per requirement, or null if it has no due date. */
+  /** One per requirement and then one per variant, or null if it has no due date. */
   dues: readonly (BoardDue | null)[];
   /** Sorted by name. */
   rows: readonly BoardRow[];
-  /** For the timed katas, in catalogue order. */
+  /** For the required katas and the variants that someone has passed, in catalogue order. */
   times: readonly KataTimes[];
   /** Sorted by how many learners broke them, most first. */
   rules: readonly BrokenRule[];

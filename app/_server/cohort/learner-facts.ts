@@ -1,10 +1,12 @@
 /** Computes the standing and current activity of many learners from their rows alone. */
+import { variants } from '../../../content/catalogue.ts';
 import { forCohort } from '../../../content/standing/cohort-count.ts';
+import { passesThatCount } from '../../../content/standing/evidence.ts';
 import { requirementsOf } from '../../../content/standing/standard.ts';
 import type { AttemptRecord, ReviewState, StandingRecord } from '../../../content/standing/standing-record.ts';
-import type { RequirementStanding } from '../../../content/standing/standing.ts';
+import type { AttemptEvidence, RequirementStanding } from '../../../content/standing/standing.ts';
 import type { TryInLanguage } from '../../../content/trouble/rule-language.ts';
-import type { KataWork, LearnerWork, OpenAttempt } from '../../../content/trouble/stuck.ts';
+import { isSetAside, type KataWork, type LearnerWork, type OpenAttempt } from '../../../content/trouble/stuck.ts';
 import { isAtWork, usedMs } from '../../../records/attempt/state.ts';
 import { now } from '../../../records/clock.ts';
 import { readAnswered, readNewest, readPasses, readTries, readWritings, triesOf } from './learner-rows.ts';
@@ -18,6 +20,8 @@ export interface LearnerFacts extends LearnerWork {
   katas: readonly KataFacts[];
   /** The standard's requirements in order, as a cohort counts them. Their evidence omits work that does not count. */
   requirements: readonly RequirementStanding[];
+  /** By slug, for every variant: the passes that count, fastest first. */
+  variants: ReadonlyMap<string, readonly AttemptEvidence[]>;
   /** How many texts they submitted, by kind. */
   texts: Readonly<Record<WritingRow['kind'], number>>;
 }
@@ -54,7 +58,12 @@ interface Rows {
 }
 
 function factsOf({ tries, passes, writings, newest, answeredAt }: Rows, at: Date): LearnerFacts {
-  const requirements = requirementsOf([...passes.map(passRecord), ...forCohort(writings.map(writingRecord))]);
+  const passed = passes.map(passRecord);
+  const requirements = requirementsOf([...passed, ...forCohort(writings.map(writingRecord))]);
+  const isDone = ({ kata, triedAt }: TriesRow): boolean => {
+    const own = requirements.find(({ requirement }) => requirement.katas.length === 1 && requirement.katas[0] === kata);
+    return own ? !isLeft(own) : passesThatCount(passed, kata).length > 0 || isSetAside(triedAt, at);
+  };
   const texts = { analysis: 0, argument: 0, explanation: 0 };
   for (const { kind } of writings) texts[kind] += 1;
   const moments = [
@@ -65,9 +74,10 @@ function factsOf({ tries, passes, writings, newest, answeredAt }: Rows, at: Date
   ].filter((moment) => moment !== null);
   return {
     requirements,
+    variants: new Map(variants.map(({ slug }) => [slug, passesThatCount(passed, slug)])),
     texts,
     left: requirements.some(isLeft),
-    katas: tries.map((row) => kataWork(row, requirements)),
+    katas: tries.map((row) => kataWork(row, isDone(row))),
     open: newest.filter((row) => isAtWork(row, row.savedAt, at)).map((row) => openAttempt(row, tries)),
     seenAt: moments.reduce<Date | null>((last, one) => (last === null || one > last ? one : last), null),
   };
@@ -77,12 +87,8 @@ function factsOf({ tries, passes, writings, newest, answeredAt }: Rows, at: Date
 const isLeft = ({ state, have, need, evidence }: RequirementStanding): boolean =>
   state !== 'met' && have + evidence.filter(({ counting }) => counting.kind === 'waits').length < need;
 
-function kataWork(
-  { kata, tries, triedAt, passedAt }: TriesRow,
-  requirements: readonly RequirementStanding[],
-): KataFacts {
-  const own = requirements.find(({ requirement }) => requirement.katas.length === 1 && requirement.katas[0] === kata);
-  return { kata, triedAt, passedAt, done: own !== undefined && !isLeft(own), tries: triesOf({ tries }) };
+function kataWork({ kata, tries, triedAt, passedAt }: TriesRow, done: boolean): KataFacts {
+  return { kata, triedAt, passedAt, done, tries: triesOf({ tries }) };
 }
 
 function openAttempt({ kata, startedAt, deadlineAt, savedAt }: NewestRow, tries: readonly TriesRow[]): OpenAttempt {

@@ -1,5 +1,6 @@
 /** Checks every dashboard figure against an independent count, from the learner's own records or the raw rows. */
 import { beforeAll, describe, expect, it } from 'vitest';
+import { variants } from '../../../content/catalogue.ts';
 import { forCohort } from '../../../content/standing/cohort-count.ts';
 import { standingOf } from '../../../content/standing/standard.ts';
 import type { Submission } from '../../../prisma/generated/client.ts';
@@ -165,7 +166,7 @@ describe('a cohort’s dashboard', () => {
       const create = { cohortId, kata: 'raft-election', due };
       await database().assignment.upsert({ where, create, update: { due } });
       const { dues, rows } = (await withClock(now, () => selectOptionalBoard(instructor, cohortId)))!;
-      expect(dues.map((one) => one?.wall ?? null)).toEqual([null, due, null, null, null]);
+      expect(dues.map((one) => one?.wall ?? null)).toEqual([null, due, ...Array(3 + variants.length).fill(null)]);
       const late = rows.filter(({ work }) => work?.late.includes(1));
       return late.map(({ id }) => id).toSorted();
     };

@@ -2,11 +2,11 @@
 import { isPasted } from '../../../content/attempt/arrival.ts';
 import { isOwed } from '../../../content/standing/next-best-step.ts';
 import { brokenRulesOf, medianOf } from '../../../content/trouble/broken-rules.ts';
-import { findKata } from '../../../content/catalogue.ts';
+import { catalogue, variants } from '../../../content/catalogue.ts';
 import { isWhole } from '../../../content/standing/evidence.ts';
 import type { Requirement } from '../../../content/standing/requirement.ts';
 import { standard } from '../../../content/standing/standard.ts';
-import type { RequirementStanding, WhyNot } from '../../../content/standing/standing.ts';
+import type { Evidence, RequirementStanding, WhyNot } from '../../../content/standing/standing.ts';
 import { stagesHeld } from '../../../content/trouble/progress.ts';
 import { languageOfRule, type TryInLanguage } from '../../../content/trouble/rule-language.ts';
 import { sincePass, stuckOn, type Stuck, type Try } from '../../../content/trouble/stuck.ts';
@@ -64,7 +64,8 @@ interface BoardSources {
 /** Assembles the board's table from rows that were already read. Pure: `at` decides what is late. */
 export function boardOf(sources: BoardSources, at: Date): Pick<Board, 'dues' | 'rows'> {
   const { learners, facts, atWork, dues: byKata, wordsOf } = sources;
-  const dues = standard.map(({ katas }) => (katas.length === 1 ? (byKata.get(katas[0]!) ?? null) : null));
+  const columns = [...standard.map(({ katas }) => katas), ...variants.map(({ slug }) => [slug])];
+  const dues = columns.map((katas) => (katas.length === 1 ? (byKata.get(katas[0]!) ?? null) : null));
   const rows = learners
     .map(({ id, name }): BoardRow => ({
       id,
@@ -83,28 +84,42 @@ function workOf(
   at: Date,
 ): BoardRow['work'] {
   if (facts === undefined) return null;
-  const isLate = (one: RequirementStanding, column: number) =>
-    (dues[column]?.atMs ?? Infinity) <= at.getTime() && isOwed(one);
+  const owed = [...facts.requirements.map(isOwed), ...[...facts.variants.values()].map(({ length }) => length === 0)];
+  const isOverdue = (column: number) => (dues[column]?.atMs ?? Infinity) <= at.getTime();
   return {
     cells: facts.requirements.map((standing) => cellOf(standing, facts)),
+    variants: [...facts.variants].map(([kata, passes]) => variantCellOf(passes, triesAt(kata, facts))),
     met: facts.requirements.filter(({ state }) => state === 'met').length,
     seenMs: facts.seenAt?.getTime() ?? null,
     stuck: stuckOn(facts, at).map((stuck) => wordsOf(stuck, facts)),
-    late: facts.requirements.flatMap((one, column) => (isLate(one, column) ? column : [])),
+    late: owed.flatMap((owes, column) => (owes && isOverdue(column) ? column : [])),
   };
 }
 
 function cellOf({ requirement, state, have, need, evidence }: RequirementStanding, facts: LearnerFacts): BoardCell {
-  const [best] = evidence;
-  const counts = best?.counting.kind === 'counts' && isWhole(best);
-  const usedMs = best?.kind === 'attempt' ? best.submission.usedMs : best?.kind === 'analysis' ? best.usedMs : null;
   return {
     state,
     have,
     need,
-    bestMs: counts ? usedMs : null,
     tries: triesOf(requirement, facts),
-    stages: stagesHeld(sincePass(submitted(requirement, facts)).findLast(({ progress }) => progress)?.progress),
+    ...figuresOf(evidence, submitted(requirement, facts)),
+  };
+}
+
+function variantCellOf(passes: readonly Evidence[], tries: readonly Try[]): BoardCell {
+  const have = Math.min(passes.length, 1);
+  return { state: have === 1 ? 'met' : 'open', have, need: 1, tries: tries.length, ...figuresOf(passes, tries) };
+}
+
+function figuresOf(
+  [best]: readonly Evidence[],
+  tries: readonly Try[],
+): Pick<BoardCell, 'bestMs' | 'stages' | 'pasted'> {
+  const counts = best?.counting.kind === 'counts' && isWhole(best);
+  const usedMs = best?.kind === 'attempt' ? best.submission.usedMs : best?.kind === 'analysis' ? best.usedMs : null;
+  return {
+    bestMs: counts ? usedMs : null,
+    stages: stagesHeld(sincePass(tries).findLast(({ progress }) => progress)?.progress),
     pasted: counts && best.kind === 'attempt' && isPasted(best.submission.pastedPercent),
   };
 }
@@ -122,21 +137,21 @@ const submitted = ({ katas }: Requirement, facts: LearnerFacts): readonly Try[] 
 const triesAt = (kata: string, { katas }: LearnerFacts): readonly TryInLanguage[] =>
   katas.find((work) => work.kata === kata)?.tries ?? [];
 
-/** Returns the times for each kata that has its own requirement. */
+/** Returns the times for each kata that has its own requirement, and for each variant that has any. */
 const timesOf = (learners: readonly LearnerFacts[]): KataTimes[] =>
-  standard.flatMap(({ katas }, index) => {
-    const kata = katas.length === 1 ? findKata(katas[0]!) : undefined;
-    if (kata === undefined) return [];
+  catalogue.flatMap(({ slug: kata, limitMinutes }) => {
+    const index = standard.findIndex(({ katas }) => katas.length === 1 && katas[0] === kata);
     const timesMs = learners
-      .flatMap(({ requirements }) => fastestMs(requirements[index]!) ?? [])
+      .flatMap((facts) => fastestMs(facts.requirements[index]?.evidence ?? facts.variants.get(kata) ?? []) ?? [])
       .toSorted((one, other) => one - other);
-    return [{ kata: kata.slug, limitMs: kata.limitMinutes * 60_000, timesMs, medianMs: medianOf(timesMs) }];
+    if (index === -1 && timesMs.length === 0) return [];
+    return [{ kata, limitMs: limitMinutes * 60_000, timesMs, medianMs: medianOf(timesMs) }];
   });
 
 /** A pass in time still sets a time if it only lacks the argument that the requirement also asks for. */
 const lacksArgument: readonly WhyNot[] = ['no-argument', 'argument-in-overtime', 'argument-too-short'];
 
-function fastestMs({ evidence }: RequirementStanding): number | null {
+function fastestMs(evidence: readonly Evidence[]): number | null {
   const times = evidence.flatMap((one) => {
     const { counting } = one;
     const inTime =

@@ -1,4 +1,5 @@
-/** The cohort's matrix: one row per learner, with five columns per requirement of the standard. */
+/** The cohort's matrix: one row per learner, with five columns per requirement of the standard and four per variant. */
+import { variants } from '../../../content/catalogue.ts';
 import { standard } from '../../../content/standing/standard.ts';
 import { exportedStuckWords } from '../../../content/trouble/stuck-words.ts';
 import { now } from '../../../records/clock.ts';
@@ -24,6 +25,15 @@ const requirementColumns = {
   pasted: ({ pasted }) => pasted,
 } satisfies Record<string, (cell: BoardCell) => Cell>;
 
+/** For `election-on-etcd`, these are named `election_on_etcd_passed` and so on. */
+const variantColumns = {
+  /** Whether a pass counts: in a timed or from-memory attempt, within the limit. */
+  passed: ({ state }) => state === 'met',
+  best_seconds: requirementColumns.best_seconds,
+  tries: requirementColumns.tries,
+  pasted: requirementColumns.pasted,
+} satisfies Record<string, (cell: BoardCell) => Cell>;
+
 export const matrix: Table<Work> = {
   columns: {
     requirements_met: ({ met }) => met,
@@ -39,6 +49,15 @@ export const matrix: Table<Work> = {
     last_seen_at: ({ seenMs }) => seenMs && new Date(seenMs),
     /** Why they need help now, most urgent reason first, separated by semicolons. Empty if they are making progress. */
     stuck: ({ stuck }) => stuck.map(({ why }) => why).join('; '),
+    // These come last, so that the released columns keep their positions.
+    ...Object.fromEntries(
+      variants.flatMap(({ slug }, index) =>
+        Object.entries(variantColumns).map(([name, cellOf]) => [
+          `${slug.replaceAll('-', '_')}_${name}`,
+          (work: Work) => cellOf(work.variants[index]!),
+        ]),
+      ),
+    ),
   },
   async read(learners) {
     const facts = await listLearnerFacts(learners.map(({ id }) => id));

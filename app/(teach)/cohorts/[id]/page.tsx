@@ -40,7 +40,9 @@ export default async function CohortPage({ params }: CohortPageProps) {
   ]);
   const nowMs = now().getTime();
   const works = board !== null && !cohort.archived && cohort.learners > 0;
-  const hasBegun = board?.rows.some(({ work }) => work === null || work.cells.some(({ tries }) => tries > 0)) ?? false;
+  const hasBegun =
+    board?.rows.some(({ work }) => work === null || [...work.cells, ...work.variants].some(({ tries }) => tries > 0)) ??
+    false;
   const steps = cohort.archived || hasBegun ? null : await selectFirstSteps(id);
   return (
     <>

@@ -2,7 +2,7 @@
 import type { BoardDue } from '../../../_server/cohort/board.ts';
 import { shortDay, wallWords } from '../../../../records/cohort/wall-time.ts';
 import { placeOf } from '../../../_server/assignment/zones.ts';
-import { requirementColumns } from './board-view.ts';
+import { columnsIn, type ColumnSet } from './board-view.ts';
 
 export interface DueWords {
   /** "12 Feb" */
@@ -21,7 +21,9 @@ export const dueWords = (dues: readonly (BoardDue | null)[], timeZone: string, n
   );
 
 /** For phones, where the board has no header row. */
-export function DuesLine({ dues }: { dues: readonly (BoardDue | null)[] }) {
-  const words = dues.flatMap((due, index) => (due ? `${requirementColumns[index]!.title} ${shortDay(due.wall)}` : []));
+export function DuesLine({ dues, columns }: { dues: readonly (BoardDue | null)[]; columns: ColumnSet }) {
+  const words = columnsIn(columns).flatMap(({ title, index }) =>
+    dues[index] ? `${title} ${shortDay(dues[index].wall)}` : [],
+  );
   return words.length > 0 && <p className="mb-1 text-12 text-ink-2 wide:hidden">Due: {words.join(', ')}</p>;
 }

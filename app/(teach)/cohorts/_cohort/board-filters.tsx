@@ -1,11 +1,12 @@
-/** The board's filters, the name search, and the definition of "stuck". */
+/** The board's filters, its choice of columns, the name search, and the definition of "stuck". */
 import { CircleHelp } from 'lucide-react';
 import type { RefObject } from 'react';
 import { stuckRules } from '../../../../content/trouble/stuck-words.ts';
 import { smallIcon } from '../../../_ui/icon.ts';
 import { RequirementGlyph } from '../../../_ui/standing/requirement-state.tsx';
 import { Tip } from '../../../_ui/tip.tsx';
-import { type BoardView, type Show, shows } from './board-view.ts';
+import { type BoardView, type ColumnSet, columnSets, type Show, shows } from './board-view.ts';
+import { stateWord } from './cell-words.ts';
 
 const showTitles: Record<Show, string> = {
   all: 'All',
@@ -14,6 +15,8 @@ const showTitles: Record<Show, string> = {
   'at-work': 'Working',
   complete: 'Complete',
 };
+
+const setTitles: Record<ColumnSet, string> = { standard: 'Standard', variants: 'Variants' };
 
 interface BoardFiltersProps {
   view: BoardView;
@@ -51,6 +54,18 @@ export function BoardFilters({ view, counts, field, onChange }: BoardFiltersProp
       >
         <CircleHelp {...smallIcon} />
       </Tip>
+      <span role="group" aria-label="Columns" className="segmented board-columns">
+        {columnSets.map((columns) => (
+          <button
+            key={columns}
+            type="button"
+            aria-pressed={view.columns === columns}
+            onClick={() => onChange({ columns })}
+          >
+            {setTitles[columns]}
+          </button>
+        ))}
+      </span>
       <input
         ref={field}
         type="search"
@@ -68,13 +83,15 @@ export function BoardFilters({ view, counts, field, onChange }: BoardFiltersProp
 }
 
 /** Explains the symbols in the cells. */
-export function BoardLegend() {
+export function BoardLegend({ columns }: { columns: ColumnSet }) {
+  const states =
+    columns === 'standard' ? (['met', 'in-review', 'partly', 'open'] as const) : (['met', 'open'] as const);
   return (
     <p className="board-legend" aria-hidden="true">
-      {(['met', 'in-review', 'partly', 'open'] as const).map((state) => (
+      {states.map((state) => (
         <span key={state}>
           <RequirementGlyph state={state} />
-          {{ met: 'met', 'in-review': 'in review', partly: 'partly met', open: 'not met' }[state]}
+          {stateWord(state, columns)}
         </span>
       ))}
       <span>11:04 best time (min:s)</span>

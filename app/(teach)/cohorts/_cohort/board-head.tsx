@@ -1,32 +1,34 @@
 /** The board's header row: each column's name, how many have met it, and its sort button. */
 import { ArrowDown, ArrowUp } from 'lucide-react';
-import { standard } from '../../../../content/standing/standard.ts';
 import type { BoardRow } from '../../../_server/cohort/board.ts';
 import { smallIcon } from '../../../_ui/icon.ts';
 import type { DueWords } from './board-dues.tsx';
-import { type BoardView, type Column, requirementColumns } from './board-view.ts';
+import { type BoardView, cellIn, type Column, type ColumnSet, columnsIn } from './board-view.ts';
 
 type Sort = BoardView['sort'];
 
 interface BoardHeadProps {
   rows: readonly BoardRow[];
-  /** One per requirement. */
+  columns: ColumnSet;
+  /** One per requirement and variant. */
   dues: readonly (DueWords | null)[];
   sort: Sort;
   onSort: (sort: Sort) => void;
 }
 
-export function BoardHead({ rows, dues, sort, onSort }: BoardHeadProps) {
+export function BoardHead({ rows, columns, dues, sort, onSort }: BoardHeadProps) {
   const shared = rows.flatMap(({ work }) => (work === null ? [] : [work]));
   const head = { sort, onSort };
+  const hasDues = columnsIn(columns).some(({ index }) => dues[index]);
   return (
     <thead>
       <tr>
         <SortHead column="name" title="Learner" {...head} />
-        {requirementColumns.map(({ id, title }, index) => {
-          const met = shared.filter(({ cells }) => cells[index]?.state === 'met').length;
+        {columnsIn(columns).map((column) => {
+          const { id, title, index } = column;
+          const met = shared.filter((work) => cellIn(work, column).state === 'met').length;
           const due = dues[index];
-          const hint = [standard[index]?.title, due && `due ${due.whole}`].filter(Boolean).join(', ');
+          const hint = [column.hint, due && `due ${due.whole}`].filter(Boolean).join(', ');
           return (
             <SortHead key={id} column={id} title={title} hint={hint} {...head}>
               <span className="board-share">
@@ -34,9 +36,9 @@ export function BoardHead({ rows, dues, sort, onSort }: BoardHeadProps) {
                   <i style={{ width: `${shared.length === 0 ? 0 : Math.round((100 * met) / shared.length)}%` }} />
                 </span>
                 {met}
-                <span className="sr-only"> met it</span>
+                <span className="sr-only"> {columns === 'standard' ? 'met' : 'passed'} it</span>
               </span>
-              {dues.some(Boolean) && <span className="board-due">{due ? `due ${due.day}` : '\u00a0'}</span>}
+              {hasDues && <span className="board-due">{due ? `due ${due.day}` : '\u00a0'}</span>}
             </SortHead>
           );
         })}

@@ -6,11 +6,12 @@ import { Link } from '../../../_ui/link.tsx';
 import { RequirementGlyph } from '../../../_ui/standing/requirement-state.tsx';
 import { RequirementRing } from '../../../_ui/standing/ring.tsx';
 import { Tip } from '../../../_ui/tip.tsx';
-import { requirementColumns } from './board-view.ts';
-import { agoText, cellWords } from './cell-words.ts';
+import { cellIn, type ColumnSet, columnsIn, type WorkColumn } from './board-view.ts';
+import { agoText, cellWords, lineWords } from './cell-words.ts';
 
 interface BoardRowProps {
   row: Row;
+  columns: ColumnSet;
   /** Their page. */
   href: string;
   nowMs: number;
@@ -22,23 +23,28 @@ interface BoardRowProps {
 
 /** Every refresh brings new objects, most of which equal the old ones. */
 export const BoardRow = memo(PlainRow, ({ row: before, ...old }, { row, ...next }) => {
-  const alike = old.href === next.href && old.tabbable === next.tabbable && old.ring === next.ring;
+  const alike =
+    old.href === next.href && old.tabbable === next.tabbable && old.ring === next.ring && old.columns === next.columns;
   const seenAlike = agoOf(before, old.nowMs) === agoOf(row, next.nowMs);
   return alike && seenAlike && (before === row || JSON.stringify(before) === JSON.stringify(row));
 });
 
 const agoOf = ({ work }: Row, nowMs: number): string => (work === null ? '' : agoText(work.seenMs, nowMs));
 
-function PlainRow({ row, href, nowMs, tabbable, ring }: BoardRowProps) {
+function PlainRow({ row, columns, href, nowMs, tabbable, ring }: BoardRowProps) {
   const { name, work } = row;
   const [reason, ...others] = work?.stuck ?? [];
   const ago = agoOf(row, nowMs);
+  const cells = columnsIn(columns).flatMap((column) =>
+    work === null ? [] : { column, cell: cellIn(work, column), late: work.late.includes(column.index) },
+  );
+  const lateOn = cells.flatMap(({ column, late }) => (late ? column.title : []));
   return (
     <tr data-learner={row.id} data-href={href}>
       {ring && (
         <td className="board-ring" aria-hidden="true">
           <RequirementRing
-            states={work?.cells.map(({ state }) => state) ?? requirementColumns.map(() => 'open' as const)}
+            states={work?.cells.map(({ state }) => state) ?? columnsIn('standard').map(() => 'open' as const)}
             label=""
             size="small"
           />
@@ -66,18 +72,18 @@ function PlainRow({ row, href, nowMs, tabbable, ring }: BoardRowProps) {
         </span>
       </th>
       {work === null ? (
-        <td colSpan={requirementColumns.length + 2} className="board-private" data-stop="clocks" tabIndex={-1}>
+        <td
+          colSpan={columnsIn(columns).length + 2}
+          className="board-private"
+          data-stop={columnsIn(columns)[0]?.id}
+          tabIndex={-1}
+        >
           not shared
         </td>
       ) : (
         <>
-          {work.cells.map((cell, index) => (
-            <RequirementCell
-              key={index}
-              cell={cell}
-              late={work.late.includes(index)}
-              column={requirementColumns[index]?.id}
-            />
+          {cells.map((one) => (
+            <RequirementCell key={one.column.id} {...one} />
           ))}
           <td className="num board-met" data-stop="met" tabIndex={-1}>
             {work.met === work.cells.length ? <b>{work.met}</b> : work.met}
@@ -93,20 +99,8 @@ function PlainRow({ row, href, nowMs, tabbable, ring }: BoardRowProps) {
                 {ago !== 'now' && <span className="wide:hidden"> ago</span>}
               </>
             )}
-            {work.cells.map(
-              ({ state, stages }, column) =>
-                state === 'open' &&
-                stages !== null && (
-                  <span key={column} className="wide:hidden">
-                    , {requirementColumns[column]?.title} at {stages} stages
-                  </span>
-                ),
-            )}
-            {work.late.length > 0 && (
-              <span className="board-late wide:hidden">
-                , late on {work.late.map((column) => requirementColumns[column]?.title).join(', ')}
-              </span>
-            )}
+            <span className="wide:hidden">{cells.map(({ cell, column }) => lineWords(cell, column)).join('')}</span>
+            {lateOn.length > 0 && <span className="board-late wide:hidden">, late on {lateOn.join(', ')}</span>}
           </td>
         </>
       )}
@@ -117,13 +111,13 @@ function PlainRow({ row, href, nowMs, tabbable, ring }: BoardRowProps) {
 interface RequirementCellProps {
   cell: BoardCell;
   late: boolean;
-  column: string | undefined;
+  column: WorkColumn;
 }
 
 function RequirementCell({ cell, late, column }: RequirementCellProps) {
-  const { figure, aside, spoken } = cellWords(cell, late);
+  const { figure, aside, spoken } = cellWords(cell, late, column.set);
   return (
-    <td className="board-cell" data-stop={column} tabIndex={-1}>
+    <td className="board-cell" data-stop={column.id} tabIndex={-1}>
       <RequirementGlyph state={cell.state} />
       <span aria-hidden="true" className={cell.state === 'open' ? 'text-ink-3' : undefined}>
         {cell.pasted ? <u>{figure}</u> : figure}

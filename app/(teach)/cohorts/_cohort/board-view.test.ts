@@ -17,7 +17,15 @@ const learner = (name: string, clocks: Partial<BoardCell> = {}, over: object = {
   id: name,
   name,
   atWork: name === 'Novák',
-  work: { cells: [cell(clocks)], met: clocks.state === 'met' ? 1 : 0, seenMs: 1, stuck: [], late: [], ...over },
+  work: {
+    cells: [cell(clocks), cell(), cell(), cell(), cell()],
+    variants: [cell(), cell()],
+    met: clocks.state === 'met' ? 5 : 0,
+    seenMs: 1,
+    stuck: [],
+    late: [],
+    ...over,
+  },
 });
 
 const stuck = [{ mark: '4 tries, same rule', why: 'Each of the last 4 tries broke one-leader.' }];
@@ -26,7 +34,7 @@ const rows: BoardRow[] = [
   learner('Ben', { tries: 4 }, { stuck, seenMs: 9, late: [0] }),
   learner('Clara', { state: 'met', bestMs: 500 }, { seenMs: null }),
   { id: 'Dan', name: 'Dan', atWork: false, work: null },
-  learner('Novák', { state: 'in-review' }),
+  learner('Novák', { state: 'in-review' }, { variants: [cell({ state: 'met' }), cell()], late: [6] }),
 ];
 const names = (query: string) => rowsOf(rows, viewOf(new URLSearchParams(query))).map(({ name }) => name);
 
@@ -41,7 +49,12 @@ describe('the board', () => {
     expect(names('show=late')).toEqual(['Ben']);
     expect(names('show=at-work')).toEqual(['Novák']);
     expect(names('show=complete')).toEqual(['Aiko', 'Clara']);
-    expect(countShown(rows)).toEqual({ all: 5, stuck: 1, late: 1, 'at-work': 1, complete: 2 });
+    expect(countShown(rows, 'standard')).toEqual({ all: 5, stuck: 1, late: 1, 'at-work': 1, complete: 2 });
+  });
+
+  it('sorts by a variant, and counts as late only those who are late in the columns shown', () => {
+    expect(names('columns=variants&sort=election-on-etcd')[0]).toBe('Novák');
+    expect(names('columns=variants&show=late')).toEqual(['Novák']);
   });
 
   it('finds a name without its accents and by any of its parts', () => {
@@ -60,9 +73,12 @@ describe('the board', () => {
 });
 
 describe('the address of a view', () => {
-  it.each(['', '?show=stuck', '?show=at-work&find=no+k&sort=-seen'])('says %j as it was read', (query) => {
-    expect(queryOf(viewOf(new URLSearchParams(query)))).toBe(query);
-  });
+  it.each(['', '?show=stuck', '?columns=variants&sort=election-on-etcd', '?show=at-work&find=no+k&sort=-seen'])(
+    'says %j as it was read',
+    (query) => {
+      expect(queryOf(viewOf(new URLSearchParams(query)))).toBe(query);
+    },
+  );
 
   it('that says nothing known is that of everybody', () => {
     expect(queryOf(viewOf(new URLSearchParams('show=none&sort=-height&find=+')))).toBe('');

@@ -29,7 +29,7 @@ interface BoardProps {
   cohort: string;
   /** The rows as JSON, because React takes several times as long to serialise hundreds of objects. */
   rows: string;
-  /** When the kata of each requirement is due. */
+  /** When the kata of each requirement, and each variant, is due. */
   dues: readonly (BoardDue | null)[];
   /** The cohort's time zone. */
   timeZone: string;
@@ -49,6 +49,7 @@ export function Board({ cohort, rows: json, dues, timeZone, nowMs }: BoardProps)
 
   // Typed text shows at once, and the hundreds of rows follow when they can.
   const shownView = useDeferredValue(view);
+  const { columns } = shownView;
   const found = rowsOf(rows, shownView);
   const shown = all ? found : found.slice(0, firstRows);
   const stop = shown.some(({ id }) => id === tabStop) ? tabStop : shown[0]?.id;
@@ -58,12 +59,13 @@ export function Board({ cohort, rows: json, dues, timeZone, nowMs }: BoardProps)
     if (row && currentTarget.contains(row) && row.dataset['href']) router.push(row.dataset['href']);
   };
   return (
-    <section className="board" aria-label="Progress towards the completion standard">
-      <BoardFilters view={view} counts={countShown(rows)} field={field} onChange={change} />
-      <DuesLine dues={dues} />
+    <section className="board" data-columns={columns} aria-label="Progress towards the completion standard">
+      <BoardFilters view={view} counts={countShown(rows, view.columns)} field={field} onChange={change} />
+      <DuesLine dues={dues} columns={columns} />
       <table role="grid" className="ledger ledger-dense" aria-label="Learners">
         <BoardHead
           rows={rows}
+          columns={columns}
           dues={dueWords(dues, timeZone, nowMs)}
           sort={view.sort}
           onSort={(sort) => change({ sort })}
@@ -77,6 +79,7 @@ export function Board({ cohort, rows: json, dues, timeZone, nowMs }: BoardProps)
             <BoardRow
               key={row.id}
               row={row}
+              columns={columns}
               href={`/cohorts/${cohort}/learners/${row.id}${query}`}
               nowMs={nowMs}
               tabbable={row.id === stop}
@@ -90,7 +93,7 @@ export function Board({ cohort, rows: json, dues, timeZone, nowMs }: BoardProps)
           {view.find.trim() === '' ? 'No learners to show.' : 'No learners match that name.'}
         </p>
       )}
-      <BoardLegend />
+      <BoardLegend columns={columns} />
     </section>
   );
 }

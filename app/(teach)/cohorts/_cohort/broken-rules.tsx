@@ -1,6 +1,8 @@
 'use client';
 /** The rules that most of a cohort broke, each with who broke it and how they went on. */
 import { useState } from 'react';
+import { variants } from '../../../../content/catalogue.ts';
+import { onService } from '../../../../content/variants.ts';
 import type { BrokenRule } from '../../../_server/cohort/board.ts';
 import { Button } from '../../../_ui/button.tsx';
 import { Link } from '../../../_ui/link.tsx';
@@ -27,6 +29,7 @@ export function BrokenRules({
           <li key={`${kata} ${rule}`}>
             <Link href={`/cohorts/${cohort}/rules/${kata}/${rule}`} className="quiet wrap-anywhere">
               <WithCode>{title}</WithCode>
+              <Service kata={kata} />
             </Link>
             <span className="meter">
               <i style={{ width: `${Math.round((100 * broke) / Math.max(learners, broke))}%` }} />
@@ -49,4 +52,10 @@ export function BrokenRules({
       )}
     </>
   );
+}
+
+/** Variants share rules, so a title alone would not tell them apart. */
+function Service({ kata }: { kata: string }) {
+  const variant = variants.find(({ slug }) => slug === kata);
+  return variant && <span className="text-ink-3">, {onService(variant)}</span>;
 }

@@ -1,6 +1,7 @@
 /** The text of the cells on a cohort's board. Pure. */
 import type { BoardCell } from '../../../_server/cohort/board.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
+import type { ColumnSet, WorkColumn } from './board-view.ts';
 
 const stateWords: Record<BoardCell['state'], string> = {
   met: 'met',
@@ -8,6 +9,10 @@ const stateWords: Record<BoardCell['state'], string> = {
   partly: 'partly met',
   open: 'not met',
 };
+
+/** A variant is no requirement, so nobody meets it. */
+export const stateWord = (state: BoardCell['state'], set: ColumnSet): string =>
+  set === 'standard' ? stateWords[state] : state === 'met' ? 'passed in time' : 'not passed in time';
 
 export interface CellWords {
   /** The fastest time, the progress, the stages that hold, or the number of tries. Empty if nothing was done. */
@@ -19,16 +24,20 @@ export interface CellWords {
 }
 
 /** `late`: the kata is past due and not finished. */
-export function cellWords({ state, have, need, bestMs, tries, stages, pasted }: BoardCell, late = false): CellWords {
+export function cellWords(
+  { state, have, need, bestMs, tries, stages, pasted }: BoardCell,
+  late = false,
+  set: ColumnSet = 'standard',
+): CellWords {
   const amount = `${have} of ${need}`;
   const triesText = tries === 0 ? '' : `${tries} ${tries === 1 ? 'try' : 'tries'}`;
   // There is room for the stages or for "late".
   if (state === 'open' && stages !== null && !late)
-    return { figure: stages, aside: 'stages', spoken: `${stateWords[state]}, ${stages} stages, ${triesText}` };
+    return { figure: stages, aside: 'stages', spoken: `${stateWord(state, set)}, ${stages} stages, ${triesText}` };
   const figure =
     state === 'met' && bestMs !== null ? clockText(bestMs) : state === 'open' && have === 0 ? triesText : amount;
   const spoken = [
-    stateWords[state],
+    stateWord(state, set),
     late ? 'late' : '',
     figure === triesText ? '' : figure,
     triesText,
@@ -40,6 +49,13 @@ export function cellWords({ state, have, need, bestMs, tries, stages, pasted }: 
     aside: late || figure === triesText || tries < 2 ? '' : `×${tries}`,
     spoken: spoken.filter(Boolean).join(', '),
   };
+}
+
+/** What a phone's line says in place of a cell. Its ring shows the requirements' states, but not the variants'. */
+export function lineWords(cell: BoardCell, { title, set }: WorkColumn): string {
+  if (cell.state === 'open' && cell.stages !== null) return `, ${title} at ${cell.stages} stages`;
+  const { figure } = cellWords(cell);
+  return set === 'variants' && figure !== '' ? `, ${title}: ${figure}` : '';
 }
 
 const minuteMs = 60_000;

@@ -18,6 +18,7 @@ import type { SheetQuery } from './sheet-address.ts';
 import { StandingPanel } from './standing-panel.tsx';
 import { TextsPanel } from './texts-panel.tsx';
 import { TroubleView } from './trouble-view.tsx';
+import { VariantsPanel } from './variants-panel.tsx';
 
 interface LearnerViewProps {
   place: LearnerPlace;
@@ -69,6 +70,7 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
       {work && (
         <aside className="learner-side" aria-label="Standing, written work and help">
           <StandingPanel standing={work.standing} />
+          <VariantsPanel attempts={attempts} />
           {texts}
           <HelpPanel attempts={attempts} hintTitles={await hintTitlesOf(attempts)} />
         </aside>

@@ -1,0 +1,37 @@
+/** How far a learner is with the variants that they have tried. */
+import { variants } from '../../../../../../../content/catalogue.ts';
+import { passesThatCount } from '../../../../../../../content/standing/evidence.ts';
+import type { SheetAttempt } from '../../../../../../_server/cohort/learner-sheet.ts';
+import { clockText } from '../../../../../../_ui/attempt/countdown.ts';
+import { Link } from '../../../../../../_ui/link.tsx';
+import { RequirementGlyph } from '../../../../../../_ui/standing/requirement-state.tsx';
+
+export function VariantsPanel({ attempts }: { attempts: readonly SheetAttempt[] }) {
+  const submitted = attempts.flatMap(({ submissions }) => submissions);
+  const tried = variants.filter(({ slug }) => submitted.some(({ kata }) => kata === slug));
+  if (tried.length === 0) return null;
+  return (
+    <section aria-labelledby="variants">
+      <div className="side-head">
+        <h2 id="variants">Variants</h2>
+        <span className="text-12 text-ink-3">optional</span>
+      </div>
+      <ul className="lines text-13">
+        {tried.map(({ slug, title }) => {
+          const best = passesThatCount(submitted, slug)[0]?.submission;
+          return (
+            <li key={slug}>
+              <RequirementGlyph state={best ? 'met' : 'open'} />
+              <span className="grow">{title}</span>
+              {best ? (
+                <Link href={`/submissions/${best.id}`}>passed in {clockText(best.usedMs)}</Link>
+              ) : (
+                <span className="text-ink-3">not passed in time</span>
+              )}
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}
