@@ -82,6 +82,11 @@ export interface Guest extends GuestRealm {
    * that is not certain. Only a function has `within`: its name in the generated module, which may be empty.
    */
   locate(seen: unknown): (Position & { within?: string }) | undefined;
+  /**
+   * What a promise was rejected with since the last call, if the guest did not handle that. `thrown` serves only for
+   * `locate`. Unless the suite sets `hearsRejections`, such a rejection ends the job instead.
+   */
+  escaped?(): { error: string; thrown: unknown } | undefined;
   /** Starts or stops recording the guest's console output. The guest cannot detect this. */
   listen(on: boolean): void;
   /** The output since the last call, cut to its beginning if it was long. Empty unless recording is on. */
@@ -119,6 +124,8 @@ export interface Suite {
   instead?: Readonly<Record<string, string>>;
   /** The remark for a failed submission that uses promises although the contract has none. */
   promises?: string;
+  /** Whether the suite asks `Guest.escaped` after each of its steps. */
+  hearsRejections?: boolean;
   /**
    * Forgets everything about the last submission. Only a suite that has this judges in a warm isolate. It must pass
    * every object that it gives the guest through `handOver`, and so cannot give it promises.

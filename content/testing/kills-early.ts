@@ -20,9 +20,11 @@ export async function killsEarly(kata: JudgedKata, { source, invariant }: Mutant
   // the remaining directed schedules even if another rule breaks first.
   const session = suite.open(inProcessGuest(source, { inSteps: true }), { seed, schedules: Infinity, effort: 0 });
   for (let brokenBefore = 0; ;) {
-    const { schedules, broken, finished } = session.exploring ? await inTime(session.exploring(1)) : session.explore(1);
+    const { schedules, broken, finished } = session.exploring
+      ? await inTime(session.exploring(1), suite)
+      : session.explore(1);
     if (broken > brokenBefore) {
-      const { rules } = session.concluding ? await inTime(session.concluding()) : session.conclude();
+      const { rules } = session.concluding ? await inTime(session.concluding(), suite) : session.conclude();
       if (rules?.some(({ id, outcome }) => id === invariant && outcome === 'broken')) return true;
     }
     if (finished || schedules >= kata.schedules) return false;

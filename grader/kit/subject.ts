@@ -39,6 +39,8 @@ export interface Subject extends GuestRealm {
   readonly promising: boolean;
   /** Collects which guest code did what. Null except in the one execution that looks for the line of a violation. */
   sights: Sights | null;
+  /** See `Guest.escaped`. */
+  escaped: NonNullable<Guest['escaped']>;
   /** The guest's output since the last call. Always '' unless `sights` is set. */
   printed(): string;
 }
@@ -77,6 +79,7 @@ export function subjectOf(guest: Guest): Subject {
     },
     promising: guest.promising,
     sights: null,
+    escaped: () => guest.escaped?.(),
     printed: () => guest.printed(),
   };
 }

@@ -13,6 +13,7 @@ export interface SuiteDefinition {
   /** See `Suite`. */
   instead?: Readonly<Record<string, string>>;
   promises?: string;
+  hearsRejections?: boolean;
   reset?: () => void;
   /** Their directed schedules are played in this order. */
   scenarios: readonly Scenario[];
@@ -68,6 +69,7 @@ export function defineSuite(definition: SuiteDefinition): KitSuite {
     invariants: ids.filter((id) => !bonus.has(id)),
     instead: definition.instead ?? {},
     promises: definition.promises ?? '',
+    hearsRejections: definition.hearsRejections ?? false,
     reset: definition.reset,
     open: (guest, options) =>
       openSession({

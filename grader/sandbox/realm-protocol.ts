@@ -9,6 +9,11 @@ import type { Outcome } from './outcome.ts';
 export const waiting = '';
 /** The command that follows `waiting`. */
 export const goOn = '';
+/**
+ * Replaces `goOn` if a microtask left a rejection unhandled, which only the host sees. The JSON of its `CrashSite`
+ * follows. The realm answers with just this if the suite does not want to know, and the job then ends.
+ */
+export const rejected = '!';
 
 export type RealmCommand =
   | { kind: 'describe' }

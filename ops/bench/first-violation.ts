@@ -22,11 +22,11 @@ export async function firstViolation(
   const startedAt = performance.now();
   let found: { schedules: number; milliseconds: number } | undefined;
   for (;;) {
-    const explored = session.exploring ? await inTime(session.exploring(1)) : session.explore(1);
+    const explored = session.exploring ? await inTime(session.exploring(1), suite) : session.explore(1);
     if (found === undefined && explored.broken > 0)
       found = { schedules: explored.schedules, milliseconds: performance.now() - startedAt };
     if (explored.finished) break;
   }
-  const result = session.concluding ? await inTime(session.concluding()) : session.conclude();
+  const result = session.concluding ? await inTime(session.concluding(), suite) : session.conclude();
   return { schedules: found?.schedules, milliseconds: found?.milliseconds ?? performance.now() - startedAt, result };
 }

@@ -75,8 +75,8 @@ const effort = 5;
 
 async function searched({ suite, schedules }: MeasuredKata, { source }: Program, seed: number): Promise<Violation[]> {
   const session = suite.open(inProcessGuest(source), { seed, schedules, effort });
-  if (session.exploring) await inTime(session.exploring(Infinity));
+  if (session.exploring) await inTime(session.exploring(Infinity), suite);
   else session.explore(Infinity);
-  const result = session.concluding ? await inTime(session.concluding()) : session.conclude();
+  const result = session.concluding ? await inTime(session.concluding(), suite) : session.conclude();
   return result.kind === 'explored' ? result.violations : [];
 }

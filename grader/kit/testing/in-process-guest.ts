@@ -7,8 +7,13 @@ import { transformSync } from 'esbuild';
 import type { Guest } from '../../../contract/judge-session.ts';
 import { isPromising } from '../../sandbox/guest-module.ts';
 import { createRandomness } from '../../sandbox/realm/randomness.ts';
+import { unhandled } from './in-time.ts';
 
 type Instantiate = (module: { exports: Record<string, unknown> }) => void;
+
+const describe: Guest['describe'] = (thrown) => ({
+  error: thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : 'something else',
+});
 
 /**
  * Use it only for trusted sources, and not for benchmarks: unlike the sandbox, it does not freeze intrinsics. Set
@@ -36,7 +41,8 @@ export function inProcessGuest(source: string, { inSteps = false } = {}): Guest 
     },
     handOver: (value) => value,
     Error,
-    describe: (thrown) => ({ error: thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : 'something else' }),
+    describe,
+    escaped: () => unhandled.splice(0).map((thrown) => ({ ...describe(thrown), thrown }))[0],
     locate: () => undefined,
     listen: (on) => void (heard = on ? [] : null),
     printed: () => heard?.splice(0).join('\n').slice(0, 2_000) ?? '',

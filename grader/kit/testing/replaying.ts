@@ -12,8 +12,8 @@ export const verdictSeed = 7301;
 /** A whole session. It lets microtasks run between steps, as the sandbox does. */
 export async function judged(suite: KitSuite, guest: Guest, replay?: Replay): Promise<SessionResult> {
   const session = suite.open(guest, { seed: verdictSeed, schedules: 1_000, replay });
-  await inTime(session.exploring(Infinity));
-  return inTime(session.concluding());
+  await inTime(session.exploring(Infinity), suite);
+  return inTime(session.concluding(), suite);
 }
 
 /** Asserts that `wrong` fails, and that each counterexample replays identically on it and passes on `mended`. */

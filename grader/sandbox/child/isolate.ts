@@ -10,7 +10,14 @@ import { guestFile } from '../guest-module.ts';
 import type { Outcome } from '../outcome.ts';
 import { type Pulse, startPulse } from './pulse.ts';
 import { describeThrownOut } from './thrown-out.ts';
-import { goOn, type RealmCommand, type RealmReply, type SuiteDescription, waiting } from '../realm-protocol.ts';
+import {
+  goOn,
+  type RealmCommand,
+  type RealmReply,
+  rejected,
+  type SuiteDescription,
+  waiting,
+} from '../realm-protocol.ts';
 
 export interface LoadedScript {
   code: string;
@@ -27,7 +34,7 @@ export async function loadScript(code: string): Promise<{ script: LoadedScript; 
     const compiled = await isolate.compileScript(code, { filename: 'judge', produceCachedData: true });
     const context = await isolate.createContext();
     const entry = (await compiled.run(context, { reference: true })) as Entry;
-    const description = await ask(entry, { kind: 'describe' });
+    const description = await ask(isolate, entry, { kind: 'describe' });
     if (description.kind !== 'described')
       throw new Error(`The suite failed to describe itself: ${JSON.stringify(description)}`);
     return {
@@ -58,7 +65,7 @@ export async function judgeInIsolate(
     if (guest.kind === 'uncompilable') return guest;
     return await converse(
       isolate,
-      (command, module) => ask(entry, command, module, pulse),
+      (command, module) => ask(isolate, entry, command, module, pulse),
       guest.module,
       request,
       report,
@@ -110,20 +117,38 @@ export async function compileGuest(isolate: ivm.Isolate, context: ivm.Context, c
 }
 
 /** Asks on one of isolated-vm's threads, which have far more stack than V8 allows the main one. */
-async function ask(entry: Entry, command: RealmCommand, module?: ivm.Reference, pulse?: Pulse): Promise<RealmReply> {
+async function ask(
+  isolate: ivm.Isolate,
+  entry: Entry,
+  command: RealmCommand,
+  module?: ivm.Reference,
+  pulse?: Pulse,
+): Promise<RealmReply> {
   // The counter goes in once, with the submission.
   const counter = module && pulse?.counter;
-  let text = (await entry.apply(undefined, [
-    JSON.stringify(command),
-    module?.derefInto(),
-    counter,
-  ])) as unknown as string;
+  let escaped: { thrown: unknown } | undefined;
+  /** The realm catches every error during a call, so this one is a rejection that a microtask left unhandled. */
+  const escaping = (thrown: unknown): string => {
+    if (isolate.isDisposed) throw thrown;
+    escaped = { thrown };
+    return waiting;
+  };
+  const first = entry.apply(undefined, [JSON.stringify(command), module?.derefInto(), counter]);
+  let text = (await first.catch(escaping)) as unknown as string;
   // Every return from the isolate runs the guest's microtasks, and there are hundreds of thousands of returns. An
   // asynchronous call takes 30 times as long, and so does a call with a time limit, for which isolated-vm starts a
   // timer. If a call never returns, the parent kills the process.
   while (text === waiting) {
     pulse?.check();
-    text = entry.applySync(undefined, [goOn]) as unknown as string;
+    const before = escaped;
+    escaped = undefined;
+    try {
+      const next = before ? rejected + JSON.stringify(describeThrownOut(before.thrown)) : goOn;
+      text = entry.applySync(undefined, [next]) as unknown as string;
+    } catch (thrown) {
+      text = escaping(thrown);
+    }
+    if (text === rejected) throw before!.thrown;
   }
   return JSON.parse(text) as RealmReply;
 }

@@ -21,6 +21,8 @@ export interface Errors {
    * promise's callback.
    */
   calledFrom(error: object): Position | undefined;
+  /** An Error that seems to have been created at that position, for one that only the host has seen. */
+  standIn(position: Partial<Position>): Error;
 }
 
 /** Installs the filtering Error.prepareStackTrace. Must run before the realm is frozen. */
@@ -60,6 +62,11 @@ export function installErrors(): Errors {
       const origin = originOf(thrown);
       const error = headline(thrown).slice(0, describedUnitsMax);
       return origin ? { error, line: origin.line, column: origin.column } : { error };
+    },
+    standIn({ line, column = 1 }) {
+      const error = new Error();
+      if (line !== undefined) origins.set(error, { line, column, waited: false });
+      return error;
     },
     calledFrom(error) {
       const origin = originOf(error);

@@ -3,9 +3,9 @@
  * judge built. So no guest value is ever copied out, and a later microtask cannot change the reply.
  */
 import type { Facade, Transport } from '../../../contract/guest-protocol.ts';
-import type { Guest, JudgeSession, LocatedRemark, Suite } from '../../../contract/judge-session.ts';
+import type { CrashSite, Guest, JudgeSession, LocatedRemark, Suite } from '../../../contract/judge-session.ts';
 import type { Exhausted } from '../outcome.ts';
-import { goOn, type RealmCommand, type RealmReply, waiting } from '../realm-protocol.ts';
+import { goOn, type RealmCommand, type RealmReply, rejected, waiting } from '../realm-protocol.ts';
 import { furnish } from './furnish.ts';
 import { createGuest, createWarmGuest, textsOf, wrongKind } from './guest.ts';
 import { harden } from './harden.ts';
@@ -38,6 +38,8 @@ export function openRealm(
   let memoryMib = 0;
   let alarm: OwnRealm['alarm'] | undefined;
 
+  let escaped: CrashSite | undefined;
+
   const remarks = (): LocatedRemark[] => [
     ...platform.remarks(),
     ...(transport?.remarks?.() ?? []),
@@ -47,7 +49,13 @@ export function openRealm(
   /** Every execution begins with `reseed`, those that shrink a counterexample too. */
   const counting = (counted: Guest): Guest => ({
     ...counted,
+    escaped() {
+      const site = escaped;
+      escaped = undefined;
+      return site && { error: site.error, thrown: errors.standIn(site) };
+    },
     reseed(seed) {
+      escaped = undefined;
       if (begun) begun[0]! += 1;
       counted.reseed(seed);
     },
@@ -119,15 +127,23 @@ export function openRealm(
   const outOfMemory = (): Exhausted => ({ kind: 'exhausted', resource: 'memory', limit: memoryMib });
 
   let answering: Generator<void, RealmReply> | undefined;
+  let isWaiting = false;
   return (command, submission, counter) => {
+    const goesOn = command === goOn || command.startsWith(rejected);
+    if (goesOn && command !== goOn) {
+      if (!isWaiting || !suite.hearsRejections) return rejected;
+      escaped = JSON.parse(command.slice(rejected.length)) as CrashSite;
+    }
     if (counter) begun = new Int32Array(counter);
     let reply: RealmReply;
     try {
-      if (command !== goOn) answering = answer(JSON.parse(command) as RealmCommand, submission);
+      if (!goesOn) answering = answer(JSON.parse(command) as RealmCommand, submission);
       const step = answering!.next();
-      if (!step.done && !allocation.failed() && !transport?.collapse()) return waiting;
+      isWaiting = !step.done && !allocation.failed() && !transport?.collapse();
+      if (isWaiting) return waiting;
       reply = step.done ? step.value : outOfMemory();
     } catch (thrown) {
+      isWaiting = false;
       reply = { kind: 'crashed', ...(transport && guest ? guest : errors).describe(thrown) };
     }
     if (reply.kind !== 'printed') reply = transport?.collapse() ?? (allocation.failed() ? outOfMemory() : reply);
