@@ -1,0 +1,26 @@
+/** What a world's processes and lines stand on: its clock, its record, and the code that it runs. */
+import type { Sights } from '../../../contract/judge-session.ts';
+import type { History } from './history.ts';
+import type { Types } from './service.ts';
+
+export interface Clock {
+  /** Whole virtual milliseconds. */
+  readonly now: number;
+  /** Actions that are due at the same time run in the order in which they were given. */
+  at(time: number, action: () => void): void;
+}
+
+/** The part of the kit's `Subject` that a world needs. */
+export interface Programs {
+  readonly Error: ErrorConstructor;
+  readonly sights: Sights | null;
+  crash(thrown: unknown): Error;
+  misuse(message: string, by: unknown): Error;
+  escaped(): { error: string; thrown: unknown } | undefined;
+  printed(): string;
+}
+
+export interface Ground<T extends Types> extends Clock {
+  readonly history: History<T>;
+  readonly programs: Programs;
+}
