@@ -2,7 +2,7 @@
  * The map of docs/architecture.md as rules: an import that no line allows is refused. Rules name folders and kinds of
  * file, never a single file. If two callers need one function, move it to a floor that both stand on.
  */
-const kata = '^content/(katas|examples)/[^/]+/';
+const kata = '^content/(katas|families|examples)/[^/]+/';
 
 // The floors, from the ground up.
 const contract = '^contract/';
@@ -14,10 +14,12 @@ const guest = '^grader/guest/';
 const sandbox = '^grader/sandbox/';
 const judge = '^grader/[^/]+$';
 const suite = `${kata}suite/`;
+/** What a kata's programs run in. It holds no secret, so it knows no rule and only the schedule that Run shows. */
+const world = `${kata}world/`;
 const facade = `${kata}facade/`;
 /** What a page may know of the katas. */
 const publicContent =
-  '^content/(?!testing/|spotting/|solution-files/|[^/]+/[^/]+-key[.]|(katas|examples)/[^/]+/((suite|facade|solutions|mutants|keys|samples|testing)/|[^/]*-key[.]))';
+  '^content/(?!testing/|spotting/|solution-files/|[^/]+/[^/]+-key[.]|(katas|families|examples)/[^/]+/((suite|world|facade|solutions|mutants|keys|samples|testing)/|[^/]*-key[.]))';
 /** What prose and stories are judged by. Only the server reads them, and its policy says who sees them and when. */
 const keys = '^content/(spotting/|[^/]+/[^/]+-key[.]ts$|(katas|examples)/[^/]+/(keys/|[^/]+-key[.]ts$))';
 const solutionFiles = '^content/solution-files/';
@@ -91,7 +93,8 @@ export default {
     may(judge, contract, sandbox),
     core(sandbox, judge),
 
-    may(suite, contract, sim, check, kit, `${kata}[^/]+[.]d[.]ts$`),
+    may(world, contract, sim, check, kit, '^content/words/', `${kata}[^/]+[.]d[.]ts$`),
+    may(suite, contract, sim, check, kit, world, '^content/words/', `${kata}[^/]+[.]d[.]ts$`),
     packages(suite, '@noble/hashes'),
     // A static check runs outside the isolate: it may parse, and counts lines as the editor does.
     packages(`${suite}static/`, 'libpg-query'),

@@ -1,0 +1,75 @@
+/** Builds a variant's suite from the rules and schedules that all elections share, and its own. */
+import { scenario } from '../../../../grader/kit/scenario.ts';
+import { defineSuite, type KitSuite } from '../../../../grader/kit/suite.ts';
+import type { Coordination, ElectionTypes } from '../world/coordination.ts';
+import { playElection } from '../world/play.ts';
+import type { Schedule } from '../world/schedule.ts';
+import { traceOf } from '../world/trace.ts';
+import { shown, visible } from '../world/visible.ts';
+import type { Books } from './book-entries.ts';
+import { booksOf } from './books.ts';
+import * as directed from './directed.ts';
+import { handlesErrors, onlyItsOwn, sensiblePace } from './rules/conduct.ts';
+import * as leading from './rules/leading.ts';
+import { noLitter, stops } from './rules/leaving.ts';
+import type { Rule } from './rules/rule.ts';
+import * as succession from './rules/succession.ts';
+import { asData, fromData } from './schedule-data.ts';
+import { seededSchedule } from './seeded.ts';
+import { smallerSchedules } from './smaller.ts';
+import { toldOf } from './told.ts';
+
+export interface Variant {
+  on: Coordination<ElectionTypes>;
+  /** The name of the call that keeps a hold alive, and of all calls that a seeded trouble may aim at. */
+  renewal: string;
+  calls: readonly string[];
+  /** Its own rules: those whose breach explains other violations, and the rest. */
+  causes: readonly Rule[];
+  others: readonly Rule[];
+  /** For the faults that only this service has. */
+  directed: readonly Schedule[];
+}
+
+export function electionSuite(variant: Variant): KitSuite {
+  const { on, renewal } = variant;
+  /** Worst first, and causes before their consequences. */
+  const rules = [
+    ...[handlesErrors, ...variant.causes, onlyItsOwn],
+    ...[leading.leadsWithAClaim, leading.stepsDownInTime, leading.followsBeforeItLetsGo],
+    ...[leading.oneLeader, leading.tokensRise, leading.leadOnce, stops, noLitter, sensiblePace],
+    ...[succession.keepsLeading, succession.handsOver, succession.takesOver, succession.aLeaderOnceFaultsStop],
+    ...variant.others,
+  ];
+  const play = (id: string, title: string, schedules: readonly Schedule[], share = 0) =>
+    scenario<Schedule, Books>({
+      ...{ id, title, directed: schedules, share, invariants: rules, asData, fromData },
+      seeded: (random) => seededSchedule(random, variant.calls),
+      *play(schedule, subject, log) {
+        return booksOf(yield* playElection(on, schedule, subject, log));
+      },
+      smaller: smallerSchedules,
+      trace: ({ election }) => traceOf(election),
+      told: toldOf,
+      typical: share > 0 ? [shown] : [],
+    });
+  return defineSuite({
+    exports: { Candidate: 'class' },
+    instead: { 'to wait': 'environment.sleep', 'the time': 'environment.now()', chance: 'environment.random()' },
+    hearsRejections: true,
+    scenarios: [
+      play('calm', 'Nothing goes wrong', directed.calm),
+      play('departures', 'A node stops, crashes or restarts', directed.departures),
+      play('late-answers', 'Each answer comes late', directed.lateAnswers(renewal)),
+      play('pauses', 'A node is paused', directed.pauses),
+      play('cuts', 'A node is cut off', directed.cuts),
+      play('lost-calls', 'Each call or its answer is lost', directed.lostCalls(renewal)),
+      play('blows', 'A node is struck at each await', directed.blowsAtEveryAwait),
+      play('own', `What only ${on.words.service} does`, variant.directed),
+      play('seeded', 'Anything, in any order', [], 1),
+    ],
+    eventsPerSchedule: 1_500,
+    invariants: rules,
+    visible: (subject) => visible(on, subject),
+  });
+}

@@ -1,0 +1,74 @@
+/** What an election needs to know about a coordination service. Each variant's world defines one. */
+import type { Process } from '../../../../grader/sim/service/process.ts';
+import type { ServiceOf, Types } from '../../../../grader/sim/service/service.ts';
+import type { World } from '../../../../grader/sim/service/world.ts';
+import type { Schedule } from './schedule.ts';
+
+export type Deed = { kind: 'lead'; token: number } | { kind: 'follow' } | { kind: 'stopped' };
+
+/** The work that a leader leads reaches the fenced resource, which refuses a token below the greatest it has seen. */
+export interface Write {
+  kind: 'write';
+  client: number;
+  token: number;
+  refused: boolean;
+  greatest: number;
+}
+
+/** The time by which a node should have done something. Only a broken rule adds one, after all other events. */
+export interface Deadline {
+  kind: 'deadline';
+  client: number;
+}
+
+/** A variant extends this with its service's four types. */
+export interface ElectionTypes extends Types {
+  deed: Deed;
+  aside: Write | Deadline;
+}
+
+/** A lease or a session. */
+export interface Hold {
+  id: string;
+  /** The client that made it, or `outsider`. */
+  owner: number;
+  /** When the service last heard of it. It lasts for at least `ms` from then. */
+  renewedAt: number;
+  ms: number;
+}
+
+/** A key or a znode. */
+export interface Claim {
+  name: string;
+  /** The client that wrote it last, or `outsider`. ZooKeeper's election node is always an outsider's. */
+  maker: number;
+  /** The id of the hold with which it ends. */
+  hold: string | null;
+  /** Changes with every write to it, and if it is made again. */
+  revision: number;
+  /** Whether it lies where a candidate's claims belong. */
+  inElection: boolean;
+}
+
+export interface Holdings {
+  holds: readonly Hold[];
+  claims: readonly Claim[];
+}
+
+export interface Coordination<T extends ElectionTypes> {
+  /** For sentences: "etcd", "lease" and "key". */
+  words: { service: string; hold: string; claim: string };
+  service: ServiceOf<T>;
+  /** Revisions and counters start anywhere, by the schedule's seed. Neighbours have their own entries. */
+  initial(schedule: Schedule): T['state'];
+  /** The members of `Environment` that only this variant has. */
+  equip(world: World<T>, process: Process<T>, schedule: Schedule): object;
+  /** What neighbours do to the service at a `traffic` or `compaction` fault. Nothing, if it has no such thing. */
+  intrusion(kind: 'traffic' | 'compaction', nth: number): readonly T['call'][];
+  holdings(state: T['state']): Holdings;
+  /**
+   * The hold that an answer proves alive, and for how long, counted from when its call was sent. Without this, the client
+   * library renews holds unseen, so a leader is safe for as long as the service must keep its hold.
+   */
+  provenBy?(answer: T['answer']): { hold: string; ms: number } | undefined;
+}

@@ -1,0 +1,97 @@
+/** Plays one election on a coordination service. It checks no rule. */
+import type { Steps } from '../../../../grader/check/steps.ts';
+import type { Log } from '../../../../grader/kit/log.ts';
+import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
+import type { Happening, History, Turn } from '../../../../grader/sim/service/history.ts';
+import type { Conditions } from '../../../../grader/sim/service/network.ts';
+import { World } from '../../../../grader/sim/service/world.ts';
+import type { Coordination, ElectionTypes } from './coordination.ts';
+import { watchForTheEnd } from './ending.ts';
+import { Nodes } from './nodes.ts';
+import type { Fault, Schedule, Trouble } from './schedule.ts';
+import { traceOf } from './trace.ts';
+
+export interface Election<T extends ElectionTypes = ElectionTypes> extends History<T> {
+  on: Coordination<T>;
+  schedule: Schedule;
+}
+
+/** Throws a `Crash`, with the trace so far, if the module does not load or a call is misused. */
+export function* playElection(
+  on: Coordination<ElectionTypes>,
+  schedule: Schedule,
+  subject: Subject,
+  log: Log,
+): Steps<Election> {
+  const { seed, latencyMs } = schedule;
+  const world: World<ElectionTypes> = new World({
+    ...{ seed, latencyMs, service: on.service, state: on.initial(schedule), programs: subject },
+    fateOf: (client, name, routine) => fateOf(client, name, routine),
+    afterTurn(turn) {
+      logTurn(turn, log);
+      nodes.afterTurn(turn);
+    },
+  });
+  const nodes = new Nodes(world, on, schedule, subject);
+
+  let intrusions = 0;
+  const inflict = (fault: Fault): void => {
+    if (!('who' in fault)) return on.intrusion(fault.kind, intrusions++).forEach((call) => world.intrude(call));
+    const node = nodes.find(fault.who);
+    if (node) nodes.strike(node, fault);
+  };
+
+  /** By trouble: how many messages it has still to let pass. */
+  const toPass = schedule.troubles.map(({ nth }) => nth);
+  const fateOf: Conditions['fateOf'] = (client, name, routine) => {
+    if (world.now > schedule.lastsMs) return undefined;
+    let struck: Trouble | undefined;
+    for (const [index, trouble] of schedule.troubles.entries()) {
+      const { at, who, call } = trouble;
+      if (toPass[index]! < 0 || world.now < at || (call === 'any' ? routine : call !== name)) continue;
+      if (nodes.find(who)?.process.life.client === client && toPass[index]!-- === 0) struck ??= trouble;
+    }
+    if (!struck) return undefined;
+    const { kind, ms, blow } = struck;
+    const fault = blow && (blow.kind === 'compaction' ? { ...blow, at: 0 } : { ...blow, at: 0, who: client });
+    return { kind, ms, meanwhile: fault && (() => inflict(fault)) };
+  };
+
+  for (const [client, at] of schedule.starts.entries()) world.at(at, () => nodes.start(client));
+  for (const fault of schedule.faults) world.at(fault.at, () => inflict(fault));
+  watchForTheEnd(world, nodes, schedule);
+
+  const election = { ...world.history, on, schedule };
+  try {
+    yield* world.run();
+  } catch (error) {
+    if (error instanceof Crash) error.trace = traceOf(election);
+    throw error;
+  }
+  for (const event of election.events) logOther(event, log);
+  return election;
+}
+
+const deedCodes = { request: 1, rejected: 2, told: 3, escaped: 4, lead: 5, follow: 6, stopped: 7 };
+
+function logTurn({ at, life, message, deeds }: Turn<ElectionTypes>, log: Log): void {
+  log.event(at, life.client, message?.id ?? -1);
+  for (const deed of deeds) log.answer(deedCodes[deed.kind], deed.kind === 'lead' ? Math.trunc(deed.token) : 0);
+}
+
+const coverage: Partial<Record<Happening<ElectionTypes>['kind'], string>> = {
+  expired: 'Expiries',
+  lost: 'Messages lost',
+  crash: 'Crashes',
+  pause: 'Pauses',
+  cut: 'Nodes cut off',
+};
+
+const isRefusal = (aside: ElectionTypes['aside']): boolean => aside.kind === 'write' && aside.refused;
+
+function logOther(event: Happening<ElectionTypes>, log: Log): void {
+  if (event.kind === 'turn') return;
+  log.event(event.at, event.kind === 'applied' ? (event.message?.id ?? -1) : -2);
+  const counted = event.kind === 'aside' ? isRefusal(event.aside) && 'Stale writes refused' : coverage[event.kind];
+  if (counted) log.reached(counted);
+}

@@ -1,0 +1,54 @@
+/** The decisions that determine one election. All times are whole virtual milliseconds. */
+import type { Direction } from '../../../../grader/sim/service/history.ts';
+import type { Fate } from '../../../../grader/sim/service/network.ts';
+
+/** A node's index, or the node that leads at the time. */
+export type Who = number | 'leader';
+
+/** What befalls a node. */
+export type Blow =
+  /** It restarts after `ms`, if that is given. */
+  | { kind: 'crash'; ms?: number }
+  | { kind: 'pause'; ms: number }
+  /** The node learns of each lost line after `noticeMs`: at once if it is refused, late if its calls hang. */
+  | { kind: 'cut'; ms: number; direction: Direction; noticeMs: number }
+  | { kind: 'stop' };
+
+export type Fault = { at: number } & ((Blow & { who: Who }) | { kind: 'traffic' | 'compaction' });
+
+/** Strikes one message: the `nth` (from 0) of that name which concerns `who`, from `at` on. */
+export interface Trouble {
+  at: number;
+  who: Who;
+  /** A call's name, `notice`, or `any` for all but notices and routine calls. */
+  call: string;
+  nth: number;
+  kind: Fate['kind'];
+  ms: number;
+  /** Follows once the service has carried the call out, while the answer is on its way. */
+  blow?: Blow | { kind: 'compaction' };
+}
+
+export interface Schedule {
+  seed: number;
+  /** When each node starts. */
+  starts: readonly number[];
+  /** The lease's time to live, or the session's timeout. Whole seconds, from 2. */
+  ttlMs: number;
+  latencyMs: readonly [number, number];
+  /** Whether the service has never seen this election: ZooKeeper then lacks its node. */
+  fresh: boolean;
+  faults: readonly Fault[];
+  troubles: readonly Trouble[];
+  /** No trouble strikes after this, and the election lasts at least until then. */
+  lastsMs: number;
+  /** Whether each leader is then stopped in turn, which shows that every node can still win. */
+  drains: boolean;
+}
+
+/** The election's name in every execution. */
+export const election = 'jobs';
+
+/** "A" for the first node. Its `id` is `node-a`. */
+export const letterOf = (node: number): string => String.fromCharCode(65 + node);
+export const idOf = (node: number): string => `node-${letterOf(node).toLowerCase()}`;

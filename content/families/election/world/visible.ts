@@ -1,0 +1,32 @@
+/** What Run shows: a leader that is paused beyond its lease, a takeover, and a stop. Nothing is judged. */
+import type { RunResult } from '../../../../contract/judge-session.ts';
+import type { Steps } from '../../../../grader/check/steps.ts';
+import { silent } from '../../../../grader/kit/log.ts';
+import type { Subject } from '../../../../grader/kit/subject.ts';
+import { duration } from '../../../words/moment.ts';
+import type { Coordination, ElectionTypes } from './coordination.ts';
+import { playElection } from './play.ts';
+import { letterOf, type Schedule } from './schedule.ts';
+import { traceOf } from './trace.ts';
+
+export const shown: Schedule = {
+  ...{ seed: 1, starts: [0, 400], ttlMs: 3_000, latencyMs: [20, 20], fresh: false },
+  faults: [
+    { kind: 'pause', at: 1_500, who: 'leader', ms: 4_500 },
+    { kind: 'stop', at: 8_000, who: 'leader' },
+  ],
+  ...{ troubles: [], lastsMs: 8_000, drains: false },
+};
+
+export function* visible(on: Coordination<ElectionTypes>, subject: Subject): Steps<RunResult> {
+  const election = yield* playElection(on, shown, subject, silent);
+  const turns = election.events.filter((event) => event.kind === 'turn');
+  const complaints = turns.flatMap(({ life, at, deeds }) =>
+    deeds
+      .filter((deed) => deed.kind === 'escaped')
+      .map(({ error }) => `An error ended node ${letterOf(life.client)} at ${duration(at)}. ${error}`),
+  );
+  const led = turns.some(({ deeds }) => deeds.some(({ kind }) => kind === 'lead'));
+  if (!led && complaints.length === 0) complaints.push('No node ever called lead().');
+  return { kind: 'ran', trace: traceOf(election), complaints };
+}
