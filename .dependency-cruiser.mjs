@@ -19,9 +19,10 @@ const world = `${kata}world/`;
 const facade = `${kata}facade/`;
 /** What a page may know of the katas. */
 const publicContent =
-  '^content/(?!testing/|spotting/|solution-files/|[^/]+/[^/]+-key[.]|(katas|families|examples)/[^/]+/((suite|world|facade|solutions|mutants|keys|samples|testing)/|[^/]*-key[.]))';
+  '^content/(?!testing/|spotting/|(generated|katas/[^/]+)/wild[.]ts$|solution-files/|[^/]+/[^/]+-key[.]|(katas|families|examples)/[^/]+/((suite|world|facade|solutions|mutants|keys|samples|testing)/|[^/]*-key[.]))';
 /** What prose and stories are judged by. Only the server reads them, and its policy says who sees them and when. */
-const keys = '^content/(spotting/|[^/]+/[^/]+-key[.]ts$|(katas|examples)/[^/]+/(keys/|[^/]+-key[.]ts$))';
+const keys =
+  '^content/(spotting/|(generated|katas/[^/]+)/wild[.]ts$|[^/]+/[^/]+-key[.]ts$|(katas|examples)/[^/]+/(keys/|[^/]+-key[.]ts$))';
 const solutionFiles = '^content/solution-files/';
 const samples = `${kata}samples/`;
 const records = '^records/';
