@@ -115,8 +115,8 @@ test('the sandbox has the globals that the manual promises, and lacks those it w
   );
 });
 
-test('the katas of the completion standard are listed with their time limits and schedules', () => {
-  const katas = catalogue.filter(({ slug }) => standard.some((requirement) => requirement.katas.includes(slug)));
+test('the required katas and their variants are listed with their time limits and schedules', () => {
+  const katas = catalogue.filter(({ required, variantOf }) => required || variantOf !== undefined);
   const [limits, counts] = [pairsOf('docs/learning.md', 'The katas'), pairsOf('docs/judge.md', 'Schedules')];
   expect(katas.map(({ slug }) => [slug, limits[slug], counts[slug] ?? '0'])).toEqual(
     katas.map(({ slug, limitMinutes, schedules }) => [slug, `${limitMinutes} min`, schedules.toLocaleString('en-GB')]),
