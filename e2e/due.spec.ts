@@ -77,6 +77,15 @@ test('what was due yesterday is late for the learner and in the matrix, and can 
   await page.goto(`/cohorts/${cohortId}`);
   await page.getByRole('button', { name: 'Late 1' }).click();
   await expect(page.getByRole('row', { name: /Ada Learner/ })).toContainText('not met, late');
+
+  await database.assignment.create({ data: { cohortId, kata: 'election-on-etcd', due: `${yesterday}T12:00` } });
+  await learner.goto('/');
+  const variants = learner.getByRole('list', { name: 'Variants of Raft leader election' }).getByRole('listitem');
+  await expect(variants).toHaveText([/^Leader election on etcd.*Late/, /^Leader election on ZooKeeper(?!.*Late)/]);
+  await page.reload();
+  await page.getByRole('button', { name: 'Variants' }).click();
+  await expect(page.getByRole('columnheader', { name: 'etcd' })).toContainText('due');
+  await expect(page.getByRole('row', { name: /Ada Learner/ })).toContainText('not passed in time, late');
   await context.close();
 });
 

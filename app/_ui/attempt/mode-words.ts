@@ -16,8 +16,9 @@ export interface Offer {
   line: string;
 }
 
-export function codingOffers(kata: Pick<Kata, 'fromMemory' | 'required'>): Offer[] {
-  const counts = kata.required ? 'A pass within the limit counts.' : 'This kata is optional.';
+export function codingOffers(kata: Pick<Kata, 'fromMemory' | 'required' | 'variantOf'>): Offer[] {
+  const optional = kata.variantOf ? 'A pass within the limit counts towards Fluent.' : 'This kata is optional.';
+  const counts = kata.required ? 'A pass within the limit counts.' : optional;
   const bare = 'Signatures, but no prompt, hints, earlier work or pasting.';
   return [
     {

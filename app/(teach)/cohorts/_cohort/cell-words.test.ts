@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { BoardCell } from '../../../_server/cohort/board.ts';
-import { agoText, cellWords } from './cell-words.ts';
+import { columnsIn } from './board-view.ts';
+import { agoText, cellWords, lineWords } from './cell-words.ts';
 
 const words = (cell: Partial<BoardCell>) =>
   cellWords({ state: 'open', have: 0, need: 2, bestMs: null, tries: 0, stages: null, pasted: false, ...cell });
@@ -44,4 +45,13 @@ it('says roughly when somebody was last seen', () => {
   const ago = (minutes: number) => agoText(0, minutes * 60_000);
   expect([1, 12, 60, 23 * 60, 24 * 60, 9 * 24 * 60].map(ago)).toEqual(['now', '12 min', '1 h', '23 h', '1 d', '9 d']);
   expect(agoText(null, 0)).toBe('');
+});
+
+it('a phone’s line gives a variant’s time or tries, which its ring cannot show', () => {
+  const cell: BoardCell = { state: 'open', have: 0, need: 1, bestMs: null, tries: 0, stages: null, pasted: false };
+  const cells: BoardCell[] = [cell, { ...cell, tries: 3 }, { ...cell, state: 'met', have: 1, bestMs: 664_000 }];
+  const [[etcd], [clocks]] = [columnsIn('variants'), columnsIn('standard')];
+  expect(cells.map((one) => lineWords(one, etcd!))).toEqual(['', ', etcd: 3 tries', ', etcd: 11:04']);
+  expect(cells.map((one) => lineWords(one, clocks!))).toEqual(['', '', '']);
+  expect(lineWords({ ...cell, stages: '2 of 4' }, clocks!)).toBe(', Clocks at 2 of 4 stages');
 });

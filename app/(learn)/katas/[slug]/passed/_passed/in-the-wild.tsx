@@ -28,11 +28,11 @@ async function Rule({ rule, mistakes, pass }: RuleInTheWild & Pick<Passed, 'pass
       <h3 className="text-14">
         <WithCode>{title}</WithCode>
       </h3>
-      <ul className="grid max-w-[90ch] gap-1.5 text-13">
+      <ul className="grid gap-1.5 text-13">
         {mistakes.map(({ what, where, url }) => (
           <li key={url}>
             <WithCode>{what}</WithCode>{' '}
-            <a href={url} target="_blank" rel="noopener noreferrer">
+            <a className="whitespace-nowrap" href={url} target="_blank" rel="noopener noreferrer">
               {where}
             </a>
           </li>
