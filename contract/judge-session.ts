@@ -108,7 +108,8 @@ export type SessionResult = Tally &
     /** The suite's evidence for the static checks. */
     texts?: Record<string, string>;
   } & (
-    { kind: 'explored'; violations: LocatedViolation[]; sample: Trace; bonus: string[]; rules?: RuleResult[] } | Crash
+    | { kind: 'explored'; violations: LocatedViolation[]; sample: Trace; bonus: string[]; rules?: RuleResult[] }
+    | Crash
   );
 
 export type RunResult = Staged &

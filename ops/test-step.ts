@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { constants, setPriority } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { isProgress, tellProgress } from './progress.ts';
@@ -21,6 +22,8 @@ export interface Step {
   env?: Record<string, string>;
   /** The step reports its own progress (ops/progress.ts). */
   tellsProgress?: boolean;
+  /** The step runs at the lowest priority, and so mostly when a core would be idle. */
+  yields?: boolean;
   /** Ends it early. */
   signal?: AbortSignal;
 }
@@ -30,7 +33,7 @@ export interface Step {
  * the rest of its output.
  */
 export async function runStep(step: Step, log: (line: string) => void): Promise<void> {
-  const { name, command, args, env, tellsProgress = false, signal } = step;
+  const { name, command, args, env, tellsProgress = false, yields = false, signal } = step;
   const began = performance.now();
   const seconds = () => ((performance.now() - began) / 1000).toFixed(1);
   const child = spawn(command, args, {
@@ -39,7 +42,9 @@ export async function runStep(step: Step, log: (line: string) => void): Promise<
     stdio: ['ignore', 'pipe', 'pipe'],
     signal,
   });
-  const stopTelling = tellsProgress ? () => undefined : tellProgress(() => `${name}, ${seconds()} s`, log);
+  if (yields && child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_LOW);
+  // The other steps' progress is enough while this one waits for its turn.
+  const stopTelling = tellsProgress || yields ? () => undefined : tellProgress(() => `${name}, ${seconds()} s`, log);
   const output: string[] = [];
   createInterface(child.stdout).on('line', (line) => output.push(line));
   createInterface(child.stderr).on('line', (line) => (isProgress(line) ? log(line) : output.push(line)));

@@ -1,6 +1,6 @@
 /**
- * `npm test` runs this once everything is installed. The static checks run beside the build and then beside the unit
- * tests, so that no core waits. The browser tests follow. A failed step stops only the steps that need it.
+ * `npm test` runs this once everything is installed. The unit tests run beside the build, and the browser tests follow.
+ * The static checks fill the moments in which a core would wait. A failed step stops only the steps that need it.
  *
  * `npm run test:full` adds `--full`, which turns on the sweeps (contract/testing/depth.ts). Other arguments choose test
  * files by path.
@@ -71,13 +71,13 @@ function unexpected(error: unknown): StepFailure {
 async function checks(): Promise<void> {
   const cruised = [...folders, 'instrumentation-client.ts'];
   for (const check of [
-    script('types and lint', 'ops/check-code.ts'),
+    tool('types and lint', 'oxlint'),
     script('Python’s types, lint and format', 'ops/check-python.ts'),
-    script('format', 'node_modules/.bin/prettier', '--check', '--log-level', 'warn', '.'),
+    tool('format', 'oxfmt', '--check'),
     script('dependency rules', 'node_modules/.bin/depcruise', '--config', '.dependency-cruiser.mjs', ...cruised),
     script('unused code', 'node_modules/.bin/knip', '--no-config-hints'),
   ])
-    if (!(await holds(() => runStep(check, log)))) total.failed += 1;
+    if (!(await holds(() => runStep({ ...check, yields: true }, log)))) total.failed += 1;
 }
 
 async function build(): Promise<void> {
@@ -127,10 +127,14 @@ async function python(): Promise<void> {
 
 async function everything(): Promise<void> {
   const building = holds(build);
-  const prepared = Promise.all([building, python()]);
-  const [built] = await Promise.all([building, checks(), prepared.then(() => unitTests())]);
-  if (built) await browserTests();
-  else total.failed += 1;
+  const tests = async (): Promise<void> => {
+    await python();
+    await unitTests();
+    if (await building) await browserTests();
+    else total.failed += 1;
+  };
+  // The build rewrites files that the type check reads.
+  await Promise.all([tests(), building.then(checks)]);
 }
 
 async function part({ unit, browser }: { unit: string[]; browser: string[] }): Promise<void> {

@@ -21,7 +21,8 @@ export interface JobInput extends JudgingJob {
 }
 
 export type Finished =
-  { kind: 'submission'; id: string; verdict: Verdict } | { kind: 'run'; id: string; report: RunOutcome };
+  | { kind: 'submission'; id: string; verdict: Verdict }
+  | { kind: 'run'; id: string; report: RunOutcome };
 
 export interface Records {
   /** Marks the job's row as being judged by this worker. Returns null if the row is already done or was swept. */

@@ -36,7 +36,8 @@ export const marksSchema = z.record(z.string().max(100), markSchema);
 export type Marks = z.infer<typeof marksSchema>;
 
 export type Assessment =
-  { kind: 'unfinished'; unmarked: string[] } | { kind: 'assessed'; outcome: 'accepted' | 'returned' };
+  | { kind: 'unfinished'; unmarked: string[] }
+  | { kind: 'assessed'; outcome: 'accepted' | 'returned' };
 
 /**
  * Turns a writer's marks of their own prose into an outcome. No one supervises them, so the rule is strict: every line

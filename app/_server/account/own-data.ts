@@ -7,7 +7,8 @@ import type { Actor } from './actor.ts';
 import { ownRecords } from './own-records.ts';
 
 export type OwnData =
-  { kind: 'file'; body: ReadableStream<Uint8Array> } | { kind: 'refused'; status: 409 | 429; message: string };
+  | { kind: 'file'; body: ReadableStream<Uint8Array> }
+  | { kind: 'refused'; status: 409 | 429; message: string };
 
 /**
  * Why the download is unavailable for now, or null. The file would hold the old work that an attempt from memory hides.

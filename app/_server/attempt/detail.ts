@@ -87,7 +87,8 @@ export async function attemptDetail(row: Attempt): Promise<AttemptDetail> {
 
 type StoredDraft = Pick<Draft, keyof DraftDetail>;
 type Parts = { grants: { minutes: number; by: string; at: string }[]; hintsOpened: number[] } & (
-  StoredDraft | { revision: null }
+  | StoredDraft
+  | { revision: null }
 );
 
 /** An attempt's grants, opened hints and newest draft. Prisma's `include` would send a statement for each. */

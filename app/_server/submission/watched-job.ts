@@ -13,7 +13,8 @@ import { runState, type RunRow } from './state.ts';
 export type JobState = SubmissionState | RunState;
 
 type Row = { accountId: string; createdAt: Date; hidingAttempt: string | null; hiddenSince: Date | null } & (
-  ({ kind: 'submission'; attemptId: string } & ShownRow) | ({ kind: 'run' } & RunRow)
+  | ({ kind: 'submission'; attemptId: string } & ShownRow)
+  | ({ kind: 'run' } & RunRow)
 );
 
 const tables = {

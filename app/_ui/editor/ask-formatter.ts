@@ -4,7 +4,9 @@ import { createWorker, filesOf } from './editor-files.ts';
 
 /** `counted` and `name` are the function whose length the judge limits. Only Ruff answers `check`. */
 export type FormatterQuestion = { source: string; language: Language } & (
-  { kind: 'format'; counted: string | null } | { kind: 'count'; name: string } | { kind: 'check' }
+  | { kind: 'format'; counted: string | null }
+  | { kind: 'count'; name: string }
+  | { kind: 'check' }
 );
 
 export interface FormatterReply {

@@ -137,4 +137,7 @@ export interface Observer<M, D> {
 }
 
 export type Ending =
-  { kind: 'ended' } | { kind: 'stopped' } | { kind: 'threw'; thrown: unknown } | ({ kind: 'misused' } & Misused);
+  | { kind: 'ended' }
+  | { kind: 'stopped' }
+  | { kind: 'threw'; thrown: unknown }
+  | ({ kind: 'misused' } & Misused);

@@ -7,7 +7,8 @@ import { causeWords } from './cause-words.ts';
 import { spanWords } from './figure-words.ts';
 
 export type WarningWords = { title: string; detail: string } & (
-  { fix: string; command?: string } | { link: string; href: string }
+  | { fix: string; command?: string }
+  | { link: string; href: string }
 );
 
 const freeSpace = 'Free up space, or move to a larger disk. Old backups in BACKUP_DIR are often the largest files.';

@@ -24,7 +24,8 @@ export interface Move extends Charge {
 }
 
 export type ChargeOutcome =
-  { kind: 'charged'; charge: Charge } | { kind: 'refused'; code: 'KEY_REUSED' | 'CARD_DECLINED' };
+  | { kind: 'charged'; charge: Charge }
+  | { kind: 'refused'; code: 'KEY_REUSED' | 'CARD_DECLINED' };
 
 export interface Processor {
   readonly ledger: readonly Move[];
