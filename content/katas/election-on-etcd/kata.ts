@@ -8,7 +8,7 @@ export const kata: Kata = {
   summary: 'Lead while you hold a lease, and step down before it runs out.',
   limitMinutes: 30,
   languages: ['typescript', 'javascript'],
-  status: 'coming',
+  status: 'open',
   source: 'etcd’s API reference: leases, transactions and watches',
   schedules: 600,
   concepts: ['timing-models', 'failure-detectors', 'leader-election', 'partitions'],

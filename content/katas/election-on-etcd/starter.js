@@ -1,0 +1,43 @@
+/** @import { Environment, LeaseID } from './election-on-etcd' */
+
+export class Candidate {
+  stopped = false;
+
+  /**
+   * Runs at the first start and after every crash.
+   * @param {Environment} environment
+   */
+  constructor(environment) {
+    this.env = environment;
+  }
+
+  async start() {
+    while (!this.stopped) {
+      try {
+        await this.campaign();
+      } catch {
+        // Any call to etcd can fail.
+      }
+      await this.env.sleep(500);
+    }
+  }
+
+  /** One try: get a lease and the key, and lead for as long as is safe. */
+  async campaign() {}
+
+  async stop() {
+    this.stopped = true;
+  }
+
+  /**
+   * Creates the key under the lease, unless the key exists.
+   * @param {string} key
+   * @param {LeaseID} lease
+   */
+  create(key, lease) {
+    return this.env.etcd.txn({
+      compare: [{ key, target: 'createRevision', result: '=', value: 0 }],
+      success: [{ type: 'put', key, value: this.env.id, lease }],
+    });
+  }
+}

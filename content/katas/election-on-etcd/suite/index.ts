@@ -1,0 +1,14 @@
+/** The suite for leader election on etcd: all that elections share, with etcd's own rule and schedules. */
+import { electionSuite } from '../../../families/election/suite/election-suite.ts';
+import { etcd } from '../world/etcd.ts';
+import { directed } from './directed.ts';
+import { everyKeyHasALease } from './rules.ts';
+
+export default electionSuite({
+  on: etcd,
+  renewal: 'leaseKeepAlive',
+  calls: ['leaseGrant', 'leaseKeepAlive', 'leaseRevoke', 'get', 'put', 'delete', 'txn', 'watch'],
+  causes: [everyKeyHasALease],
+  others: [],
+  directed,
+});

@@ -1,0 +1,32 @@
+/** The rule that only an election on etcd has. */
+import { finding } from '../../../../grader/check/finding.ts';
+import type { Books } from '../../../families/election/suite/book-entries.ts';
+import { Name, quoted, type Rule, when } from '../../../families/election/suite/rules/rule.ts';
+import type { Election } from '../../../families/election/world/play.ts';
+import { type EtcdTypes, noLease } from '../world/calls.ts';
+
+export const everyKeyHasALease: Rule = {
+  id: 'every-key-has-a-lease',
+  title: 'Every key has a lease',
+  explanation:
+    'A node that crashes cannot delete its key. Only a lease removes it then, and a key without one blocks the election for good. A put that names no lease also takes a key off the lease that it had.',
+  source: 'The contract: `put`',
+  reached: ({ stocks }) => stocks.some((stock) => stock.some(({ claims }) => claims.length > 0)),
+  check(books: Books) {
+    const { events } = books.election as Election<EtcdTypes>;
+    for (const [index, event] of events.entries()) {
+      if (event.kind !== 'applied' || !event.message || (event.call.name !== 'put' && event.call.name !== 'txn'))
+        continue;
+      const { life, sentIn, sentAt, request } = event.message;
+      const bare = event.state.entries.find(({ kv, maker }) => maker === life.client && kv.lease === noLease);
+      if (!bare) continue;
+      const sent = when({ event: sentIn, at: sentAt });
+      const applied = when({ event: index, at: event.at, by: request });
+      const key = quoted(bare.kv.key);
+      return bare.kv.version === 1
+        ? finding`${Name(life)} sent a put without a lease ${sent}. It created the key ${key} ${applied}, and nothing removes that key if the node crashes.`
+        : finding`${Name(life)} sent a put without a lease ${sent}. That took the key ${key} off its lease ${applied}, and nothing removes that key if the node crashes.`;
+    }
+    return null;
+  },
+};
