@@ -132,6 +132,7 @@ export function copyOf<Value>(value: Value): Value {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(copyOf) as Value;
   const copy = { ...value };
-  for (const key in copy) if (typeof copy[key] === 'object') copy[key] = copyOf(copy[key]);
+  for (const key of Object.keys(copy) as (keyof typeof copy)[])
+    if (typeof copy[key] === 'object') copy[key] = copyOf(copy[key]);
   return copy;
 }
