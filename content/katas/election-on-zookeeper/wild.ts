@@ -45,7 +45,13 @@ export const wild: readonly WildMistake[] = [
     url: 'https://github.com/zk-ruby/zk/issues/54',
   },
   {
-    rules: ['handles-errors', 'a-leader-once-faults-stop'],
+    rules: ['handles-errors'],
+    what: 'Curator’s `getLeader` threw to its caller if a node went between listing the children and reading it.',
+    where: 'CURATOR-358',
+    url: 'https://github.com/apache/curator/issues/878',
+  },
+  {
+    rules: ['a-leader-once-faults-stop'],
     what: 'If the parent node was missing after a reconnection, Curator’s `LeaderLatch` ignored the error and never rejoined the election.',
     where: 'CURATOR-724',
     url: 'https://github.com/apache/curator/issues/1239',
