@@ -8,7 +8,7 @@ export const kata: Kata = {
   summary: 'Queue up with ephemeral nodes, and lead only while your session lives.',
   limitMinutes: 30,
   languages: ['typescript', 'javascript'],
-  status: 'coming',
+  status: 'open',
   source: 'ZooKeeper’s programmer’s guide and its election recipe',
   schedules: 600,
   concepts: ['timing-models', 'failure-detectors', 'leader-election', 'partitions'],

@@ -1,0 +1,14 @@
+/** The hidden suite: the rules and schedules that all elections share, and ZooKeeper's own. */
+import { electionSuite } from '../../../families/election/suite/election-suite.ts';
+import { zooKeeper } from '../world/coordination.ts';
+import { directed } from './directed.ts';
+import { noHerd, onlyEphemeralChildren } from './rules.ts';
+
+export default electionSuite({
+  on: zooKeeper,
+  renewal: 'ping',
+  calls: ['connect', 'ping', 'setWatches', 'create', 'exists', 'getData', 'getChildren', 'delete', 'close'],
+  causes: [onlyEphemeralChildren],
+  others: [noHerd],
+  directed,
+});

@@ -1,0 +1,102 @@
+/** The rules that only an election on ZooKeeper has. */
+import { finding } from '../../../../grader/check/finding.ts';
+import type { Applied, Reply } from '../../../../grader/sim/service/history.ts';
+import type { Books, Moment } from '../../../families/election/suite/book-entries.ts';
+import { recentOutages } from '../../../families/election/suite/calm.ts';
+import { Name, name, quoted, type Rule, when } from '../../../families/election/suite/rules/rule.ts';
+import type { Election } from '../../../families/election/world/play.ts';
+import type { Server, ZooKeeperTypes } from '../world/calls.ts';
+import { electionPath } from '../world/coordination.ts';
+import { parentOf } from '../world/tree.ts';
+
+const electionIn = ({ election }: Books) => election as Election<ZooKeeperTypes>;
+
+export const onlyEphemeralChildren: Rule = {
+  id: 'only-ephemeral-children',
+  title: 'The election’s znode is persistent, and its children are ephemeral',
+  explanation:
+    'A persistent child outlives a node that crashes, and once it is first in line, nobody leads again. The parent is the other way round: it must outlive every session, and an ephemeral znode can have no children.',
+  source: 'ZooKeeper Recipes, “Leader Election”',
+  reached: ({ stocks }) => stocks.some((stock) => stock.some(({ claims }) => claims.length > 0)),
+  check(books) {
+    for (const [index, event] of electionIn(books).events.entries()) {
+      if (event.kind !== 'applied' || event.call.name !== 'create' || 'error' in event.answer || !event.message)
+        continue;
+      const [path, { mode }, { life, request }] = [event.answer.value as string, event.call, event.message];
+      const isEphemeral = mode.startsWith('EPHEMERAL');
+      const made = when({ event: index, at: event.at, by: request });
+      if (path === electionPath && isEphemeral)
+        return finding`${Name(life)} created ${quoted(path)} as \`${mode}\` ${made}, so no candidate can create a child of it.`;
+      if (parentOf(path) === electionPath && !isEphemeral)
+        return finding`${Name(life)} created ${quoted(path)} as \`${mode}\` ${made}, so it would stay if the node crashed.`;
+    }
+    return null;
+  },
+};
+
+const wokenMax = 2;
+
+/** A candidate's znode goes while nothing else is wrong. */
+interface Departure {
+  client: number;
+  went: Moment;
+  /** How many other znodes were in the election, and the first watch event that went to each other node. */
+  others: number;
+  notices: Reply<ZooKeeperTypes>[];
+}
+
+const candidatesIn = ({ znodes }: Server) => znodes.filter(({ parent }) => parent === electionPath);
+
+function departuresOf(books: Books): Departure[] {
+  const { events, initial } = electionIn(books);
+  const departures: Departure[] = [];
+  let before = initial;
+  for (const [index, event] of events.entries()) {
+    if (!('state' in event)) continue;
+    const { state, at, sent } = event;
+    const left = state.znodes.length < before.znodes.length ? candidatesIn(state) : undefined;
+    const gone = left ? candidatesIn(before).filter(({ path }) => !left.some((one) => one.path === path)) : [];
+    before = state;
+    if (gone.length !== 1) continue;
+    const client = gone[0]!.maker;
+    if (recentOutages(books, at, at).some((outage) => outage.client !== client || outage.kind !== 'crash')) continue;
+    const notices = sent
+      .filter(({ kind, life }) => kind === 'notice' && life.client !== client)
+      .filter(({ life }, place, all) => all.findIndex((one) => one.life === life) === place);
+    departures.push({ client, went: { event: index, at }, others: left!.length, notices });
+  }
+  return departures;
+}
+
+/** When a watch event reached its node, blamed on the call that set the watch. Undefined if it never did. */
+function wakingBy(books: Books, message: Reply<ZooKeeperTypes>): (Moment & { client: number }) | undefined {
+  const { events } = electionIn(books);
+  const index = events.findIndex((event) => event.kind === 'turn' && event.message === message);
+  const turn = events[index];
+  if (turn?.kind !== 'turn' || message.kind !== 'notice' || !turn.deeds.some(({ kind }) => kind === 'told'))
+    return undefined;
+  const set = events.slice(0, message.sentIn).findLast((event): event is Applied<ZooKeeperTypes> => {
+    if (event.kind !== 'applied' || event.message?.life !== message.life) return false;
+    return 'watch' in event.call && event.call.watch && event.call.path === message.notice.path;
+  });
+  return { event: index, at: turn.at, by: set?.message?.request, client: message.life.client };
+}
+
+export const noHerd: Rule = {
+  id: 'no-herd',
+  title: 'A candidate that goes wakes at most two others',
+  explanation:
+    'If every candidate watches the leader or the whole list, each departure wakes them all, and they all read the list at once, although only one can gain by it. With a thousand candidates, that stampede stalls ZooKeeper.',
+  source: 'Hunt et al. 2010, §2.4, “Simple Locks without Herd Effect”',
+  reached: (books) => departuresOf(books).some(({ others }) => others > wokenMax),
+  check(books) {
+    for (const departure of departuresOf(books)) {
+      if (departure.notices.length <= wokenMax) continue;
+      const woken = departure.notices.flatMap((notice) => wakingBy(books, notice) ?? []);
+      const [first, second, third] = woken.sort((one, other) => one.event - other.event);
+      if (first && second && third)
+        return finding`The znode of ${name(departure)} went ${when(departure.went)}. That woke ${name(first)} ${when(first)}, ${name(second)} ${when(second)} and ${name(third)} ${when(third)}, but the limit is two nodes.`;
+    }
+    return null;
+  },
+};
