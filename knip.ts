@@ -17,6 +17,7 @@ export default {
     'grader/sandbox/static-checks/static-child.ts',
     'grader/sandbox/trials/trial-child.ts',
     'ops/{doctor,pages}.ts',
+    'ops/live/node/main.ts',
     'ops/web/testing/toy-page.ts',
     'ops/testing/judge-processes.ts',
     'grader/sandbox/python/{image/build-images,transport/index}.ts',
@@ -29,7 +30,7 @@ export default {
     'content/testing/{describe-kata,print-mutant}.ts',
     'grader/sandbox/testing/static-toy.ts',
     'ops/{start,dev,web,test,e2e,generate,import-text,operator,regrade,seed-demo,bench-load,bench-mutate,bench-pages,bench-steps,bench-turns,write-rules}.ts',
-    'ops/{backup,bench,build,build-site,check-python,compare-verdicts,grade,katas,migrate,package}.ts',
+    'ops/{backup,bench,build,build-site,check-python,compare-verdicts,grade,katas,live,migrate,package}.ts',
     // Named to vitest and Playwright by ops/test.ts.
     'ops/unit-progress.ts',
     'e2e/harness/browser-progress.ts',

@@ -3,10 +3,13 @@
  * registry, as they do for an operator.
  */
 import { execFile } from 'node:child_process';
-import { copyFileSync, existsSync, readdirSync, rmSync } from 'node:fs';
+import { copyFileSync, existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { judgedKatas } from '../content/catalogue.ts';
+import { solutionsOf } from '../content/testing/solutions.ts';
+import { thisMachine } from '../ops/live/servers/installed.ts';
+import { products } from '../ops/live/servers/products.ts';
 import { choosePort } from '../prisma/free-port.ts';
 import { openOperatorFolder } from './harness/operator-folder.ts';
 import { correct } from './harness/sources.ts';
@@ -47,6 +50,17 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
     const copies = readdirSync(join(home, 'programs'));
     expect(copies).toEqual([expect.stringMatching(/^judge-/)]);
     expect(existsSync(join(home, 'programs', copies[0]!, 'node_modules/next'))).toBe(false);
+  });
+
+  await test.step('live runs an election against each real server that this machine has', async () => {
+    for (const [kata, product] of products) {
+      const { file, source } = solutionsOf(kata)[0]!;
+      writeFileSync(join(folder, file), source);
+      const { code, stdout, stderr } = await operator.run(`npx quorum-dojo live ${kata} ${file}`);
+      const isMissing = product.find(thisMachine).length === 0;
+      expect(stdout + stderr).toContain(isMissing ? product.whyMissing(thisMachine) : 'Passed');
+      expect(code).toBe(isMissing ? 2 : 0);
+    }
   });
 
   const page = await browser.newPage({ baseURL: `http://localhost:${port}` });

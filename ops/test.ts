@@ -15,6 +15,8 @@ import { requireChromium } from './chromium.ts';
 import { shareCompiledCode } from './compile-cache.ts';
 import { exitWith, OperatorError, runCommand } from '../contract/command/failure.ts';
 import { ensurePython } from './build-python.ts';
+import { thisMachine } from './live/servers/installed.ts';
+import { serverLines } from './live/servers/products.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 import { stopSignal } from './stop-signal.ts';
 import { chooseTests } from './test-choice.ts';
@@ -158,6 +160,8 @@ await runCommand(async () => {
 
   for (const { message, output } of failures) log(`\n✗ ${message}:\n${output}`);
   for (const { test, reason } of flaky) log(`\nPassed only on retry: ${test}\n  ${reason}`);
+  const triedLive = choice.kind === 'everything' || choice.unit.some((file) => file.startsWith('ops/live'));
+  if (args.includes('--full') && triedLive) log(`\n${serverLines(thisMachine).join('\n')}`);
   log(`\n${total.passed} passed, ${total.failed} failed`);
   await exitWith(total.failed > 0 || total.passed === 0 ? 1 : 0);
 });

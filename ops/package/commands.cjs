@@ -3,7 +3,7 @@
 const { join, resolve, sep } = require('node:path');
 
 /**
- * @typedef {'judge' | 'site'} Needs
+ * @typedef {'judge' | 'live' | 'site'} Needs
  * @typedef {{ kind: 'help' | 'version' } | { kind: 'mistake', message: string }
  *   | { kind: 'run', needs: Needs, args: string[], env: Record<string, string> }} Command
  */
@@ -16,6 +16,12 @@ const commands = {
     does: 'judges a file without the site; also --seed N, --schedules N, --replay FILE',
     runs: ['ops/grade.ts'],
     needs: 'judge',
+  },
+  live: {
+    takes: 'KATA FILE [--json]',
+    does: 'runs an election against a real etcd or ZooKeeper, without a sandbox',
+    runs: ['ops/live.ts'],
+    needs: 'live',
   },
   katas: { takes: '', does: 'lists the katas that grade can judge', runs: ['ops/katas.ts'], needs: 'judge' },
   backup: { takes: 'FILE', does: 'writes a backup, even while the site runs', runs: ['ops/backup.ts', 'backup'] },

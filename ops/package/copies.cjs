@@ -14,7 +14,7 @@ const { fillCopy, sourcesOf } = require('./fill-copy.cjs');
 const copiesKept = 2;
 
 /**
- * Resolves to a complete copy that serves these needs. The site's copy serves the judge, too.
+ * Resolves to a complete copy that serves these needs. The site's copy serves all.
  * @param {string} root of the package @param {string} programs @param {import('./commands.cjs').Needs} needs @returns
  * {Promise<string>}
  */

@@ -24,13 +24,13 @@ function sourcesOf(root) {
 
 /** @param {{ root: string, copy: string, needs: import('./commands.cjs').Needs, earlier: string[] }} wanted @returns {Promise<void>} */
 async function fillCopy({ root, copy, needs, earlier }) {
-  console.error(`Setting up this release’s ${needs} in ${dirname(copy)} (once) …`);
+  console.error(`Setting up this release’s ${needs === 'live' ? 'live runs' : needs} in ${dirname(copy)} (once) …`);
   for (const file of sourcesOf(root)) {
     fs.mkdirSync(dirname(join(copy, file)), { recursive: true });
     fs.copyFileSync(join(root, file), join(copy, file));
   }
-  if (needs === 'judge') {
-    const lock = judgeLock(readJson(copy, 'package-lock.json'));
+  if (needs !== 'site') {
+    const lock = judgeLock(readJson(copy, 'package-lock.json'), needs);
     const manifest = { ...readJson(copy, 'package.json'), devDependencies: lock.packages[''].devDependencies };
     fs.writeFileSync(join(copy, 'package-lock.json'), JSON.stringify(lock));
     fs.writeFileSync(join(copy, 'package.json'), JSON.stringify(manifest));

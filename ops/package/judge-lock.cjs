@@ -1,4 +1,4 @@
-/** The part of the lockfile that `grade` needs: a tenth of the site's, with the very same versions. */
+/** The part of the lockfile that `grade` or `live` needs: a tenth of the site's, with the very same versions. */
 'use strict';
 
 /** @typedef {{ packages: Record<string, Record<string, any>> }} Lock */
@@ -19,6 +19,9 @@ const judgePackages = [
   'zod',
 ];
 
+/** `live` reads a source as the judge does, but runs it with the servers' clients instead of a sandbox. */
+const livePackages = ['es-module-lexer', 'esbuild', 'etcd3', 'iconv-lite', 'node', 'node-zookeeper-client', 'zod'];
+
 /**
  * Where Node finds `name` from the package at `path`.
  * @param {Lock} lock @param {string} path @param {string} name @returns {string | undefined}
@@ -30,11 +33,12 @@ function locate(lock, path, name) {
   return locate(lock, path.slice(0, Math.max(path.lastIndexOf('/node_modules/'), 0)), name);
 }
 
-/** @param {Lock} lock @returns {Lock} */
-function judgeLock(lock) {
+/** @param {Lock} lock @param {'judge' | 'live'} needs @returns {Lock} */
+function judgeLock(lock, needs = 'judge') {
+  const names = needs === 'live' ? livePackages : judgePackages;
   const top = lock.packages[''];
-  const devDependencies = Object.fromEntries(judgePackages.map((name) => [name, top.devDependencies[name]]));
-  const kept = new Set(judgePackages.map((name) => `node_modules/${name}`));
+  const devDependencies = Object.fromEntries(names.map((name) => [name, top.devDependencies[name]]));
+  const kept = new Set(names.map((name) => `node_modules/${name}`));
   // A set's loop also visits what is added on the way.
   for (const path of kept) {
     const { dependencies, optionalDependencies } = lock.packages[path];

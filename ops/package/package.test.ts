@@ -91,7 +91,14 @@ describe('the package', () => {
         'node_modules/pyodide',
       ]),
     );
-    expect(paths.filter((path) => /next|prisma|postgres|monaco|pyright/.test(path))).toEqual([]);
+    expect(paths.filter((path) => /next|prisma|postgres|monaco|pyright|etcd|grpc|zookeeper/.test(path))).toEqual([]);
+  });
+
+  it('gives live the servers’ clients, and no sandbox', () => {
+    expect(read('live election-on-etcd a.ts').needs).toBe('live');
+    const paths = Object.keys(judgeLock(json('package-lock.json'), 'live').packages);
+    expect(paths).toEqual(expect.arrayContaining(['node_modules/@grpc/grpc-js', 'node_modules/node-zookeeper-client']));
+    expect(paths.filter((path) => /next|prisma|pyodide|isolated-vm/.test(path))).toEqual([]);
   });
 });
 

@@ -1,0 +1,53 @@
+/** Turns the command line into a request: a solution, and a server on this machine to run it against. */
+import { parseArgs } from 'node:util';
+import { commandLine } from '../../contract/command/command-line.ts';
+import { findLanguageOfFile, type Language, languageRecords, languages } from '../../contract/languages.ts';
+import { readSource, whyUnreadable } from '../grade/read-source.ts';
+import { UsageError } from '../grade/usage-error.ts';
+import { type Installed, type Machine, thisMachine } from './servers/installed.ts';
+import { products } from './servers/products.ts';
+
+// Without --silent, npm prints lines of its own before the result.
+const usage = `Usage: ${commandLine('live', '<kata> <file>').replace('npm run', 'npm run --silent')} [--json]`;
+const runnable = languages.filter((language) => languageRecords[language].engine.kind === 'javascript');
+
+export interface LiveRequest {
+  kata: string;
+  language: Language;
+  source: string;
+  installed: Installed;
+}
+
+/** Throws a `UsageError` for any mistake in the arguments or the file, and if the server is not installed. */
+export async function readCommand(
+  args: string[],
+  machine: Machine = thisMachine,
+): Promise<LiveRequest & { json: boolean }> {
+  const { values, positionals } = parseFlags(args);
+  const [kata, file, ...others] = positionals;
+  if (!kata || !file || others.length > 0) throw new UsageError(usage);
+  const product = products.get(kata);
+  if (!product) {
+    const choice = [...products.keys()].join(', ');
+    throw new UsageError(`Cannot run kata ${JSON.stringify(kata)} against a real server. Choose one of: ${choice}.`);
+  }
+  const language = findLanguageOfFile(file);
+  if (!language || !runnable.includes(language)) {
+    const endings = runnable.flatMap((one) => languageRecords[one].endings).join(', ');
+    throw new UsageError(`Cannot run ${file}. Use one of these extensions: ${endings}.`);
+  }
+  const source = await readSource(file).catch((error: NodeJS.ErrnoException) => {
+    throw new UsageError(`Cannot read ${file}: ${whyUnreadable(error)}.`);
+  });
+  const [installed] = product.find(machine);
+  if (!installed) throw new UsageError(product.whyMissing(machine));
+  return { kata, language, source, installed, json: values.json };
+}
+
+function parseFlags(args: string[]) {
+  try {
+    return parseArgs({ args, allowPositionals: true, options: { json: { type: 'boolean', default: false } } });
+  } catch (error) {
+    throw new UsageError(`${(error as Error).message.split(/\.(?:\s|$)/)[0]}. ${usage}`);
+  }
+}
