@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import { findKata } from '../../../content/catalogue.ts';
+import { someAttempt } from '../../../prisma/testing/attempt.ts';
+import type { Actor } from '../account/actor.ts';
+import { violation } from '../cohort/testing/random-history.ts';
+import { database } from '../database.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
+import { selectSolutions } from './queries.ts';
+
+withServerDatabase();
+
+const kata = findKata('election-on-zookeeper')!;
+let seconds = 0;
+
+/** An ended practice attempt. Each list holds the rules that one submission broke, so an empty one is a pass. */
+async function practise({ id: accountId }: Actor, slug: string, ...submissions: string[][]): Promise<void> {
+  const attempt = await someAttempt(database(), accountId, { kata: slug, endedAt: new Date(), end: 'handed_in' });
+  for (const broken of submissions) {
+    const verdict = { kind: broken.length > 0 ? 'failed' : 'passed', violations: broken.map((id) => violation(id)) };
+    const work = { accountId, kata: slug, attemptId: attempt.id, language: 'typescript', source: Buffer.from('') };
+    const createdAt = new Date(attempt.startedAt.getTime() + ++seconds * 1000);
+    await database().submission.create({ data: { ...work, createdAt, state: 'done', verdict } });
+  }
+}
+
+async function seenBy(actor: Actor) {
+  const seen = await selectSolutions(actor, kata);
+  if (seen.kind !== 'shown') return Object.keys(seen).includes('wild') ? 'leaked' : seen.kind;
+  return seen.wild.map(({ rule, mistakes }) => [rule, ...mistakes.map(({ url }) => url.split('/').at(-1))]);
+}
+
+test('a pass shows each mistake once, under the first of its rules that the learner broke', async () => {
+  const actor = await someActor();
+  await practise(actor, kata.slug, ['one-leader', 'tokens-rise'], ['no-litter', 'steps-down-in-time']);
+  expect(await seenBy(actor)).toBe('not-passed');
+  await practise(actor, kata.slug, []);
+  expect(await seenBy(actor)).toEqual([
+    ['one-leader', '115', '691', '980', '1211'],
+    ['no-litter', '3', '54'],
+  ]);
+  await someAttempt(database(), actor.id, {
+    kata: kata.slug,
+    mode: 'from_memory',
+    limitSeconds: 1800,
+    deadlineAt: new Date(),
+  });
+  expect(await seenBy(actor)).toBe('attempt-open');
+});
+
+test('other learners’ verdicts and those of another variant show nothing', async () => {
+  const actor = await someActor();
+  await practise(await someActor(), kata.slug, ['one-leader']);
+  await practise(actor, 'election-on-etcd', ['one-leader']);
+  await practise(actor, kata.slug, []);
+  expect(await seenBy(actor)).toEqual([]);
+});
