@@ -67,6 +67,22 @@ export const cutSchema = z.object({
 });
 export type Cut = z.infer<typeof cutSchema>;
 
+/** Something that a node holds for a while and must renew, such as a lease. */
+export const spanSchema = z.object({
+  /** The index of its holder's lane. */
+  node: z.number().int().nonnegative(),
+  /** "lease A1". */
+  name: z.string(),
+  since: z.number(),
+  /** When it was renewed, in order. The trace may lack the events that did so. */
+  renewed: z.array(z.number()),
+  /** When its holder could count on it, in order. Otherwise it lived, but the holder had no proof of that. */
+  safe: z.array(z.object({ since: z.number(), until: z.number().optional() })),
+  /** Absent if it lasts to the end of the trace, as is the `until` of a safe time. */
+  end: z.object({ at: z.number(), how: z.enum(['expired', 'released']) }).optional(),
+});
+export type Span = z.infer<typeof spanSchema>;
+
 /** Events that the trace counts but does not describe. */
 export const omittedSchema = z.object({
   /** An index into `events`. They happened just before that event. */
@@ -89,6 +105,8 @@ export const traceSchema = z.object({
   events: z.array(traceEventSchema),
   /** Partitions, link by link. */
   cuts: z.array(cutSchema).optional(),
+  /** Leases and sessions, in the order in which they began. */
+  spans: z.array(spanSchema).optional(),
   /**
    * The places, in order, at which there were too many events to keep. Absent if there are none, and in older verdicts.
    */

@@ -43,9 +43,9 @@ export function writeExecution(execution: Execution): string {
   )}\n`;
 }
 
-function writeTrace({ nodes, ids, lanes, cuts, omitted, events }: Trace): string {
+function writeTrace({ nodes, ids, lanes, cuts, spans, omitted, events }: Trace): string {
   const fields = Object.entries({ nodes, ids, lanes, cuts, omitted }).map(inOneLine);
-  return record([...fields, ['events', list(events, '    ')]], '  ');
+  return record([...fields, ['spans', spans && list(spans, '    ')], ['events', list(events, '    ')]], '  ');
 }
 
 /** A field's name and its value as JSON; without a value, `record` leaves it out. */

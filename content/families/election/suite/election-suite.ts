@@ -4,6 +4,7 @@ import { defineSuite, type KitSuite } from '../../../../grader/kit/suite.ts';
 import type { Coordination, ElectionTypes } from '../world/coordination.ts';
 import { playElection } from '../world/play.ts';
 import type { Schedule } from '../world/schedule.ts';
+import { storyTraceOf } from '../world/story.ts';
 import { traceOf } from '../world/trace.ts';
 import { shown, visible } from '../world/visible.ts';
 import type { Books } from './book-entries.ts';
@@ -51,6 +52,7 @@ export function electionSuite(variant: Variant): KitSuite {
       smaller: smallerSchedules,
       trace: ({ election }) => traceOf(election),
       told: toldOf,
+      sample: ({ election }) => storyTraceOf(election),
       typical: share > 0 ? [shown] : [],
     });
   return defineSuite({

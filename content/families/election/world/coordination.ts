@@ -55,9 +55,36 @@ export interface Holdings {
   claims: readonly Claim[];
 }
 
+/** A message in a diagram. */
+export interface Phrase {
+  /** On a phone, in about ten characters: "put". */
+  brief: string;
+  /** In at most 24 characters: "put jobs/A1". */
+  label: string;
+  /** In a list, if there is more to say: "put jobs/A1 with lease A1". */
+  text?: string;
+  /** For an answer that says no. */
+  refuses?: boolean;
+}
+
+/** Short names, because ids have up to 19 digits. */
+export interface Short {
+  /** "A1" for node A's first lease or session. */
+  hold(id: string): string;
+  /** A key or a path, with any hold's id in it replaced. */
+  claim(name: string): string;
+}
+
+export interface Phrases<T extends ElectionTypes> {
+  call(call: T['call'], short: Short): Phrase;
+  answer(answer: T['answer'], call: T['call'], short: Short): Phrase;
+  notice(notice: T['notice'], short: Short): Phrase;
+}
+
 export interface Coordination<T extends ElectionTypes> {
   /** For sentences: "etcd", "lease" and "key". */
   words: { service: string; hold: string; claim: string };
+  phrases: Phrases<T>;
   service: ServiceOf<T>;
   /** Revisions and counters start anywhere, by the schedule's seed. Neighbours have their own entries. */
   initial(schedule: Schedule): T['state'];

@@ -9,7 +9,7 @@ import type { Coordination, ElectionTypes } from './coordination.ts';
 import { watchForTheEnd } from './ending.ts';
 import { Nodes } from './nodes.ts';
 import type { Fault, Schedule, Trouble } from './schedule.ts';
-import { traceOf } from './trace.ts';
+import { storyTraceOf } from './story.ts';
 
 export interface Election<T extends ElectionTypes = ElectionTypes> extends History<T> {
   on: Coordination<T>;
@@ -65,7 +65,7 @@ export function* playElection(
   try {
     yield* world.run();
   } catch (error) {
-    if (error instanceof Crash) error.trace = traceOf(election);
+    if (error instanceof Crash) error.trace = storyTraceOf(election, [election.events.length - 1]);
     throw error;
   }
   for (const event of election.events) logOther(event, log);

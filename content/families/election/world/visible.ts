@@ -7,7 +7,7 @@ import { duration } from '../../../words/moment.ts';
 import type { Coordination, ElectionTypes } from './coordination.ts';
 import { playElection } from './play.ts';
 import { letterOf, type Schedule } from './schedule.ts';
-import { traceOf } from './trace.ts';
+import { storyTraceOf } from './story.ts';
 
 export const shown: Schedule = {
   ...{ seed: 1, starts: [0, 400], ttlMs: 3_000, latencyMs: [20, 20], fresh: false },
@@ -28,5 +28,5 @@ export function* visible(on: Coordination<ElectionTypes>, subject: Subject): Ste
   );
   const led = turns.some(({ deeds }) => deeds.some(({ kind }) => kind === 'lead'));
   if (!led && complaints.length === 0) complaints.push('No node ever called lead().');
-  return { kind: 'ran', trace: traceOf(election), complaints };
+  return { kind: 'ran', trace: storyTraceOf(election), complaints };
 }

@@ -5,6 +5,7 @@ import type { Claim, Coordination } from '../../../families/election/world/coord
 import { election } from '../../../families/election/world/schedule.ts';
 import { type Call, type Entry, type EtcdTypes, noLease } from './calls.ts';
 import { clientOf } from './client.ts';
+import { phrases } from './phrases.ts';
 import { emptyStore, etcdService } from './service.ts';
 
 /** Keeps the first revision's draws apart from all others. */
@@ -26,6 +27,7 @@ const claimOf = ({ kv: { key, lease, modRevision }, maker }: Entry): Claim => ({
 
 export const etcd: Coordination<EtcdTypes> = {
   words: { service: 'etcd', hold: 'lease', claim: 'key' },
+  phrases,
   service: etcdService,
   /** Just below a power of ten, where revisions that are compared as text fall out of order. */
   initial({ seed }) {

@@ -5,6 +5,7 @@ import type { Claim, Coordination } from '../../../families/election/world/coord
 import { election, type Schedule } from '../../../families/election/world/schedule.ts';
 import type { Server, Znode, ZooKeeperTypes } from './calls.ts';
 import { connectOn } from './connect.ts';
+import { phrases } from './phrases.ts';
 import { emptyServer, givenZnode, service } from './service.ts';
 
 export const electionPath = `/${election}`;
@@ -52,6 +53,7 @@ let latest: { znodes: readonly Znode[]; claims: readonly Claim[] } = { znodes: [
 
 export const zooKeeper: Coordination<ZooKeeperTypes> = {
   words: { service: 'ZooKeeper', hold: 'session', claim: 'znode' },
+  phrases,
   service,
   initial,
   equip(world, process, { seed, ttlMs }) {
