@@ -1,0 +1,83 @@
+/** Mutants that choose the leader or its token wrongly. Each has one bug and names the rule that must kill it. */
+import { mutants } from '../../../testing/mutants.ts';
+
+export default mutants({
+  'reads-then-puts': {
+    of: 'polling.js',
+    killedBy: 'one-leader',
+    bug: 'It has just read that the key is free, so it puts the key without a comparison.',
+    edits: [["compare: [{ key, target: 'createRevision', result: '=', value: 0 }],", 'compare: [],']],
+  },
+  'leads-when-the-one-ahead-goes': {
+    of: 'queue.ts',
+    killedBy: 'one-leader',
+    bug: 'It leads as soon as the key ahead of it goes, although that one may not have been first in line.',
+    edits: [
+      [
+        [
+          '// The candidate ahead may go without ever leading, so look at the line again.',
+          'await this.waitFor(line[place - 1], revision, lease);',
+        ],
+        [
+          'await this.waitFor(line[place - 1], revision, lease);',
+          'if ((await lease.guard(etcd.get(line[place - 1].key))).kvs.length > 0) continue;',
+          'this.env.lead(line[place].createRevision);',
+          'return lease.ended;',
+        ],
+      ],
+    ],
+  },
+  'line-in-order-of-names': {
+    of: 'queue.ts',
+    killedBy: 'one-leader',
+    bug: 'It takes the keys in the order in which etcd lists them, so a newcomer can go to the front.',
+    edits: [['kvs.sort((a, b) => a.createRevision - b.createRevision)', 'kvs']],
+  },
+  'lease-as-token': {
+    of: 'one-key.ts',
+    killedBy: 'tokens-rise',
+    bug: 'Its token is the id of its lease, and those come in no order.',
+    edits: [['this.env.lead(revision);', 'this.env.lead(Number(session.lease));']],
+  },
+  'version-as-token': {
+    of: 'queue.ts',
+    killedBy: 'tokens-rise',
+    bug: 'Its token is the version of its key, which is 1 for every new key.',
+    edits: [['this.env.lead(line[0].createRevision);', 'this.env.lead(line[0].version);']],
+  },
+  'clock-as-token': {
+    of: 'mirror.ts',
+    killedBy: 'tokens-rise',
+    bug: 'Its token is the time, but each node’s clock starts when the node does.',
+    edits: [['this.env.lead(revision);', 'this.env.lead(this.env.now());']],
+  },
+  'token-follows-the-store': {
+    of: 'ticker.ts',
+    killedBy: 'lead-once',
+    bug: 'In every round it takes the store’s revision as its token, and that moves while it leads.',
+    edits: [
+      ['this.stopped || this.token !== undefined) return;', 'this.stopped) return;'],
+      ['const { responses } =', 'const { responses, revision } ='],
+      ['this.token = first.createRevision;', 'this.token = revision;'],
+    ],
+  },
+  'adopts-its-old-key': {
+    of: 'polling.js',
+    killedBy: 'tokens-rise',
+    bug: 'After a restart it finds its own id in the key, renews that lease, and leads with the old token.',
+    edits: [
+      [
+        'if (kvs.length > 0 || this.stopped) return;',
+        ['const [old] = kvs;', 'if ((old && old.value !== id) || this.stopped) return;'],
+      ],
+      [
+        'const { ID: lease } = await etcd.leaseGrant(ttl);',
+        [
+          'const { ID: lease, TTL: left } = await (old ? etcd.leaseKeepAlive(old.lease) : etcd.leaseGrant(ttl));',
+          'if (left === 0) return;',
+        ],
+      ],
+      ['= await etcd.txn({', '= old ? { succeeded: true, revision: old.createRevision } : await etcd.txn({'],
+    ],
+  },
+});

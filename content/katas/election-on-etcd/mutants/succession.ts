@@ -1,0 +1,99 @@
+/** Mutants that leave the election without a leader. Each has one bug and names the rule that must kill it. */
+import { mutants } from '../../../testing/mutants.ts';
+
+export default mutants({
+  'polls-too-seldom': {
+    of: 'polling.js',
+    killedBy: 'hands-over',
+    bug: 'A waiting node looks at the key only once per TTL.',
+    edits: [['await this.env.sleep(500);', 'await this.env.sleep(this.env.ttl * 1000);']],
+  },
+  'renews-too-late': {
+    of: 'one-key.ts',
+    killedBy: 'keeps-leading',
+    bug: 'It waits a whole TTL before it renews, so its deadline always comes first.',
+    edits: [['(this.env.ttl * 1000) / 3', 'this.env.ttl * 1000']],
+  },
+  'old-timer-fires': {
+    of: 'mirror.ts',
+    killedBy: 'keeps-leading',
+    bug: 'A renewal sets a new timer, but does not clear the old one.',
+    edits: [['if (bid.timer) this.env.clearTimer(bid.timer);', '']],
+  },
+  'lease-too-long': {
+    of: 'polling.js',
+    killedBy: 'takes-over',
+    bug: 'To be safe, it asks for three times the TTL, so its key outlives a crash for too long.',
+    edits: [['etcd.leaseGrant(ttl)', 'etcd.leaseGrant(3 * ttl)']],
+  },
+  'renews-unanswered': {
+    of: 'ticker.ts',
+    killedBy: 'takes-over',
+    bug: 'It renews until etcd says that the lease has ended, so its key lives on while only the answers are lost.',
+    edits: [
+      ['if (sentAt >= this.provenUntil)', 'if (this.provenUntil === 0)'],
+      ['= sentAt + TTL * 1000;', '= TTL && sentAt + TTL * 1000;'],
+    ],
+  },
+  'renews-without-leading': {
+    of: 'polling.js',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'It steps down at its deadline, then hears that the renewal succeeded, and renews for ever without leading.',
+    edits: [
+      ['while (this.leading) {', ['if (!this.leading) return;', 'while (true) {']],
+      [
+        ['if (!this.leading) return;', 'const sentAt'],
+        ['if (this.stopped) return;', 'const sentAt'],
+      ],
+      ['if (TTL === 0 || !this.leading) return;', 'if (TTL === 0) return;'],
+      ['this.leadUntil(sentAt', 'if (this.leading) this.leadUntil(sentAt'],
+    ],
+  },
+  'campaigns-with-a-dead-lease': {
+    of: 'ticker.ts',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'It keeps the id of a lease that has ended, and never asks for a new one.',
+    edits: [['this.lease = this.token = undefined;', 'this.token = undefined;']],
+  },
+  'gives-up-after-an-error': {
+    of: 'mirror.ts',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'If its first read fails, it never reads again.',
+    edits: [['() => this.later(() => this.read()),', '() => {},']],
+  },
+  'prefix-without-its-slash': {
+    of: 'queue.ts',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'It lists the keys that begin with the election’s name, and so waits behind a neighbour.',
+    edits: [['etcd.get(`${election}/`,', 'etcd.get(election,']],
+  },
+  'watches-from-now': {
+    of: 'one-key.ts',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'Its watch names no revision, so it misses a key that goes between the read and the watch.',
+    edits: [['{ startRevision: revision + 1 }', '{}']],
+  },
+  'ignores-a-cancelled-watch': {
+    of: 'one-key.ts',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'It waits for an event, even from a watch that has been cancelled.',
+    edits: [['revision + 1 }, done);', 'revision + 1 }, ({ canceled }) => canceled || done());']],
+  },
+  'resumes-a-compacted-watch': {
+    of: 'mirror.ts',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'It resumes every cancelled watch from where it was, even if that revision has been compacted.',
+    edits: [[["if (response.code === 'COMPACTED') this.later(() => this.read());", 'else this.later('], 'this.later(']],
+  },
+  'skips-the-compacted-history': {
+    of: 'mirror.ts',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'After a compaction it watches on from where the history begins, without reading what it missed.',
+    edits: [
+      [
+        "'COMPACTED') this.later(() => this.read());",
+        "'COMPACTED') this.later(() => this.watchFrom(response.compactRevision!));",
+      ],
+    ],
+  },
+});
