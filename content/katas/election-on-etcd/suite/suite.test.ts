@@ -1,0 +1,39 @@
+/** Tests the suite with in-process guests. content.test.ts judges the solutions and mutants in the sandbox. */
+import { expect, test } from 'vitest';
+import { isFull } from '../../../../contract/testing/depth.ts';
+import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
+import { inTime } from '../../../../grader/kit/testing/in-time.ts';
+import { mutantOf } from '../../../testing/mutants.ts';
+import { solutionsOf } from '../../../testing/solutions.ts';
+import suite from './index.ts';
+
+const solutions = solutionsOf('election-on-etcd');
+
+async function judge(source: string, schedules: number, seed = 7301) {
+  const session = suite.open(inProcessGuest(source, { inSteps: true }), { seed, schedules });
+  await inTime(session.exploring!(Infinity), suite);
+  return inTime(session.concluding!(), suite);
+}
+
+test('the same seed gives the same bytes', async () => {
+  const { source } = solutions.find(({ file }) => file === 'queue.ts')!;
+  const result = await judge(source, 20);
+  expect(result).toMatchObject({ kind: 'explored', schedules: 20, violations: [] });
+  expect(await judge(source, 20)).toEqual(result);
+});
+
+test.each([
+  ['key-without-a-lease', /^Node A sent a put without a lease at \d+ ms\. It created the key `jobs` at \d+ ms/],
+  ['announces-itself-without-the-lease', /That took the key `jobs\/\d+` off its lease at \d+ ms/],
+])('%s is told what its put did', async (name, sentence) => {
+  const result = await judge((await mutantOf('election-on-etcd', name)).source, 2);
+  const violations = result.kind === 'explored' ? result.violations : [];
+  expect(violations.find(({ invariant }) => invariant === 'every-key-has-a-lease')?.message).toMatch(sentence);
+});
+
+/** Fewer than 400 schedules are directed, so at least 3,000 of these are seeded. */
+const schedules = 3_400;
+
+test.runIf(isFull).each(solutions)('3,000 seeded schedules pass $file', { timeout: 300_000 }, async ({ source }) => {
+  expect(await judge(source, schedules)).toMatchObject({ kind: 'explored', schedules, violations: [] });
+});
