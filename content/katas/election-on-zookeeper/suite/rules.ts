@@ -2,7 +2,7 @@
 import { finding } from '../../../../grader/check/finding.ts';
 import type { Applied, Reply } from '../../../../grader/sim/service/history.ts';
 import type { Books, Moment } from '../../../families/election/suite/book-entries.ts';
-import { recentOutages } from '../../../families/election/suite/calm.ts';
+import { isRunning, recentOutages } from '../../../families/election/suite/calm.ts';
 import { Name, name, quoted, type Rule, when } from '../../../families/election/suite/rules/rule.ts';
 import type { Election } from '../../../families/election/world/play.ts';
 import type { Server, ZooKeeperTypes } from '../world/calls.ts';
@@ -40,7 +40,7 @@ const wokenMax = 2;
 interface Departure {
   client: number;
   went: Moment;
-  /** How many other znodes were in the election, and the first watch event that went to each other node. */
+  /** How many other nodes were running, and the first watch event that went to each other node. */
   others: number;
   notices: Reply<ZooKeeperTypes>[];
 }
@@ -63,7 +63,8 @@ function departuresOf(books: Books): Departure[] {
     const notices = sent
       .filter(({ kind, life }) => kind === 'notice' && life.client !== client)
       .filter(({ life }, place, all) => all.findIndex((one) => one.life === life) === place);
-    departures.push({ client, went: { event: index, at }, others: left!.length, notices });
+    const others = books.runs.filter((run) => run.client !== client && isRunning(run, at)).length;
+    departures.push({ client, went: { event: index, at }, others, notices });
   }
   return departures;
 }

@@ -1,0 +1,3 @@
+import { testContentOf } from '../../testing/content-contract.ts';
+
+await testContentOf('election-on-zookeeper');

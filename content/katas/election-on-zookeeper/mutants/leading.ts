@@ -1,0 +1,81 @@
+/** Mutants that lead at the wrong time, or with the wrong token. Each has one bug and names the rule that must kill it. */
+import { mutants } from '../../../testing/mutants.ts';
+
+export default mutants({
+  'never-steps-down': {
+    of: 'look-again.ts',
+    killedBy: 'steps-down-in-time',
+    bug: 'It steps down only on EXPIRED, which a client that is cut off never hears.',
+    edits: [
+      [
+        "if (state === 'DISCONNECTED') this.environment.follow();",
+        "if (state === 'EXPIRED') this.environment.follow();",
+      ],
+    ],
+  },
+  'grace-after-disconnected': {
+    of: 'look-again.ts',
+    killedBy: 'steps-down-in-time',
+    bug: 'It waits a fifth of T after DISCONNECTED, which a pause may have used up.',
+    edits: [
+      [
+        "if (state === 'DISCONNECTED') this.environment.follow();",
+        "if (state === 'DISCONNECTED') this.environment.setTimer(this.environment.sessionTimeout / 5, () => this.environment.follow());",
+      ],
+    ],
+  },
+  'proof-from-the-answer': {
+    of: 'own-proof.ts',
+    killedBy: 'steps-down-in-time',
+    bug: 'It counts T from the answer, not from the request.',
+    edits: [['sentAt + environment.sessionTimeout - environment.now()', 'environment.sessionTimeout']],
+  },
+  'predecessor-gone-means-leader': {
+    of: 'look-again.ts',
+    killedBy: 'one-leader',
+    bug: 'It leads when the znode ahead goes, even if that one left from the middle.',
+    edits: [['() => this.campaign());', '() => this.environment.lead(numberOf(queue[place])));']],
+  },
+  'children-not-sorted': {
+    of: 'look-again.ts',
+    killedBy: 'one-leader',
+    bug: 'It takes the children to be in order.',
+    edits: [['names.sort((a, b) => numberOf(a) - numberOf(b))', 'names']],
+  },
+  'sorted-by-name': {
+    of: 'look-again.ts',
+    killedBy: 'one-leader',
+    bug: 'It sorts whole names, which begin with a session id.',
+    edits: [['names.sort((a, b) => numberOf(a) - numberOf(b))', 'names.sort()']],
+  },
+  'old-path-after-expiry': {
+    of: 'callbacks.js',
+    killedBy: 'leads-with-a-claim',
+    bug: 'It keeps its path when its session expires.',
+    edits: [['this.#path = undefined;', '']],
+  },
+  'adopts-its-former-self': {
+    of: 'look-again.ts',
+    killedBy: 'tokens-rise',
+    bug: 'It finds its znode by its id, and so takes the old session’s after a restart.',
+    edits: [['`${this.zk.sessionId}-`', '`${id}-`']],
+  },
+  'token-is-the-place': {
+    of: 'look-again.ts',
+    killedBy: 'tokens-rise',
+    bug: 'Its token is its place in the queue.',
+    edits: [['lead(numberOf(queue[place]))', 'lead(place)']],
+  },
+  'token-is-the-session': {
+    of: 'look-again.ts',
+    killedBy: 'tokens-rise',
+    bug: 'Its token is its session id.',
+    edits: [['lead(numberOf(queue[place]))', 'lead(Number(this.zk.sessionId))']],
+  },
+  'token-is-the-clock': {
+    of: 'own-proof.ts',
+    killedBy: 'lead-once',
+    bug: 'Its token is the time of its latest proof.',
+    edits: [['environment.lead(token);', 'environment.lead(token * 1e6 + sentAt);']],
+  },
+});

@@ -1,0 +1,73 @@
+/** Mutants that leave the election without a leader. Each has one bug and names the rule that must kill it. */
+import { mutants } from '../../../testing/mutants.ts';
+
+export default mutants({
+  'gives-up-on-expiry': {
+    of: 'look-again.ts',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'It opens no new session after EXPIRED.',
+    edits: [["if (state === 'EXPIRED') this.connect();", '']],
+  },
+  'parent-is-missing': {
+    of: 'look-again.ts',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'It never creates the election’s znode.',
+    edits: [["if (codeOf(error) !== 'NO_NODE') throw error;", 'throw error;']],
+  },
+  'loses-the-race-for-the-parent': {
+    of: 'look-again.ts',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'It gives up if another node creates the election’s znode first.',
+    edits: [["if (codeOf(error) !== 'NODE_EXISTS') throw error;", 'throw error;']],
+  },
+  'stuck-after-a-short-disconnection': {
+    of: 'callbacks.js',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'It does not look at the queue again when its session survives.',
+    edits: [['else this.#check();', '']],
+  },
+  'watch-on-a-missing-znode': {
+    of: 'look-again.ts',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'It waits for a znode that went before the watch was set.',
+    edits: [['if (stat === null) return this.look();', '']],
+  },
+  'token-zero-is-no-token': {
+    of: 'session-per-try.ts',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'It takes sequence number 0 for no token, and waits on without leading.',
+    edits: [
+      ['return stat.czxid;', 'return Number(path.slice(-10));'],
+      ['this.environment.lead(token);', 'if (token) this.environment.lead(token);'],
+    ],
+  },
+  'waits-out-a-crashed-leader': {
+    of: 'look-again.ts',
+    killedBy: 'takes-over',
+    bug: 'It waits T more when the znode ahead goes, to be safe.',
+    edits: [
+      [
+        '() => this.campaign());',
+        '() => this.environment.setTimer(this.environment.sessionTimeout, () => this.stopped || this.campaign()));',
+      ],
+    ],
+  },
+  'polls-too-seldom': {
+    of: 'polls-one-lock.js',
+    killedBy: 'hands-over',
+    bug: 'It polls only every two seconds.',
+    edits: [['400 + 200 * this.env.random()', '2000']],
+  },
+  'proof-renewed-too-late': {
+    of: 'own-proof.ts',
+    killedBy: 'keeps-leading',
+    bug: 'It asks for a new proof only when the old one has run out.',
+    edits: [['environment.sessionTimeout / 3', 'environment.sessionTimeout']],
+  },
+  'resets-at-every-look': {
+    of: 'own-proof.ts',
+    killedBy: 'keeps-leading',
+    bug: 'It steps down before each look at the queue.',
+    edits: [['const sentAt = this.environment.now();', ['this.stepDown();', 'const sentAt = this.environment.now();']]],
+  },
+});
