@@ -68,11 +68,11 @@ const missedDepartures: Schedule[] = [
     const lost = trouble({ at: settledAt, who: goes + 1, call: 'setWatches', kind: 'lost-answer' });
     return [[], [lost]].map((troubles) => schedule({ starts: inLine(3), faults, troubles }));
   }),
-  ...[0, 1].map((goes) =>
+  ...[0, 1, 2].map((nth) =>
     schedule({
-      starts: [...inLine(goes + 1), 1_000],
-      faults: [fault(1_400, goes, stop)],
-      troubles: [trouble({ who: goes + 1, call: 'getChildren', kind: 'slow-answer', ms: 800 })],
+      starts: [0, 1_000],
+      faults: [fault(1_400, 0, stop)],
+      troubles: [trouble({ who: 1, call: 'getChildren', nth, kind: 'slow-answer', ms: 800 })],
     }),
   ),
 ];
