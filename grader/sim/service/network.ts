@@ -90,8 +90,14 @@ export class Network<T extends Types> {
   open(process: Process<T>, ends: Ends<T>): Line<T> {
     const id = this.#opened++;
     const wire: Wire<T> = {
-      ...{ id, process, ends, stage: 'open' },
-      ...{ lastAt: [0, 0], losing: [false, false], unanswered: [], loss: undefined },
+      id,
+      process,
+      ends,
+      stage: 'open',
+      lastAt: [0, 0],
+      losing: [false, false],
+      unanswered: [],
+      loss: undefined,
     };
     this.#wires.set(id, wire);
     const cut = this.#cuts.get(process.life.client);
@@ -104,7 +110,8 @@ export class Network<T extends Types> {
     const wire = this.#wires.get(line);
     if (!wire) return undefined;
     const fate = this.#conditions.fateOf(wire.process.life.client, 'notice', true);
-    const message: Reply<T> = { kind: 'notice', notice, ...this.#envelope(wire, 'notice', false) };
+    const message = this.#envelope(wire, 'notice', 'notice', false) as Reply<T> & { kind: 'notice' };
+    message.notice = notice;
     return this.#reply(wire, message, fate, () => wire.ends.hear?.(notice));
   }
 
@@ -132,14 +139,18 @@ export class Network<T extends Types> {
   #call(wire: Wire<T>, { name, call, request, routine = false, answered }: Outgoing<T>): void {
     if (wire.stage !== 'open') return;
     const fate = this.#conditions.fateOf(wire.process.life.client, name, routine);
-    const message: CallMessage<T> = { kind: 'call', call, request, ...this.#envelope(wire, name, routine) };
+    const message = this.#envelope(wire, 'call', name, routine) as CallMessage<T>;
+    message.call = call;
+    message.request = request;
     wire.process.turn.sent.push(message);
     wire.unanswered.push(message);
     if (fate?.kind === 'lost-call') this.#sever(wire, 'calls', fate.ms);
     this.#carry(wire, up, message, fate?.kind === 'slow-call' ? fate.ms : 0, () => {
       this.#server.serve(message, wire.id, (answer) => {
         if (!this.#wires.has(wire.id)) return void this.#server.hangUp(wire.id);
-        const reply: Reply<T> = { kind: 'answer', answer, to: message, ...this.#envelope(wire, name, routine) };
+        const reply = this.#envelope(wire, 'answer', name, routine) as Reply<T> & { kind: 'answer' };
+        reply.answer = answer;
+        reply.to = message;
         return this.#reply(wire, reply, fate, () => {
           wire.unanswered.shift();
           answered(answer);
@@ -157,9 +168,10 @@ export class Network<T extends Types> {
     return message;
   }
 
-  #envelope({ process }: Wire<T>, name: string, routine: boolean) {
+  /** The caller adds the contents. Spreading this into a new object would cost as much as the rest of a call. */
+  #envelope({ process: { life } }: Wire<T>, kind: Message<T>['kind'], name: string, routine: boolean) {
     const { now, history } = this.#ground;
-    return { id: this.#sent++, life: process.life, name, routine, sentAt: now, sentIn: history.events.length - 1 };
+    return { kind, id: this.#sent++, life, name, routine, sentAt: now, sentIn: history.events.length - 1 };
   }
 
   #carry(wire: Wire<T>, way: 0 | 1, message: Message<T>, slowMs: number, arrive: () => void): void {

@@ -139,7 +139,8 @@ export class World<T extends Types> implements Ground<T> {
         yield;
         const escaped = programs.escaped();
         if (programs.sights) turn.printed += programs.printed();
-        for (const act of process.asked.splice(0)) act();
+        for (let index = 0; index < process.asked.length; index++) process.asked[index]!();
+        process.asked.length = 0;
         if (escaped) this.escape(process, escaped.error, escaped.thrown);
       }
       if (turn.cause !== 'message' && turn.cause !== 'start' && turn.cause !== 'stop') this.#forgetIfIdle(turn);
@@ -160,7 +161,10 @@ export class World<T extends Types> implements Ground<T> {
   }
 
   #nextToRun(): Process<T> | undefined {
-    for (const process of this.processes) if (process?.condition === 'up' && process.inbox.length > 0) return process;
+    for (let client = 0; client < this.processes.length; client++) {
+      const process = this.processes[client];
+      if (process?.condition === 'up' && process.inbox.length > 0) return process;
+    }
     return undefined;
   }
 
@@ -210,7 +214,8 @@ export class World<T extends Types> implements Ground<T> {
 
   #take({ state, notices }: Step<T['state'], T['notice']>, sent: Reply<T>[]): void {
     if (state !== this.#state) this.#expiresAt = this.#setting.service.expiresAt((this.#state = state));
-    for (const { line, notice } of notices ?? []) {
+    if (notices === undefined) return;
+    for (const { line, notice } of notices) {
       const message = this.#network.notify(line, notice);
       if (message) sent.push(message);
     }

@@ -4,7 +4,7 @@ import type { ElectionTypes, Holdings } from '../world/coordination.ts';
 import { limits } from '../world/limits.ts';
 import type { Election } from '../world/play.ts';
 import type { Books, Moment, Proof, Reign, Run } from './book-entries.ts';
-import { trespassIn } from './trespass.ts';
+import { onlyRenews, trespassIn } from './trespass.ts';
 
 /** A run as it stands while the events are read. */
 interface Standing {
@@ -117,11 +117,14 @@ export function booksOf(election: Election): Books {
   const readChange = (moment: Moment, message: Applied<ElectionTypes>['message'], after: Holdings): void => {
     const caller = message && standings.get(message.life)!;
     const before = holdings;
-    const hadClaim = caller?.reign !== undefined && holdsOf(caller.run.client).length > 0;
+    // Most changes are renewals by the owner, which concern only its proof.
+    const isRenewal = caller !== undefined && onlyRenews(before, after, caller.run.client);
+    const hadClaim = !isRenewal && caller?.reign !== undefined && holdsOf(caller.run.client).length > 0;
     holdings = after;
     if (!on.provenBy)
       for (const { id, renewedAt } of after.holds)
         if (renewedAt === moment.at && heard.get(id)?.at !== renewedAt) heard.set(id, moment);
+    if (isRenewal) return void (caller.reign && prove(caller));
     if (message && caller) {
       const { run, reign } = caller;
       const call = { sent: { event: message.sentIn, at: message.sentAt, by: message.request }, applied: moment };
@@ -141,7 +144,8 @@ export function booksOf(election: Election): Books {
     }
   };
 
-  for (const [index, event] of events.entries()) {
+  for (let index = 0; index < events.length; index++) {
+    const event = events[index]!;
     const { at } = event;
     if (leading.length > 0) look(at);
     if (event.kind === 'turn') readTurn(event, index);

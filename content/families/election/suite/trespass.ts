@@ -5,6 +5,20 @@ import type { Trespass } from './book-entries.ts';
 
 type Found = Pick<Trespass, 'deed' | 'name' | 'owner'>;
 
+/** Whether nothing has changed, except perhaps how long the client's own holds last. */
+export function onlyRenews(before: Holdings, after: Holdings, client: number): boolean {
+  if (before.holds.length !== after.holds.length || before.claims.length !== after.claims.length) return false;
+  for (let index = 0; index < after.holds.length; index++) {
+    const { id, owner, renewedAt } = before.holds[index]!;
+    const hold = after.holds[index]!;
+    if (hold.id !== id || (owner !== client && hold.renewedAt !== renewedAt)) return false;
+  }
+  if (before.claims === after.claims) return true;
+  return before.claims.every(
+    ({ name, revision }, index) => after.claims[index]!.revision === revision && after.claims[index]!.name === name,
+  );
+}
+
 export function trespassIn(before: Holdings, after: Holdings, client: number): Found | undefined {
   for (const { id, owner, renewedAt } of before.holds) {
     if (owner === client) continue;

@@ -11,8 +11,7 @@ export function watchForTheEnd(world: World<ElectionTypes>, nodes: Nodes, schedu
   const { ttlMs, lastsMs, drains } = schedule;
   const isOver = (): boolean => {
     const { now } = world;
-    const faultsEnd = Math.max(-Infinity, ...world.history.outages.map(({ until }) => until));
-    const started = Math.max(...nodes.all.map(({ process }) => process.life.startedAt).filter(Number.isFinite));
+    const faultsEnd = world.history.outages.reduce((last, { until }) => Math.max(last, until), -Infinity);
     if (now <= faultsEnd + ttlMs + limits.tidyPlusMs) return false;
 
     const stopping = nodes.all.filter((node) => node.stopCalledAt !== undefined && node.process.condition !== 'down');
@@ -24,6 +23,7 @@ export function watchForTheEnd(world: World<ElectionTypes>, nodes: Nodes, schedu
       nodes.strike(leader, { kind: 'stop' });
       return false;
     }
+    const started = nodes.all.reduce((last, { process }) => Math.max(last, process.life.startedAt), 0);
     if (!leader && nodes.running().length > 0) return now > Math.max(lastStop, started) + ttlMs + limits.recoverPlusMs;
     return stopping.every(({ stoppedAt }) => now > stoppedAt! + ttlMs + limits.tidyPlusMs);
   };

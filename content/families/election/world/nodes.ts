@@ -86,8 +86,9 @@ export class Nodes {
         this.#write(node);
       }
     }
+    if (node.requests.length < 2 * limits.requestsMax) return;
     // It has broken the limit by far, and the rest would only take time.
-    if (at - (node.requests.at(-2 * limits.requestsMax) ?? -Infinity) < limits.paceWindowMs) this.#world.end();
+    if (at - node.requests.at(-2 * limits.requestsMax)! < limits.paceWindowMs) this.#world.end();
   }
 
   /** A paused node is told when it resumes. */

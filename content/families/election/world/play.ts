@@ -46,7 +46,8 @@ export function* playElection(
   const fateOf: Conditions['fateOf'] = (client, name, routine) => {
     if (world.now > schedule.lastsMs) return undefined;
     let struck: Trouble | undefined;
-    for (const [index, trouble] of schedule.troubles.entries()) {
+    for (let index = 0; index < toPass.length; index++) {
+      const trouble = schedule.troubles[index]!;
       const { at, who, call } = trouble;
       if (toPass[index]! < 0 || world.now < at || (call === 'any' ? routine : call !== name)) continue;
       if (nodes.find(who)?.process.life.client === client && toPass[index]!-- === 0) struck ??= trouble;
