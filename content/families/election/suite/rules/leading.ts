@@ -67,7 +67,7 @@ export const leadsWithAClaim: Rule = {
     const had = stocks.findLastIndex(({ claims }) => claims.length > 0);
     const gone = stocks[had + 1];
     if (had >= 0 && gone)
-      return finding`The last ${claim} of one node was gone ${when({ ...gone, by: undefined })}. That was ${name(run)}, which took the lead ${when(began)} all the same.`;
+      return finding`${service} removed a ${claim} ${when({ ...gone, by: undefined })}. It was the last that ${name(run)} had, but ${name(run)} took the lead ${when(began)} all the same.`;
     return finding`${Name(run)} took the lead ${when(began)}, but ${service} had no ${claim} of its own in the election that belonged to a ${hold} of its own.`;
   },
 };
