@@ -12,6 +12,8 @@ interface Standing {
   reign: Reign | undefined;
   paused: boolean;
   resumed: Moment | undefined;
+  /** The id of the hold on which its reign rests. */
+  hold?: string | undefined;
   /** By hold. */
   proofs: Map<string, Proof>;
 }
@@ -35,12 +37,17 @@ export function booksOf(election: Election): Books {
         owner === client &&
         holdings.claims.some((claim) => claim.hold === id && claim.maker === client && claim.inElection),
     );
-  /** A leader whose claims are gone keeps the proof that it had. */
-  const prove = ({ run, reign, proofs }: Standing): void => {
+  /** A leader cannot know that somebody has deleted its claim, so it is then judged by the hold that it had. */
+  const prove = (standing: Standing): void => {
+    const { run, reign, proofs } = standing;
+    const claimed = holdsOf(run.client);
+    const holds = claimed.length > 0 ? claimed : holdings.holds.filter(({ id }) => id === standing.hold);
     let best: Proof | undefined;
-    for (const { id, renewedAt, ms } of holdsOf(run.client)) {
+    for (const { id, renewedAt, ms } of holds) {
       const proof = on.provenBy ? proofs.get(id) : { until: renewedAt + ms, since: heard.get(id)! };
-      if (proof && proof.until > (best?.until ?? -Infinity)) best = proof;
+      if (!proof || proof.until <= (best?.until ?? -Infinity)) continue;
+      best = proof;
+      standing.hold = id;
     }
     reign!.proof = best ?? reign!.proof;
   };
@@ -84,7 +91,7 @@ export function booksOf(election: Election): Books {
   };
   const follow = (standing: Standing, ended: Moment): void => {
     if (standing.reign) standing.reign.ended = ended;
-    standing.reign = undefined;
+    standing.reign = standing.hold = undefined;
     leading = leading.filter((one) => one !== standing);
   };
 

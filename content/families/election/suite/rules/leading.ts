@@ -39,9 +39,9 @@ export const stepsDownInTime: Rule = {
     if (!reign?.overstay) return null;
     const { run, began, overstay } = reign;
     const { proof, at } = overstay;
-    const { service, hold } = books.election.on.words;
+    const { service, hold, claim } = books.election.on.words;
     if (!proof)
-      return finding`${Name(run)} took the lead ${when(began)}, but since it started, no answer had proved its ${hold} alive.`;
+      return finding`${Name(run)} took the lead ${when(began)}, but since it started, no answer had proved the ${hold} of its ${claim} alive.`;
     const act = at === began.at ? 'took the lead' : 'still led';
     const late = at === began.at ? began : deadline(books, run, at);
     const [until, lasts] = [duration(proof.until), seconds(proof.until - proof.since.at)];
@@ -67,7 +67,7 @@ export const leadsWithAClaim: Rule = {
     const had = stocks.findLastIndex(({ claims }) => claims.length > 0);
     const gone = stocks[had + 1];
     if (had >= 0 && gone)
-      return finding`${service} removed a ${claim} ${when({ ...gone, by: undefined })}. It was the last that ${name(run)} had, but ${name(run)} took the lead ${when(began)} all the same.`;
+      return finding`${Name(run)} took the lead ${when(began)}, although it no longer had a ${claim} (its last one went ${when({ ...gone, by: began.by })}).`;
     return finding`${Name(run)} took the lead ${when(began)}, but ${service} had no ${claim} of its own in the election that belonged to a ${hold} of its own.`;
   },
 };
