@@ -100,6 +100,25 @@ export const blowsAtEveryAwait: Schedule[] = atEveryPlace(
   { blow: cut(beyondMs, 'both', 0) },
 );
 
+/**
+ * The node ahead goes between two calls of the one behind it, and nothing else happens that would make that one look
+ * again. The release may take more than one call, so the answer is also held up a little.
+ */
+export const races: Schedule[] = upTo(7).flatMap((nth) =>
+  [{}, { kind: 'slow-answer', ms: 150 } as const].flatMap((fate) => {
+    const race = (aim: Partial<Trouble>, parts: Partial<Schedule>): Schedule =>
+      schedule({ latencyMs: [10, 10], troubles: [trouble({ nth, blow: stop, ...fate, ...aim })], ...parts });
+    const third = { starts: inLine(3) };
+    return [
+      race({ who: 1, victim: 0 }, {}),
+      race({ who: 2, victim: 1 }, third),
+      ...(nth < 3
+        ? [race({ at: settledAt, who: 2, victim: 0 }, { ...third, faults: [fault(settledAt, 1, stop)] })]
+        : []),
+    ];
+  }),
+);
+
 export const pauses: Schedule[] = [
   ...[0.4, 0.6, 0.9, 1.05].flatMap((share) =>
     [0, 450, 900].map((phase) =>

@@ -63,6 +63,7 @@ export function electionSuite(variant: Variant): KitSuite {
       play('calm', 'Nothing goes wrong', directed.calm),
       play('departures', 'A node stops, crashes or restarts', directed.departures),
       play('late-answers', 'Each answer comes late', directed.lateAnswers(renewal)),
+      play('races', 'The node ahead goes at each await', directed.races),
       play('pauses', 'A node is paused', directed.pauses),
       play('cuts', 'A node is cut off', directed.cuts),
       play('lost-calls', 'Each call or its answer is lost', directed.lostCalls(renewal)),

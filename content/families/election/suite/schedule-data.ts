@@ -46,8 +46,8 @@ export function fromData([first, ...entries]: readonly Entry[]): Schedule | null
   };
 }
 
-const readWho = (entry: Entry): Who =>
-  typeof entry.data['who'] === 'number' ? entry.integer('who', [0, nodesMax - 1]) : entry.oneOf('who', ['leader']);
+const readWho = (entry: Entry, field = 'who'): Who =>
+  typeof entry.data[field] === 'number' ? entry.integer(field, [0, nodesMax - 1]) : entry.oneOf(field, ['leader']);
 
 function readBlow(kind: Blow['kind'], entry: Entry): Blow {
   if (kind === 'stop' || (kind === 'crash' && !entry.has('ms'))) return { kind };
@@ -60,6 +60,7 @@ function readBlow(kind: Blow['kind'], entry: Entry): Blow {
 const readTrouble = (entry: Entry): Trouble => ({
   at: entry.integer('at', time),
   who: readWho(entry),
+  ...(entry.has('victim') && { victim: readWho(entry, 'victim') }),
   call: entry.text('call', 30),
   nth: entry.integer('nth', [0, 1_000]),
   kind: entry.oneOf('fate', ['usual', 'slow-call', 'slow-answer', 'lost-call', 'lost-answer']),

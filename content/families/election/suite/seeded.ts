@@ -52,7 +52,8 @@ export function seededSchedule(random: Random, calls: readonly string[]): Schedu
     const aim = { at, who: who(), call, nth: random.below(call === 'any' ? 5 : 2) };
     const ms = kind === 'usual' ? 0 : kind.startsWith('lost') ? noticed() : span();
     if (kind !== 'usual' && !random.chance(0.2)) return { ...aim, kind, ms };
-    return { ...aim, kind, ms, blow: random.chance(0.15) ? { kind: 'compaction' } : blow() };
+    if (random.chance(0.15)) return { ...aim, kind, ms, blow: { kind: 'compaction' } };
+    return { ...aim, kind, ms, blow: blow(), ...(random.chance(0.3) && { victim: who() }) };
   });
   const spreadMs = random.pick([1, 50, 1_000]);
   return {

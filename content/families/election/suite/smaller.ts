@@ -51,8 +51,14 @@ function sooner(schedule: Schedule, time: number, ms: number): Schedule {
 
 /** Removes a node with what befalls it, and renumbers the later nodes. */
 function withoutNode(schedule: Schedule, gone: number): Schedule {
-  const kept = <Aimed extends object>(one: Aimed & { who?: Who }): Aimed[] =>
-    one.who === gone ? [] : [typeof one.who === 'number' && one.who > gone ? { ...one, who: one.who - 1 } : one];
+  const moved = (who: Who): Who => (typeof who === 'number' && who > gone ? who - 1 : who);
+  const kept = <Aimed extends object>(one: Aimed & { who?: Who; victim?: Who }): Aimed[] => {
+    const { who, victim } = one;
+    if (who === gone || victim === gone) return [];
+    return [
+      { ...one, ...(who !== undefined && { who: moved(who) }), ...(victim !== undefined && { victim: moved(victim) }) },
+    ];
+  };
   const { starts, faults, troubles } = schedule;
   return {
     ...schedule,

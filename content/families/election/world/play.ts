@@ -53,8 +53,8 @@ export function* playElection(
       if (nodes.find(who)?.process.life.client === client && toPass[index]!-- === 0) struck ??= trouble;
     }
     if (!struck) return undefined;
-    const { kind, ms, blow } = struck;
-    const fault = blow && (blow.kind === 'compaction' ? { ...blow, at: 0 } : { ...blow, at: 0, who: client });
+    const { kind, ms, blow, victim = client } = struck;
+    const fault = blow && (blow.kind === 'compaction' ? { ...blow, at: 0 } : { ...blow, at: 0, who: victim });
     return { kind, ms, meanwhile: fault && (() => inflict(fault)) };
   };
 

@@ -27,6 +27,8 @@ export interface Trouble {
   ms: number;
   /** Follows once the service has carried the call out, while the answer is on its way. */
   blow?: Blow | { kind: 'compaction' };
+  /** The node that the blow strikes, if it is not the one whose message this is. */
+  victim?: Who;
 }
 
 export interface Schedule {

@@ -45,6 +45,8 @@ export const stepsDownInTime: Rule = {
     const act = at === began.at ? 'took the lead' : 'still led';
     const late = at === began.at ? began : deadline(books, run, at);
     const [until, lasts] = [duration(proof.until), seconds(proof.until - proof.since.at)];
+    if (!proof.answered && proof.since.event < run.started.event)
+      return finding`${Name(run)} had a ${claim} only in the ${hold} from before its restart, which last reached ${service} ${when(proof.since)} and was safe until ${until}. It ${act} ${when(late)}.`;
     if (!proof.answered)
       return finding`${Name(run)} last reached ${service} ${when(proof.since)}, so its ${hold} was safe for ${lasts}, until ${until}. It ${act} ${when(late)}.`;
     return finding`${Name(run)} sent the last request that proved its ${hold} alive ${when(proof.since)}, and got the answer ${when(proof.answered)}. The ${lasts} count from the sending, so they were over at ${until}. It ${act} ${when(late)}.`;

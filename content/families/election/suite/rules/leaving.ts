@@ -25,7 +25,7 @@ function goesOn(run: Run): Finding | null {
   const stopped = run.stopped!;
   const reign = run.reigns.find(({ ended }) => (ended?.event ?? Infinity) > stopped.event);
   if (reign && reign.began.event <= stopped.event)
-    return finding`${Name(run)} took the lead ${when({ ...reign.began, by: undefined })}, and still led when it had stopped ${when(stopped)}.`;
+    return finding`${Name(run)} took the lead ${when({ ...reign.began, by: undefined })}, and still led when its \`stop\` settled ${when(stopped)}.`;
   const lead = run.reigns.find(({ began }) => began.event > stopped.event)?.began;
   if (lead) return finding`${Name(run)} had stopped ${when(stopped)}, but took the lead ${when(lead)}.`;
   const request = run.requests.find(({ event }) => event > stopped.event);
