@@ -1,0 +1,44 @@
+/** Tests the suite with in-process guests. content.test.ts judges the solutions and mutants in the sandbox. */
+import { expect, test } from 'vitest';
+import { isFull } from '../../../../contract/testing/depth.ts';
+import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
+import { inTime } from '../../../../grader/kit/testing/in-time.ts';
+import { mutantOf } from '../../../testing/mutants.ts';
+import { solutionsOf } from '../../../testing/solutions.ts';
+import suite from './index.ts';
+
+const slug = 'election-on-zookeeper';
+const solutions = solutionsOf(slug);
+
+async function judge(source: string, schedules: number) {
+  const session = suite.open(inProcessGuest(source, { inSteps: true }), { seed: 7301, schedules });
+  await inTime(session.exploring!(Infinity), suite);
+  return inTime(session.concluding!(), suite);
+}
+
+test('the same seed gives the same bytes', async () => {
+  const { source } = solutions.find(({ file }) => file === 'callbacks.js')!;
+  const result = await judge(source, 20);
+  expect(result).toMatchObject({ kind: 'explored', schedules: 20, violations: [] });
+  expect(await judge(source, 20)).toEqual(result);
+});
+
+test.each([
+  ['ephemeral-parent', 'only-ephemeral-children', /^Node A created `\/jobs` as `EPHEMERAL` at \d+ ms/],
+  [
+    'watches-the-leader',
+    'no-herd',
+    /^The znode of node . went at .* That woke node . at .*, node . at .* and node . at/,
+  ],
+])('%s is told how it broke %s', async (name, rule, sentence) => {
+  const result = await judge((await mutantOf(slug, name)).source, 3);
+  const violations = result.kind === 'explored' ? result.violations : [];
+  expect(violations.find(({ invariant }) => invariant === rule)?.message).toMatch(sentence);
+});
+
+/** Fewer than 450 schedules are directed, so at least 3,000 of these are seeded. */
+const schedules = 3_450;
+
+test.runIf(isFull).each(solutions)('3,000 seeded schedules pass $file', { timeout: 300_000 }, async ({ source }) => {
+  expect(await judge(source, schedules)).toMatchObject({ kind: 'explored', schedules, violations: [] });
+});
