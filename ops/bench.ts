@@ -2,13 +2,14 @@
  * `npm run bench`: measures the judge on this machine, and prints each figure beside its target.
  *
  *     npm run --silent bench -- [--json] [--thorough] [--each] [--shortest] [--against COMMIT] [--kata SLUG]
- *                               [--only languages|python]
+ *                               [--only languages|python|variants]
  *
  * - `--against` measures only what a verdict costs: here, at that commit, and in a fresh `node` process. It takes about
  *   a quarter of an hour.
  * - `--each` adds a row for each counterexample of each mutant: its length, and twice the shortest known.
  * - `--only languages` measures only what Python costs beside JavaScript, in about a minute per kata. `--only python`
- *   adds Python's mutants, and with `--shortest` searches only those.
+ *   adds Python's mutants, and with `--shortest` searches only those. `--only variants` measures only what a variant
+ *   costs beside its kata, in about a minute each.
  * - `--shortest` measures nothing. It searches for shorter counterexamples for about twenty minutes, and keeps them in
  *   each kata's mutants folder.
  * - `--thorough` judges every correct solution over a million schedules, 200,000 with each of five seeds, which takes
@@ -25,6 +26,7 @@ import { type MeasuredKata, measuredKatas } from './bench/katas.ts';
 import { measureLanguages } from './bench/languages.ts';
 import * as measure from './bench/measure.ts';
 import * as speed from './bench/speed.ts';
+import { measureVariant } from './bench/variants.ts';
 import { searchShortest } from './bench/shortest-known.ts';
 import { createJudge } from '../grader/judge.ts';
 
@@ -43,13 +45,13 @@ if (katas.length === 0) {
   say(`No open kata is named "${values.kata}".`);
   process.exit(2);
 }
-if (![undefined, 'languages', 'python'].includes(values.only)) {
-  say(`There is no part "${values.only}". Use --only languages or --only python.`);
+if (![undefined, 'languages', 'python', 'variants'].includes(values.only)) {
+  say(`There is no part "${values.only}". Use --only languages, python or variants.`);
   process.exit(2);
 }
 const judge = createJudge({ katas: suiteFiles(), children, log: say });
 if (values.shortest) {
-  await searchShortest(judge, katas, values.only !== undefined, say);
+  await searchShortest(judge, katas, values.only === 'python' || values.only === 'languages', say);
   await judge.close();
   process.exit(0);
 }
@@ -76,13 +78,16 @@ const ofKata = async (kata: MeasuredKata) => {
   await take(`${kata.slug}, mutants`, measure.measureMutants(judge, kata, values.each === true));
   if (kata.slug === 'logical-clocks') await take('throughput', measure.measureThroughput(judge, kata, children));
 };
-for (const kata of katas) await take(`${kata.slug}, languages`, measureLanguages(kata, say));
+if (values.only !== 'variants')
+  for (const kata of katas) await take(`${kata.slug}, languages`, measureLanguages(kata, say));
+if (values.only === undefined || values.only === 'variants')
+  for (const kata of katas) await take(`${kata.slug}, as a variant`, measureVariant(kata, say));
 if (values.only === undefined) {
   await judge.warm();
   for (const kata of katas) await ofKata(kata);
   await take('memory', measure.measureMemory());
 }
-if (values.only !== 'languages')
+if (values.only === undefined || values.only === 'python')
   for (const kata of katas) await take(`${kata.slug}, Python mutants`, measure.measurePythonMutants(judge, kata));
 await judge.close();
 

@@ -1,0 +1,44 @@
+/**
+ * What a variant's verdict costs, beside one of its kata in a fresh isolate. Their solutions take turns, so that a busy
+ * machine slows both alike.
+ */
+import { catalogue } from '../../content/catalogue.ts';
+import { suiteFiles } from '../../content/kata-files/suite-files.ts';
+import { createJudge } from '../../grader/judge.ts';
+import { atLeast, atMost, type Figure, figuresOf, median, worst } from './figures.ts';
+import { grade } from './grade.ts';
+import { type MeasuredKata, measuredKatas } from './katas.ts';
+import { withProcessorTime } from './processor-time.ts';
+
+/** Empty if the kata is no variant. No other judge may be working: the figures cover every sandbox process. */
+export async function measureVariant(variant: MeasuredKata, log: (line: string) => void): Promise<Figure[]> {
+  const variantOf = catalogue.find(({ slug }) => slug === variant.slug)?.variantOf;
+  const original = (await measuredKatas()).find(({ slug }) => slug === variantOf);
+  if (!original) return [];
+  const katas = suiteFiles().filter(({ slug }) => slug === variant.slug || slug === original.slug);
+  const judge = createJudge({ katas, children: 1, log, submissionsPerIsolate: 0 });
+  const timed = async (kata: MeasuredKata, round: number): Promise<number> => {
+    const program = kata.solutions[round % kata.solutions.length]!;
+    const { result, processorMs = NaN } = await withProcessorTime(() => grade(judge, kata, program, { seed: round }));
+    if (result.kind !== 'passed') throw new Error(`${kata.slug}/${program.file} is ${result.kind} with seed ${round}.`);
+    return processorMs;
+  };
+  try {
+    await judge.warm();
+    const [own, theirs]: [number[], number[]] = [[], []];
+    for (let round = 0; round < original.solutions.length; round++) {
+      theirs.push(await timed(original, round));
+      own.push(await timed(variant, round));
+    }
+    return figuresOf(variant.slug, [
+      ['schedules in a verdict', variant.schedules, '', atLeast(500)],
+      ['CPU time, median solution', median(own), 'ms'],
+      ['CPU time, worst solution', worst(own), 'ms'],
+      [`CPU time, median solution of ${original.slug}`, median(theirs), 'ms'],
+      [`CPU time, worst solution of ${original.slug}`, worst(theirs), 'ms'],
+      [`median relative to ${original.slug}`, median(own) / median(theirs), 'times', atMost(2.5)],
+    ]);
+  } finally {
+    await judge.close();
+  }
+}
