@@ -1,7 +1,7 @@
 /** What the books say about an election. */
 import type { Life, Request } from '../../../../grader/sim/service/history.ts';
 import type { Claim } from '../world/coordination.ts';
-import type { Election } from '../world/play.ts';
+import type { Election } from '../world/election.ts';
 
 export interface Moment {
   /** An index into the election's events. */

@@ -2,7 +2,7 @@
 import type { Applied, Life, Turn } from '../../../../grader/sim/service/history.ts';
 import type { ElectionTypes, Holdings } from '../world/coordination.ts';
 import { limits } from '../world/limits.ts';
-import type { Election } from '../world/play.ts';
+import type { Election } from '../world/election.ts';
 import type { Books, Moment, Proof, Reign, Run } from './book-entries.ts';
 import { onlyRenews, trespassIn } from './trespass.ts';
 

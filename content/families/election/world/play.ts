@@ -2,19 +2,15 @@
 import type { Steps } from '../../../../grader/check/steps.ts';
 import type { Log } from '../../../../grader/kit/log.ts';
 import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
-import type { Happening, History, Turn } from '../../../../grader/sim/service/history.ts';
+import type { Happening, Turn } from '../../../../grader/sim/service/history.ts';
 import type { Conditions } from '../../../../grader/sim/service/network.ts';
 import { World } from '../../../../grader/sim/service/world.ts';
 import type { Coordination, ElectionTypes } from './coordination.ts';
+import type { Election } from './election.ts';
 import { watchForTheEnd } from './ending.ts';
 import { Nodes } from './nodes.ts';
 import type { Fault, Schedule, Trouble } from './schedule.ts';
 import { storyTraceOf } from './story.ts';
-
-export interface Election<T extends ElectionTypes = ElectionTypes> extends History<T> {
-  on: Coordination<T>;
-  schedule: Schedule;
-}
 
 /** Throws a `Crash`, with the trace so far, if the module does not load or a call is misused. */
 export function* playElection(

@@ -11,7 +11,7 @@ import type { Happening, Message, Turn } from '../../../../grader/sim/service/hi
 import { outsider } from '../../../../grader/sim/service/service.ts';
 import { changesBetween } from './changes.ts';
 import type { ElectionTypes } from './coordination.ts';
-import type { Election } from './play.ts';
+import type { Election } from './election.ts';
 import { traceOf } from './trace.ts';
 
 type Event = Happening<ElectionTypes>;

@@ -9,7 +9,7 @@ import { changesBetween } from './changes.ts';
 import type { ElectionTypes, Holdings, Phrase, Write } from './coordination.ts';
 import { Holds } from './holds.ts';
 import { limits } from './limits.ts';
-import type { Election } from './play.ts';
+import type { Election } from './election.ts';
 import { letterOf } from './schedule.ts';
 
 type Event = Happening<ElectionTypes>;

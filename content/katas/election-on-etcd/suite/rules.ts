@@ -2,7 +2,7 @@
 import { finding } from '../../../../grader/check/finding.ts';
 import type { Books } from '../../../families/election/suite/book-entries.ts';
 import { Name, quoted, type Rule, when } from '../../../families/election/suite/rules/rule.ts';
-import type { Election } from '../../../families/election/world/play.ts';
+import type { Election } from '../../../families/election/world/election.ts';
 import { type EtcdTypes, noLease } from '../world/calls.ts';
 
 export const everyKeyHasALease: Rule = {

@@ -29,7 +29,7 @@ export function holds({ entries }: Store, { key, target, result, value }: Compar
   if (!kv && target === 'value') return false;
   const actual = (kv ?? absent(key))[target];
   if (result === '=' || result === '!=') return (actual === value) === (result === '=');
-  return result === '<' ? actual < value : actual > value;
+  return result === '<' ? Number(actual) < value : Number(actual) > value;
 }
 
 /** A key that the operations put, and also put again or delete. etcd refuses that, even in the branch not taken. */

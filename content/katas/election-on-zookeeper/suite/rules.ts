@@ -4,7 +4,7 @@ import type { Applied, Reply } from '../../../../grader/sim/service/history.ts';
 import type { Books, Moment } from '../../../families/election/suite/book-entries.ts';
 import { isRunning, recentOutages } from '../../../families/election/suite/calm.ts';
 import { Name, name, quoted, type Rule, when } from '../../../families/election/suite/rules/rule.ts';
-import type { Election } from '../../../families/election/world/play.ts';
+import type { Election } from '../../../families/election/world/election.ts';
 import type { Server, ZooKeeperTypes } from '../world/calls.ts';
 import { electionPath } from '../world/coordination.ts';
 import { parentOf } from '../world/tree.ts';
