@@ -29,7 +29,7 @@ export function holds({ entries }: Store, { key, target, result, value }: Compar
   if (!kv && target === 'value') return false;
   const actual = (kv ?? absent(key))[target];
   if (result === '=' || result === '!=') return (actual === value) === (result === '=');
-  return result === '<' ? Number(actual) < value : Number(actual) > value;
+  return result === '<' ? Number(actual) < Number(value) : Number(actual) > Number(value);
 }
 
 /** A key that the operations put, and also put again or delete. etcd refuses that, even in the branch not taken. */
