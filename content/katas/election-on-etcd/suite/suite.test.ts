@@ -15,10 +15,16 @@ async function judge(source: string, schedules: number, seed = 7301) {
   return inTime(session.concluding!(), suite);
 }
 
-test('the same seed gives the same bytes', async () => {
+test('the same seed gives the same bytes, today and tomorrow', async () => {
   const { source } = solutions.find(({ file }) => file === 'queue.ts')!;
   const result = await judge(source, 20);
   expect(result).toMatchObject({ kind: 'explored', schedules: 20, violations: [] });
+  expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
+    [
+      "932b21fc1dd668ef",
+      2373,
+    ]
+  `);
   expect(await judge(source, 20)).toEqual(result);
 });
 
@@ -31,8 +37,8 @@ test.each([
   expect(violations.find(({ invariant }) => invariant === 'every-key-has-a-lease')?.message).toMatch(sentence);
 });
 
-/** Fewer than 400 schedules are directed, so at least 3,000 of these are seeded. */
-const schedules = 3_400;
+/** Fewer than 500 schedules are directed, so at least 3,000 of these are seeded. */
+const schedules = 3_500;
 
 test.runIf(isFull).each(solutions)('3,000 seeded schedules pass $file', { timeout: 300_000 }, async ({ source }) => {
   expect(await judge(source, schedules)).toMatchObject({ kind: 'explored', schedules, violations: [] });
