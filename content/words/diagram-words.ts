@@ -12,6 +12,8 @@ export interface DiagramWords {
   laneOrder: (trace: Trace) => readonly number[] | null;
   /** A lane whose labels need extra room on a phone if it is the last one; −1 for none. */
   wordyLane: (trace: Trace) => number;
+  /** The lane that every other talks to, so that a cut is drawn beside the other end; −1 for none. */
+  hub: (trace: Trace) => number;
   tone: (trace: Trace, message: TraceMessage) => MessageTone;
   /** A message that takes longer than this, in the trace's unit, is drawn as late. */
   lateAfter: number;
@@ -75,6 +77,8 @@ export interface LegendWords {
   square?: string;
   ringedSquare?: string;
   rival?: string;
+  /** What a bar is: "lease". */
+  span?: string;
   /** Replaces "refused" in a diagram that shows records. */
   refusedWithRecords?: string;
 }

@@ -34,6 +34,7 @@ export const genericWords: Words = {
     laneLook: () => 'plain',
     laneOrder: () => null,
     wordyLane: () => -1,
+    hub: () => -1,
     tone: () => 'plain',
     lateAfter: Infinity,
     requestAmong: () => -1,

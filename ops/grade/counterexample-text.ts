@@ -1,4 +1,6 @@
 /** A counterexample in a terminal: its sentence with numbered marks, and a table of its events. */
+import { member } from '../../content/words/reading.ts';
+import { spanInWords } from '../../content/words/spans.ts';
 import { counted } from '../../contract/text/counted.ts';
 import type { Trace, TraceEvent, TraceMessage } from '../../contract/trace.ts';
 import type { Counterexample } from '../../contract/verdict.ts';
@@ -51,13 +53,15 @@ export function tableOf({ trace, causes, violatedAt }: Counterexample, paint: Pa
         .map((text) => (index === violatedAt ? paint('red', text) : text)),
     ]),
     ...gap(trace.events.length - (rows.at(-1)?.index ?? -1) - 1),
+    ...(trace.spans ?? []).slice(-rowsMax).map((span) => `  ${spanInWords(span)}`),
   ];
 }
 
 /** A node as the sentences name it: by its id, which need not be its index. */
 const laneOf = ({ lanes, ids }: Trace, node: number): string => shown(lanes?.[node] ?? String(ids?.[node] ?? node));
 
-function eventText(trace: Trace, { kind, message, state }: TraceEvent): string {
+function eventText(trace: Trace, { kind, message, state, ledger = {} }: TraceEvent): string {
+  if (kind === 'local' && typeof ledger['cause'] === 'string') return shown(ledger['cause']);
   // A trace has no kind for a handler's answer.
   if (!message) return kind === 'local' && 'answer' in state ? 'answer' : kind;
   return kind === 'send'
@@ -81,10 +85,20 @@ function messageText({ id, type, body }: TraceMessage): string {
 }
 
 function stateText({ state, ledger = {} }: TraceEvent): string {
+  if ('cause' in ledger) return deedsText(state, ledger['deeds']);
   const judges = Object.entries(ledger).map(([key, value]) => [`judge's ${key}`, value] as const);
   return [factsText(Object.entries(state), stateUnitsMax), factsText(judges, ledgerUnitsMax)]
     .filter(Boolean)
     .join(', ');
+}
+
+/** In an election: what the event did, and then its lane's role or token. The deeds tell how the service's list changed. */
+function deedsText(state: TraceEvent['state'], deeds: unknown): string {
+  const done = (Array.isArray(deeds) ? deeds : []).map((deed) =>
+    [member(deed, 'kind'), member(deed, 'what')].join(' ').trim(),
+  );
+  const facts = Object.entries(state).filter(([, value]) => !Array.isArray(value));
+  return [cut(shown(done.join(', ')), ledgerUnitsMax), factsText(facts, stateUnitsMax)].filter(Boolean).join('; ');
 }
 
 const factsText = (facts: readonly (readonly [string, unknown])[], units: number): string =>

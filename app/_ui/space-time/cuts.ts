@@ -1,4 +1,5 @@
 /** Lays out each partition as a band between the lanes that it divides, for its duration, labelled with its sides. */
+import { wordsOf } from '../../../content/words/lookup.ts';
 import { type Partition, partitionInWords, partitionsOf } from '../../../content/words/partitions.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import { namesOf } from '../story/names.ts';
@@ -21,11 +22,10 @@ const off = 7;
 export function layoutCuts(trace: Trace, xs: readonly number[], scale: TimeScale, bottom: number): CutBand[] {
   const order = xs.map((_, node) => node).toSorted((a, b) => xs[a]! - xs[b]!);
   const bands = new Map<number, CutBand[]>();
-  for (const partition of partitionsOf(trace)) {
+  for (const { partition, text } of labelledPartitions(trace)) {
     const { since, until } = partition;
     const y1 = Math.min(bottom - leastHeight, scale.at(since));
     const y2 = Math.min(bottom, Math.max(y1 + leastHeight, until === undefined ? bottom : scale.at(until)));
-    const text = partitionInWords(namesOf(trace), partition);
     for (const gap of gapsOf(partition, order)) {
       const [x1, x2] = [xs[order[gap]!]! + off, xs[order[gap + 1]!]! - off];
       const there = bands.get(gap) ?? [];
@@ -46,6 +46,21 @@ export function layoutCuts(trace: Trace, xs: readonly number[], scale: TimeScale
     }
   }
   return [...bands.values()].flat();
+}
+
+/** If all lanes talk to one hub, each is cut off on its own, and its band lies beside it. */
+function labelledPartitions(trace: Trace): { partition: Partition; text: string }[] {
+  const hub = wordsOf(trace).diagram.hub(trace);
+  if (hub < 0)
+    return partitionsOf(trace).map((partition) => ({ partition, text: partitionInWords(namesOf(trace), partition) }));
+  const byNode = Map.groupBy(trace.cuts ?? [], ({ from, to }) => (from === hub ? to : from));
+  return [...byNode].flatMap(([node, cuts]) =>
+    partitionsOf({ ...trace, cuts }).map((partition) => {
+      const first = partition.cuts[0]!;
+      const text = partition.cuts.length > 1 ? 'cut off' : first.from === node ? 'calls lost' : 'answers lost';
+      return { partition: { ...partition, cuts: [{ ...first, from: node, to: hub }] }, text };
+    }),
+  );
 }
 
 /**

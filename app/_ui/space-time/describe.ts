@@ -2,6 +2,7 @@
 import { wordsOf } from '../../../content/words/lookup.ts';
 import type { Names } from '../../../content/words/names.ts';
 import { capitalised } from '../../../content/words/reading.ts';
+import { spanInWords } from '../../../content/words/spans.ts';
 import type { Telling } from '../../../content/words/telling.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import type { Trace } from '../../../contract/trace.ts';
@@ -55,5 +56,6 @@ export function describeTrace(trace: Trace, violatedAt?: number): string {
     violatedAt !== undefined && trace.events[violatedAt]
       ? ` The rule breaks at ${momentOf(trace, violatedAt)}: ${describeEvent(trace, violatedAt)}.`
       : '';
-  return `${lanes}, ${trace.events.length} events, time runs downward from ${span}.${broken}`;
+  const bars = (trace.spans ?? []).slice(-6).map((one) => ` ${spanInWords(one)}`);
+  return `${lanes}, ${trace.events.length} events, time runs downward from ${span}.${broken}${bars.join('')}`;
 }

@@ -1,4 +1,5 @@
 /** Draws a layout's marks from back to front. It has no state: `relations` says what the reader points at. */
+import { BarMark } from './bar-mark.tsx';
 import { CutMark } from './cut-mark.tsx';
 import { EventMark } from './event-mark.tsx';
 import { round } from './geometry.ts';
@@ -49,6 +50,9 @@ export function Drawing({ layout, id, relations, heads = true, words = true }: D
       ))}
       {layout.cone.map(({ from, to }, index) => (
         <path key={index} className="cone" strokeWidth={measures.cone} d={pen.line(from, to)} />
+      ))}
+      {layout.bars.map((bar, index) => (
+        <BarMark key={index} bar={bar} pen={pen} />
       ))}
       {heads && <Heads layout={layout} pen={pen} />}
       {rule && <Rule layout={layout} pen={pen} />}

@@ -57,6 +57,8 @@ function looksOf({ about, broken, faint }: Label): { first: string; rest: string
       return broken ? { first: 'em bad', rest: 'em bad' } : { first: 'em', rest: 'sub' };
     case 'cut':
       return { first: 'em divided', rest: 'divided' };
+    case 'bar':
+      return { first: 'held', rest: 'held' };
     case 'line':
     case 'break':
       return { first: 'word', rest: 'word' };

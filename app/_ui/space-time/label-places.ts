@@ -6,7 +6,16 @@ import type { Direction } from './sizes.ts';
 export const badgeRadius = 8.5;
 
 export type Anchor =
-  | { kind: 'point'; at: Point; off: number; first: 'left' | 'right'; outs: readonly number[]; far?: readonly number[] }
+  /** `offLeft` replaces `off` on the left, where bars may be in the way. */
+  | {
+      kind: 'point';
+      at: Point;
+      off: number;
+      offLeft?: number;
+      first: 'left' | 'right';
+      outs: readonly number[];
+      far?: readonly number[];
+    }
   /** Below the line of the broken rule, over the lanes, and as near to the event as the drawing's edges allow. */
   | { kind: 'under'; at: Point; off: number; x1: number; x2: number }
   | { kind: 'along'; line: Segment }
@@ -29,14 +38,15 @@ export function* candidates(
 ): Generator<Point & { side: number }> {
   switch (anchor.kind) {
     case 'point': {
-      const { at, off, first, outs } = anchor;
+      const { at, off, offLeft = off, first, outs } = anchor;
+      const offTo = (side: number) => (side < 0 ? offLeft : off);
       const beyond = extent.y / 2 + 5;
       const past = isNumber ? [extent.y / 2 + 17] : [];
       const rises = [0, 0.25, 0.5].map((part) => part * extent.y).concat(beyond, extent.y / 2 + 11, past);
       // In a horizontal diagram, the number goes above its event and the text continues from there.
       if (direction === 'right' && badge)
         for (const side of first === 'left' ? [-1, 1] : [1, -1])
-          yield { x: at.x + side * (off + extent.x / 2), y: at.y + extent.y / 2 - badgeRadius, side };
+          yield { x: at.x + side * (offTo(side) + extent.x / 2), y: at.y + extent.y / 2 - badgeRadius, side };
       const places = [
         ...rises.map((rise) => [0, rise]),
         ...outs.flatMap((out) => [0, beyond, ...past].map((rise) => [out, rise])),
@@ -46,7 +56,7 @@ export function* candidates(
       for (const [out = 0, rise = 0] of places)
         for (const side of sides)
           for (const up of rise === 0 ? [0] : [-rise, rise])
-            yield { x: at.x + side * (off + out + extent.x / 2), y: at.y + up, side };
+            yield { x: at.x + side * (offTo(side) + out + extent.x / 2), y: at.y + up, side };
       return;
     }
     case 'under': {

@@ -16,6 +16,8 @@ export type About =
   | { kind: 'line'; index: number }
   | { kind: 'rival'; index: number }
   | { kind: 'cut'; index: number }
+  /** A bar's name, or a moment at which it ran out. */
+  | { kind: 'bar'; index: number }
   | { kind: 'break'; index: number };
 
 export interface Label extends Box {

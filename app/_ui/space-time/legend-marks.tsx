@@ -25,6 +25,17 @@ function SignMark({ sign, id }: { sign: Sign; id: string }) {
       return <path className="lane lane-dashed" d="M0 0h21" />;
     case 'thick':
       return <path className="lane lane-thick" d="M0 0h22" />;
+    case 'span':
+      return <path className="span span-safe" d="M0 -2.5h22v5h-22Z" />;
+    case 'unproven':
+      return <path className="span" d="M0 -2.5h22v5h-22Z" />;
+    case 'renewal':
+      return (
+        <>
+          <path className="span span-safe" d="M0 -2.5h22v5h-22Z" />
+          <path className="renewal" d="M11 -4.5v9" />
+        </>
+      );
     case 'cone':
       return <path className="cone" strokeWidth="12" d="M6 0h10" />;
     case 'square':

@@ -5,6 +5,9 @@ import { textWidth } from './text-width.ts';
 export type Sign =
   | 'dashed'
   | 'thick'
+  | 'span'
+  | 'unproven'
+  | 'renewal'
   | 'cone'
   | 'square'
   | 'ring'
@@ -49,7 +52,16 @@ export function legendOf(layout: SpaceTimeLayout, width: number): Legend {
 }
 
 /** In reading order: lanes, their backgrounds, events, messages. */
-function signsIn({ lanes, cone, events, rivals, messages, cuts, legendWords: own }: SpaceTimeLayout): [Sign, string][] {
+function signsIn({
+  lanes,
+  cone,
+  events,
+  rivals,
+  messages,
+  cuts,
+  bars,
+  legendWords: own,
+}: SpaceTimeLayout): [Sign, string][] {
   const records = lanes.flatMap((lane) => lane.records);
   const looks = new Set([...lanes.flatMap(({ strokes }) => strokes), ...records].map(({ look }) => look));
   const fates = new Set(messages.map(({ fate }) => fate));
@@ -58,6 +70,9 @@ function signsIn({ lanes, cone, events, rivals, messages, cuts, legendWords: own
   const signs: [sign: Sign, text: string | undefined, occurs: boolean][] = [
     ['dashed', own.dashed, looks.has('dashed')],
     ['thick', own.thick, looks.has('thick')],
+    ['span', own.span, bars.length > 0],
+    ['unproven', 'not provably alive', bars.length > 0],
+    ['renewal', 'renewed', bars.some(({ renewals }) => renewals.length > 0)],
     ['judge', 'played by the judge', lanes.some(({ strokes }) => strokes[0]?.look === 'judge')],
     ['cone', 'what led to it', cone.some(({ from, to }) => from.x !== to.x || from.y !== to.y)],
     ['square', own.square, events.some(({ sign }) => sign === 'square')],

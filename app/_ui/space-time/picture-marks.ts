@@ -3,6 +3,7 @@ import type { DiagramWords, Rivals } from '../../../content/words/diagram-words.
 import type { Telling } from '../../../content/words/telling.ts';
 import type { Trace } from '../../../contract/trace.ts';
 import type { Line } from '../story/lines.ts';
+import { type Bar, layoutBars } from './bars.ts';
 import { coneStrokes } from './cone.ts';
 import { type CutBand, layoutCuts } from './cuts.ts';
 import type { Box, Point, Segment } from './geometry.ts';
@@ -46,6 +47,7 @@ export interface Marks {
   lanes: Lane[];
   breaks: readonly Break[];
   cuts: CutBand[];
+  bars: Bar[];
   messages: MessageLine[];
   /** Rings on the rule's line, for the other lanes that share in the violation. */
   rivals: Point[];
@@ -115,6 +117,7 @@ export function layoutMarks(plan: Plan, room: ReadonlyMap<number, number>) {
     lanes,
     breaks,
     cuts,
+    bars: measures.words ? layoutBars(trace, xs, scale, bottom) : [],
     messages,
     rivals,
     events: layoutEvents(trace, direct, xs, ys, { broken, causes, cone, hasRivals, folded }),

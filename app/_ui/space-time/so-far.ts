@@ -2,6 +2,7 @@
  * A diagram cut off after its first events, for stepping through it. Nothing moves when the next event appears, and
  * nothing reveals which events will matter.
  */
+import { barUntil } from './bars.ts';
 import type { Lane, Stretch } from './lanes.ts';
 import type { SpaceTimeLayout } from './layout.ts';
 import type { MessageLine } from './message-line.ts';
@@ -32,6 +33,7 @@ export function soFar(layout: SpaceTimeLayout, shown: number): SpaceTimeLayout {
     ),
     ticks: layout.ticks.filter(({ y }) => y <= now),
     breaks: layout.breaks.filter(({ y }) => y <= now),
+    bars: layout.bars.flatMap((bar) => barUntil(bar, now) ?? []),
     cuts: layout.cuts.filter(({ y1 }) => y1 <= now).map((cut) => ({ ...cut, y2: Math.min(cut.y2, now) })),
     messages: messages.filter((line) => line !== null),
     labels: layout.labels

@@ -4,6 +4,7 @@
  * events get one.
  */
 import type { Telling } from '../../../content/words/telling.ts';
+import { barHalf } from './bars.ts';
 import { around, type Box } from './geometry.ts';
 import { type Label, place } from './labels.ts';
 import type { Lane } from './lanes.ts';
@@ -127,6 +128,7 @@ function obstaclesOf({ measures, options }: Plan, marks: Marks): Obstacles {
     for (const box of [...strokesOf(lane), ...recordsOf(lane)]) obstacles.addLane(box);
     for (const { y1, y2 } of lane.pauses) obstacles.addBox({ x1: lane.x - 8, x2: lane.x + 8, y1, y2 });
   }
+  for (const { x, y1, y2 } of marks.bars) obstacles.addLane({ x1: x - barHalf, x2: x + barHalf, y1, y2 });
   for (const { edge, y1, y2 } of cuts) obstacles.addLine({ from: { x: edge, y: y1 }, to: { x: edge, y: y2 } });
   if (rule) obstacles.addLine({ from: { x: rule.x1, y: rule.y }, to: { x: rule.x2, y: rule.y } });
   for (const { y } of breaks)

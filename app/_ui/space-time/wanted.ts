@@ -2,6 +2,7 @@
 import type { DiagramWords } from '../../../content/words/diagram-words.ts';
 import type { MessageWords, Telling } from '../../../content/words/telling.ts';
 import type { Trace } from '../../../contract/trace.ts';
+import { type Bar, barHalf } from './bars.ts';
 import { briefVariantsOf, brokenVariantsOf, roomy, variantsOf } from './event-label.ts';
 import type { Wanted } from './labels.ts';
 import { type EventMark, reachOf } from './marks.ts';
@@ -59,6 +60,7 @@ export function wantedWords(marks: Marks, speech: Speech): Wanted[] {
       said.set(line.send, { text: speech.telling.message(line.message)!.label, line: index });
     return wanted ? [{ wanted, isNear: concerns(line) }] : [];
   });
+  const bars = ofBars(speech.brief ? [] : marks.bars);
   const others = lit.filter((mark) => !isCited(mark)).map((mark) => ofEvent(mark, marks, speech));
   const own = others.filter(({ variants }) => variants.length > 0);
   // The message's label already says what the event did next, provided that it fits.
@@ -69,6 +71,7 @@ export function wantedWords(marks: Marks, speech: Speech): Wanted[] {
       .toSorted((a, b) => Number(b.broken) - Number(a.broken))
       .map((mark) => ofEvent(mark, marks, speech)),
     ...ofMoments(marks, speech),
+    ...bars.lapses,
     ...own.filter((wanted) => !twice(wanted)),
     ...lines.filter(({ isNear }) => isNear).map(({ wanted }) => wanted),
     ...lines.filter(({ isNear }) => !isNear).map(({ wanted }) => wanted),
@@ -77,7 +80,37 @@ export function wantedWords(marks: Marks, speech: Speech): Wanted[] {
       ...ofEvent(mark, marks, speech),
       faint: true,
     })),
+    ...bars.names,
   ];
+}
+
+/** Pixels from a lane to a label on its left, if bars lie between them. */
+const pastBars = (bars: readonly Bar[], x: number, y: number): number =>
+  Math.max(
+    0,
+    ...bars
+      .filter((bar) => bar.laneX === x && bar.y1 < y + 20 && bar.y2 > y - 20)
+      .map((bar) => x - bar.x + barHalf + 4),
+  );
+
+/** Labels for where each bar runs out, and for its start. */
+function ofBars(bars: readonly Bar[]): { lapses: Wanted[]; names: Wanted[] } {
+  let index = 0;
+  const beside = ({ laneX: x }: Bar, y: number, since: number, variants: string[][]): Wanted => ({
+    ...{ about: { kind: 'bar', index: index++ }, since, variants, size: small, badge: false },
+    anchor: { kind: 'point', at: { x, y }, off: 12, offLeft: pastBars(bars, x, y), first: 'left', outs: [] },
+  });
+  return {
+    lapses: bars.flatMap((bar) =>
+      bar.lapses.map(({ y, text, since }) =>
+        beside(bar, y, since, [
+          [`${bar.name} safe`, `until ${text}`],
+          ['safe until', text],
+        ]),
+      ),
+    ),
+    names: bars.map((bar) => beside(bar, bar.y1 + 6, bar.since, [[bar.name]])),
+  };
 }
 
 /** Whether an event that is not a cause still gets a label. */
@@ -130,7 +163,7 @@ function ofMoments(
   ];
 }
 
-function ofEvent(mark: EventMark, { span, rule }: Marks, speech: Speech): Wanted {
+function ofEvent(mark: EventMark, { span, rule, bars }: Marks, speech: Speech): Wanted {
   const { telling, measures, gap, direction, brief, spaces } = speech;
   const badge = mark.badge !== undefined && !mark.broken;
   const reach = reachOf(mark, measures);
@@ -157,6 +190,7 @@ function ofEvent(mark: EventMark, { span, rule }: Marks, speech: Speech): Wanted
       kind: 'point',
       at: mark,
       off: reach + 4,
+      offLeft: Math.max(reach + 4, pastBars(bars, mark.x, mark.y)),
       first: mark.x < (span.x1 + span.x2) / 2 ? 'left' : 'right',
       // Far from its event, a label without a number seems to belong to another.
       outs: isCited(mark) ? nearby : [],

@@ -37,6 +37,7 @@ export function within(layout: SpaceTimeLayout, { from, to }: Window): SpaceTime
     ...layout,
     lanes: layout.lanes.map(lane),
     breaks: layout.breaks.filter(({ y }) => isNear(y)),
+    bars: layout.bars.filter(reaches),
     cuts: layout.cuts.filter(reaches),
     messages: layout.messages.filter(runsBy),
     events: layout.events.filter(({ y }) => isNear(y)),

@@ -1,0 +1,127 @@
+/** The words that all elections share. A variant adds its nouns, and the labels for its own rules. */
+import type { Trace } from '../../../../contract/trace.ts';
+import type { Breaches } from '../../../words/breach.ts';
+import type { DiagramWords } from '../../../words/diagram-words.ts';
+import type { KataWords } from '../../../words/kata-words.ts';
+import { duration } from '../../../words/moment.ts';
+import { capitalised, inLine, member } from '../../../words/reading.ts';
+import type { Scene } from '../../../words/scene.ts';
+import { lapsesOf } from '../../../words/spans.ts';
+import type { KataTelling } from '../../../words/telling.ts';
+import type { TraceTable } from '../../../words/trace-table.ts';
+import { brokenElections, type Moment } from './broken.ts';
+import { eventWords } from './events.ts';
+import { causeOf, deedsOf, nodeLanes, type Nouns, refuses, serviceLane, tokenOf } from './facts.ts';
+import { electionState } from './state.ts';
+
+interface Variant extends Nouns {
+  /** What the service calls the number that says when a claim was written. */
+  revision: string;
+  broken: Breaches<Moment>;
+}
+
+export function electionWords(variant: Variant): KataWords {
+  const { service, hold, revision } = variant;
+  return {
+    laneNoun: 'Lane',
+    laneInText: (name) => (name === service ? name : name.replace('Node', 'node').replace('Resource', 'the resource')),
+    time: 'durations',
+    recognises: ({ lanes }) => lanes?.at(-2) === service,
+    tell: (scene) => tellingOf(scene, variant),
+    state: (scene) => electionState(scene, variant, revision),
+    table: (scene) => tableOf(scene, variant),
+    tableNote: () =>
+      `Routine renewals and repeated calls are left out. A bar beside a node is its ${hold}: solid while the node can count on it, with a notch for each renewal.`,
+    summary: summaryOf,
+    coverage: { Expiries: `${capitalised(hold)}s expired` },
+    outline: outlineOf,
+    diagram: { ...diagram, legend: { thick: 'leader', rival: 'the other leader', span: hold } },
+  };
+}
+
+const diagram: Partial<DiagramWords> = {
+  laneLook: (event) => (tokenOf(event) === null ? 'plain' : 'thick'),
+  // The service stands between the first two nodes, so that their calls cross no lane.
+  laneOrder: (trace) =>
+    trace.nodes < 3 ? null : [...nodeLanes(trace).toSpliced(1, 0, serviceLane(trace)), trace.nodes - 1],
+  wordyLane: ({ nodes }) => nodes - 1,
+  hub: serviceLane,
+  tone: (_, message) => (refuses(message) ? 'refuse' : 'plain'),
+  lateAfter: 50,
+  rivals(trace, broken) {
+    const { events } = trace;
+    const leads = (lane: number) =>
+      tokenOf(events.findLast(({ node }, index) => node === lane && index <= broken)) !== null;
+    const { node } = events[broken]!;
+    const lanes = leads(node) ? nodeLanes(trace).filter((lane) => lane !== node && leads(lane)) : [];
+    return { lanes, labels: ['also leads'] };
+  },
+  labelsEveryMessage: true,
+  explains: () => true,
+  numberedNouns: ['node', 'token'],
+  hasLongOutcomes: true,
+};
+
+function tellingOf(scene: Scene, variant: Variant): KataTelling {
+  const { events, spans = [] } = scene.trace;
+  const breaches = { ...brokenElections, ...variant.broken };
+  const remarks = new Map<number, string[]>();
+  for (const span of spans)
+    for (const lapse of lapsesOf(span)) {
+      const index = events.findIndex(({ at }) => at > lapse);
+      remarks.set(index, [
+        ...(remarks.get(index) ?? []),
+        `${inLine(span.name, 20)} was safe only until ${duration(lapse)}`,
+      ]);
+    }
+  return {
+    event: (index) => eventWords(scene, variant, index),
+    // The resource's own label names the token.
+    message: ({ type, body }) =>
+      member(body, 'token') === undefined
+        ? { label: inLine(type ?? 'message', 24), brief: inLine(member(body, 'brief') ?? type ?? 'message', 18) }
+        : { label: 'write', brief: 'write' },
+    breach: (rule, index) =>
+      Object.hasOwn(breaches, rule) ? breaches[rule]!({ ...variant, event: events[index]! }) : null,
+    remarks,
+  };
+}
+
+function tableOf(scene: Scene, variant: Variant): TraceTable {
+  const telling = tellingOf(scene, variant);
+  return {
+    layout: 'wrapping',
+    columns: [{ head: 'ms', kind: 'number' }, { head: 'Lane' }, { head: 'Event', cites: true }, { head: 'Result' }],
+    rows: scene.trace.events.map(({ at, node }, event) => {
+      const { deed, outcome } = telling.event(event);
+      const result = [outcome, ...(telling.remarks?.get(event) ?? [])].filter(Boolean).join('; ');
+      return { event, cells: [String(at), scene.names.short(node), deed, result].map((text) => ({ text })) };
+    }),
+  };
+}
+
+function summaryOf({ trace: { events }, names }: Scene): string {
+  const reigns = events.flatMap((event) =>
+    deedsOf(event).flatMap(({ kind, what }) =>
+      kind === 'lead' ? [`${names.inText(event.node)} led with token ${what}`] : [],
+    ),
+  );
+  if (reigns.length === 0) return '';
+  const stale = events.find((event) => causeOf(event) === 'write' && event.message && refuses(event.message))?.message;
+  const fenced = stale ? ` The resource refused a stale write from ${names.inText(stale.from)}.` : '';
+  return `${capitalised(reigns.slice(0, 4).join(', then '))}${reigns.length > 4 ? ', and so on' : ''}.${fenced}`;
+}
+
+/** Who led, the faults, the expiries and the writes, without the calls. */
+function outlineOf(trace: Trace): Trace {
+  const resource = trace.nodes - 1;
+  const events = trace.events.flatMap(({ message, sent = [], ...event }) => {
+    if (event.node === resource) return [{ ...event, ...(message && { message }) }];
+    const turns = deedsOf(event).some(({ kind }) => kind === 'lead' || kind === 'follow');
+    const isFault = ['crash', 'restart', 'pause', 'resume'].includes(event.kind);
+    if (!turns && !isFault && !['start', 'stop', 'expiry'].includes(causeOf(event))) return [];
+    const kind = event.kind === 'receive' ? 'local' : event.kind;
+    return [{ ...event, kind, sent: sent.filter(({ to }) => to === resource) }];
+  });
+  return { ...trace, events };
+}

@@ -1,0 +1,9 @@
+/** The words of the election on etcd. */
+import { electionWords } from '../../../families/election/words/election-words.ts';
+import { breach } from '../../../words/breach.ts';
+import type { KataWords } from '../../../words/kata-words.ts';
+
+export const words: KataWords = electionWords({
+  ...{ service: 'etcd', hold: 'lease', claim: 'key', revision: 'modRevision' },
+  broken: { 'every-key-has-a-lease': () => breach('no lease', 'a key without a lease') },
+});

@@ -1,0 +1,12 @@
+/** The words of the election on ZooKeeper. */
+import { electionWords } from '../../../families/election/words/election-words.ts';
+import { breach } from '../../../words/breach.ts';
+import type { KataWords } from '../../../words/kata-words.ts';
+
+export const words: KataWords = electionWords({
+  ...{ service: 'ZooKeeper', hold: 'session', claim: 'znode', revision: 'czxid' },
+  broken: {
+    'only-ephemeral-children': () => breach('wrong mode', 'a znode in', 'the wrong mode'),
+    'no-herd': () => breach('third woken', 'a third node is woken'),
+  },
+});
