@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
+import { brokenElections } from '../families/election/words/broken.ts';
 import { readRules } from '../kata-files/read-rules.ts';
+import { broken as brokenOnEtcd } from '../katas/election-on-etcd/words/words.ts';
+import { broken as brokenOnZooKeeper } from '../katas/election-on-zookeeper/words/words.ts';
 import { brokenAnswers } from '../katas/idempotent-payments/words/broken-answers.ts';
 import { brokenCalls } from '../katas/idempotent-payments/words/broken-calls.ts';
 import { brokenClocks } from '../katas/logical-clocks/words/broken.ts';
@@ -11,6 +14,8 @@ const worded = {
   'logical-clocks': [brokenClocks],
   'raft-election': [brokenRoles, brokenTerms, brokenTiming],
   'idempotent-payments': [brokenAnswers, brokenCalls],
+  'election-on-etcd': [brokenElections, brokenOnEtcd],
+  'election-on-zookeeper': [brokenElections, brokenOnZooKeeper],
 };
 
 /** These rules need no label: the actual and expected vectors say it all, or nothing runs. */

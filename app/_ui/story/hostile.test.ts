@@ -18,10 +18,23 @@ function randomFrom(seed: number) {
 type Random = ReturnType<typeof randomFrom>;
 
 const oddTexts = ['\u202egnp.exe', '\u001b[2J', 'a\nb', '\ud800', '𝕏'.repeat(40), 'Z͑ͫ̓ͪ̂ͫ̽͏̴̙̤̞͉͚̯̞̠͍A̴'];
-const texts = ['', 'Leader', 'x'.repeat(5_000), '__proto__', 'toString', ...oddTexts];
+const texts = [
+  'leader',
+  'lead',
+  'ended',
+  'expiry',
+  'neighbour',
+  '',
+  'Leader',
+  'x'.repeat(5_000),
+  '__proto__',
+  'toString',
+  ...oddTexts,
+];
 const names = [
   ...['currentTerm', 'votedFor', 'state', 'votes', 'disk', 'term', 'voteGranted', 'given'],
   ...['request', 'key', 'amount', 'answer', 'body', 'money moved', 'record', 'moved', 'response', 'status'],
+  ...['role', 'token', 'cause', 'deeds', 'kind', 'what', 'claims', 'name', 'greatest', 'brief', 'text', 'call'],
   ...['vector', 'lamport', '__proto__', 'constructor'],
 ];
 const types = [
@@ -59,11 +72,19 @@ function hostileTrace(random: Random): Trace {
     ...(random.below(2) ? { ledger: record(random) } : {}),
     ...(random.below(3) ? {} : { console: random.pick(texts), timers: [random.below(99)] }),
   }));
-  const lanes = ['Request A', 'Request B', 'Store', 'Processor'];
-  return { nodes: 4, events, ...(random.below(3) ? {} : { lanes }) };
+  const lanes = random.pick([
+    undefined,
+    undefined,
+    ['Request A', 'Request B', 'Store', 'Processor'],
+    ['Node A', 'Node B', random.pick(['etcd', 'ZooKeeper']), 'Resource'],
+  ]);
+  const spans = [
+    { node: random.below(5), name: random.pick(texts), since: 0, renewed: [1], safe: [{ since: 0, until: 2 }] },
+  ];
+  return { nodes: 4, events, spans, ...(lanes && { lanes }) };
 }
 
-const seeds = 300;
+const seeds = 400;
 
 function textsIn(value: unknown): string[] {
   if (typeof value === 'string') return [value];
@@ -81,6 +102,7 @@ test('no reported state or message makes the words throw, overflow or reorder th
     'vector-order-is-causality',
     'candidacy-starts-new-term',
     ...Object.keys(brokenRoles),
+    ...['tokens-rise', 'steps-down-in-time', 'stops'],
   ];
   const wrong: string[] = [];
   for (let seed = 1; seed <= seeds; seed++) {

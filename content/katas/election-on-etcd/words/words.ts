@@ -3,7 +3,9 @@ import { electionWords } from '../../../families/election/words/election-words.t
 import { breach } from '../../../words/breach.ts';
 import type { KataWords } from '../../../words/kata-words.ts';
 
+export const broken = { 'every-key-has-a-lease': () => breach('no lease', 'a key without a lease') };
+
 export const words: KataWords = electionWords({
   ...{ service: 'etcd', hold: 'lease', claim: 'key', revision: 'modRevision' },
-  broken: { 'every-key-has-a-lease': () => breach('no lease', 'a key without a lease') },
+  broken,
 });

@@ -3,10 +3,12 @@ import { electionWords } from '../../../families/election/words/election-words.t
 import { breach } from '../../../words/breach.ts';
 import type { KataWords } from '../../../words/kata-words.ts';
 
+export const broken = {
+  'only-ephemeral-children': () => breach('wrong mode', 'a znode in', 'the wrong mode'),
+  'no-herd': () => breach('third woken', 'a third node is woken'),
+};
+
 export const words: KataWords = electionWords({
   ...{ service: 'ZooKeeper', hold: 'session', claim: 'znode', revision: 'czxid' },
-  broken: {
-    'only-ephemeral-children': () => breach('wrong mode', 'a znode in', 'the wrong mode'),
-    'no-herd': () => breach('third woken', 'a third node is woken'),
-  },
+  broken,
 });

@@ -15,7 +15,8 @@ export const words: KataWords = {
   laneNoun: 'Lane',
   laneInText: (name) => (isRequest(name) ? name.replace('Request', 'request') : `the ${name.toLowerCase()}`),
   time: 'durations',
-  recognises: (trace) => trace.lanes !== undefined || isOfSource(trace),
+  // An election names its lanes too, and ends them with its fenced resource.
+  recognises: (trace) => (trace.lanes !== undefined && trace.lanes.at(-1) !== 'Resource') || isOfSource(trace),
   variantFor: (trace) => (isOfSource(trace) ? sourceWords : undefined),
   tell: paymentsTelling,
   state: paymentsState,
