@@ -58,13 +58,18 @@ function ofNode(event: TraceEvent, { service }: Nouns): EventWords {
   const as = (deed: string, label?: string) => wordsFrom(deed, [['', label], ...said]);
   if (isNodeFault(kind)) return as(capitalised(faults[kind].verb), faults[kind].verb);
   if (kind === 'drop') return as('A message is lost');
-  if (message) return as(`Receives ${textOf(message)}`);
+  if (message) {
+    const isAnswer = member(message.body, 'kind') === 'answer';
+    const deed = isAnswer ? `Gets the answer to ${inLine(member(message.body, 'name'), 20)}` : 'Gets a watch event';
+    return wordsFrom(deed, [[`“${textOf(message)}”`], ...said]);
+  }
   const token = tokenOf(event);
   switch (causeOf(event)) {
     case 'start':
       return as('Starts');
     case 'stop':
       return as('Is told to stop', 'stop()');
+    // An outline leaves the message out.
     case 'message':
       return as(`Hears from ${service}`);
     case 'timer':
@@ -96,10 +101,10 @@ function ofService(event: TraceEvent, { names }: Scene, { hold }: Nouns): EventW
   const answer = sent.find(({ body }) => member(body, 'kind') === 'answer');
   const said: Said[] = [...changes];
   if (woken.length > 0) said.push([`notifies ${enumerated([...new Set(woken)])}`]);
-  if (answer) said.push([`answers ${textOf(answer)}${answer.arrives?.length === 0 ? ' (lost)' : ''}`]);
+  if (answer) said.push([`answers “${inLine(answer.type, 40)}”${answer.arrives?.length === 0 ? ' (lost)' : ''}`]);
   // The call's own label says what changed.
   if (message)
-    return { ...wordsFrom(`Receives ${textOf(message)} from ${names.inText(message.from)}`, said), label: [] };
+    return { ...wordsFrom(`Serves ${names.inText(message.from)}: ${inLine(message.type, 40)}`, said), label: [] };
   if (expires) return wordsFrom(`Finds a ${hold} that has run out`, said);
   if (causeOf(event) !== 'neighbour') return wordsFrom('The execution ends', []);
   const call = inLine(ledger?.['call'] ?? 'call', 24);
