@@ -76,10 +76,10 @@ const sentLines = (trace: Trace, sent: readonly TraceMessage[]): string[] =>
     return cut(`send ${text} to ${receivers.join(', ')}`, stateUnitsMax);
   });
 
-/** Its type, with the fields that decide what its receiver does: the term, and every yes or no. */
+/** Its type, with the fields that decide what its receiver does: the term, and every yes or no. `refuses` is for diagrams. */
 function messageText({ id, type, body }: TraceMessage): string {
   const fields = typeof body === 'object' && body !== null ? Object.entries(body) : [];
-  const deciding = fields.filter(([key, value]) => key === 'term' || typeof value === 'boolean');
+  const deciding = fields.filter(([key, value]) => key === 'term' || (typeof value === 'boolean' && key !== 'refuses'));
   const name = type ? shown(type) : `m${id}`;
   return deciding.length === 0 ? name : `${name} (${factsText(deciding, stateUnitsMax)})`;
 }

@@ -176,7 +176,13 @@ class Tracer {
     const message = { id, from: client, to: node, type: `write, token ${token}`, body, arrives: [at] };
     const sender = this.drawn[this.#nodes[client]!.working]!;
     sender.sent = [...(sender.sent ?? []), message];
-    return { node, kind: 'receive', message, state: { greatest }, ledger: { cause: 'write' } };
+    return {
+      node,
+      kind: 'receive',
+      message,
+      state: { greatest },
+      ledger: { cause: 'write', deeds: [{ kind: refused ? 'refused' : 'accepted' }] },
+    };
   }
 
   /** It comes last in the list, but shows the node as it was at the time. */
