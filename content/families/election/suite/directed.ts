@@ -119,6 +119,30 @@ export const races: Schedule[] = upTo(7).flatMap((nth) =>
   }),
 );
 
+/** One fault moves a deadline that is counted wrongly, or a back-off, and only another shows it. */
+export const oneAfterAnother = (renewal: string): Schedule[] => [
+  // It wins after a late answer, and no renewal gets through.
+  ...upTo(3).flatMap((late) =>
+    [300, 1_200].map((ms) =>
+      schedule({
+        starts: [0],
+        troubles: [
+          trouble({ nth: late, kind: 'slow-answer', ms }),
+          ...upTo(8).map((nth) => trouble({ call: renewal, nth, kind: 'lost-call', ms: hangMs })),
+        ],
+      }),
+    ),
+  ),
+  // Its next calls all fail, however long it waits between them.
+  ...['any', renewal].map((call) =>
+    schedule({
+      starts: [0],
+      lastsMs: 40_000,
+      troubles: upTo(12).map((nth) => trouble({ call, nth, kind: 'lost-answer' })),
+    }),
+  ),
+];
+
 export const pauses: Schedule[] = [
   ...[0.4, 0.6, 0.9, 1.05].flatMap((share) =>
     [0, 450, 900].map((phase) =>

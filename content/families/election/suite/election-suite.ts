@@ -68,6 +68,7 @@ export function electionSuite(variant: Variant): KitSuite {
       play('cuts', 'A node is cut off', directed.cuts),
       play('lost-calls', 'Each call or its answer is lost', directed.lostCalls(renewal)),
       play('blows', 'A node is struck at each await', directed.blowsAtEveryAwait),
+      play('again', 'One fault follows another', directed.oneAfterAnother(renewal)),
       play('own', `What only ${on.words.service} does`, variant.directed),
       play('seeded', 'Anything, in any order', [], 1),
     ],

@@ -40,6 +40,15 @@ const shortDisconnections: Schedule[] = [
     ),
   ]),
   schedule({ starts: [0], faults: [fault(settledAt, 0, blink)] }),
+  // CONNECTED comes late, and is the last that it hears.
+  ...['connect', 'setWatches'].flatMap((call) =>
+    [400, 900].map((ms) =>
+      schedule({
+        faults: [fault(settledAt, 0, blink)],
+        troubles: [trouble({ at: settledAt + 150, call, kind: 'slow-answer', ms, blow: cut(2 * beyondMs) })],
+      }),
+    ),
+  ),
   schedule({ starts: inLine(3), faults: [0, 1, 2].map((who) => fault(settledAt, who, blink)) }),
   // It is told to stop just as it reconnects, or just before.
   ...[100, 250, 400].map((later) =>

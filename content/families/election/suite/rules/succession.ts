@@ -135,7 +135,7 @@ export const aLeaderOnceFaultsStop: Rule = {
       const late = when(deadline(books, waiting, due));
       if (reigns.length === 0 && ends.length === 0)
         return finding`Nothing went wrong, but ${name(waiting)} was still waiting ${late}, and nobody had led.`;
-      return finding`${Name(waiting)} was still waiting ${late}, and nobody led, although nothing had failed, started or stopped for ${seconds(allowedMs)}.`;
+      return finding`${Name(waiting)} was running ${late}, but nobody led, although nothing had failed, started or stopped for ${seconds(allowedMs)}.`;
     }
     return null;
   },
