@@ -34,6 +34,8 @@ export default {
     // These are large, and the build would copy them into the bundles of many routes.
     ...['bowser', 'rehype-highlight', 'remark-gfm', 'temporal-polyfill', 'zod'],
   ],
+  // The site runs where it was built, so the build need not work out which files a deployment would copy.
+  outputFileTracingExcludes: { '*': ['**/*'] },
   // `npm test` checks all types, so an operator's build need not.
   typescript: { ignoreBuildErrors: true, tsconfigPath },
   experimental: {
