@@ -1,5 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { expect, type Page } from '@playwright/test';
 import { isFull } from '../../contract/testing/depth.ts';
 import { findViolations } from './axe.ts';
@@ -29,8 +30,14 @@ export async function takeScreenshots(
   check?: (page: Page, thorough: boolean) => Promise<void>,
   { thorough = wanted || isFull } = {},
 ): Promise<void> {
-  if (wanted) mkdirSync(folder, { recursive: true });
   const before = page.viewportSize()!;
+  // Most pages have the first look already, and each change of look restyles and repaints all of the page.
+  if (!wanted && !check) return;
+  if (!wanted && !thorough && isDeepStrictEqual(before, sizes[0])) {
+    await page.evaluate(() => document.fonts.ready);
+    return check?.(page, false);
+  }
+  if (wanted) mkdirSync(folder, { recursive: true });
   for (const size of sizes) {
     for (const colorScheme of schemes) {
       const checked = check && (size === sizes[0] ? colorScheme === 'light' : colorScheme === 'dark' && thorough);
