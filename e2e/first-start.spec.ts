@@ -1,6 +1,7 @@
 import { isFull } from '../contract/testing/depth.ts';
 import { correct, mutant } from './harness/sources.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { started } from './harness/npm-start.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';
 
@@ -11,8 +12,9 @@ test.use({ languageService: isFull });
 
 test('an operator who starts an installation makes the first account, solves kata 1, breaks it, and finds both verdicts again', async ({
   browser,
-  newInstallation: { url, setUpLink },
+  newInstallation: { command, url, expectCleanEnd },
 }) => {
+  const [setUpLink] = /^http\S+\/set-up\S+$/m.exec(await command.printed(started))!;
   const context = await browser.newContext({ baseURL: url });
   const page = await context.newPage();
   const elsewhere: string[] = [];
@@ -43,6 +45,9 @@ test('an operator who starts an installation makes the first account, solves kat
   });
 
   await test.step('the link opens the door to the first account, by the keyboard alone', async () => {
+    // The site answers before its worker is ready, and this page does not update itself.
+    const served = async () => (await context.request.get(setUpLink)).text();
+    await expect.poll(served, { timeout: 60_000 }).toContain('sandbox ready');
     await page.goto(setUpLink);
     await expect(page.getByRole('list', { name: 'This installation' })).toContainText('sandbox ready');
     await takeScreenshots(page, 'set-up', expectAccessible);
@@ -113,4 +118,7 @@ test('an operator who starts an installation makes the first account, solves kat
   expect(elsewhere).toEqual([]);
   expect(complaints).toEqual([]);
   await context.close();
+
+  await test.step('npm start, killed, leaves no process behind and the database shut down', () =>
+    expectCleanEnd('SIGKILL'));
 });

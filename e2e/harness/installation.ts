@@ -7,7 +7,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startInstallation } from '../../ops/installation.ts';
-import { createSetUpLink } from '../../ops/set-up-link.ts';
 import { readSettings } from '../../ops/settings.ts';
 import { choosePort } from '../../prisma/free-port.ts';
 
@@ -18,8 +17,6 @@ export interface InstallationUnderTest {
   dataDir: string;
   /** A file with the worker's pid, rewritten each time it starts. */
   workerPidFile: string;
-  /** The one-time link to the first account, which a start prints. */
-  setUpLink: string;
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-e2e-'));
@@ -40,14 +37,12 @@ const installation = await startInstallation({
   onProcess: (part, pid) => part === 'worker' && writeFileSync(workerPidFile, String(pid)),
 });
 const { databaseUrl, authSecret } = installation;
-const setUpLink = (await createSetUpLink(databaseUrl, url, new Date()))!;
 process.send!({
   url,
   databaseUrl,
   authSecret,
   dataDir: settings.dataDir,
   workerPidFile,
-  setUpLink,
 } satisfies InstallationUnderTest);
 
 await once(process, 'disconnect');

@@ -11,6 +11,7 @@ import { bringUp } from './bring-up.ts';
 import { type ContextPool, createContextPool } from './context-pool.ts';
 import type { InstallationUnderTest } from './installation.ts';
 import { holdLanguageService } from './language-service.ts';
+import { npmStart, type NpmStart, started } from './npm-start.ts';
 import { takeViolations, watchPolicy } from './policy.ts';
 import { Workbench } from './workbench.ts';
 
@@ -35,8 +36,8 @@ interface Fixtures {
   workbench: Workbench;
   /** A second account, like `account`. */
   other: TestAccount;
-  /** An unused installation for this test alone. */
-  newInstallation: InstallationUnderTest;
+  /** An unused installation for this test alone, once `npm start` says that it is up. */
+  newInstallation: NpmStart;
   /** Kills the worker as a power cut would (SIGKILL). The supervisor restarts it. */
   killWorker(): void;
   /** Leaves a test whose title ends in `@full` to `npm run test:full`, before its other fixtures are set up. */
@@ -157,10 +158,14 @@ export const test = base.extend<Fixtures, SharedFixtures>({
     await provide(other);
     await removeAccount(database, other);
   },
-  newInstallation: async ({}, provide, { workerIndex }) => {
-    const { installation, down } = await bringUp(`new-installation-${workerIndex}`);
-    await provide(installation);
-    await down();
+  newInstallation: async ({}, provide) => {
+    const start = await npmStart();
+    try {
+      await start.command.printed(started);
+      await provide(start);
+    } finally {
+      start.clear();
+    }
   },
   killWorker: async ({ installation }, provide) => {
     await provide(() => process.kill(Number(readFileSync(installation.workerPidFile, 'utf8')), 'SIGKILL'));
