@@ -15,6 +15,14 @@ test('TypeScript runs in a worker of its own, and says what is not yet as the co
   expect(running).toContain('typescript');
   await expect(workbench.editor).toContainText('Process, simulate and concurrentPairs are not exported yet');
   await expect(workbench.editor).toContainText('verify has the wrong type');
+
+  await test.step('a type error is counted and does not stand in the way of submitting', async () => {
+    await workbench.paste(`${correct}\nconst wrong: number = 'a word';\n`);
+    await workbench.untilTyped('TypeScript ready, 1 problem');
+    await expect(workbench.editor.locator('.squiggly-error')).toBeVisible();
+    await workbench.submit();
+    await workbench.expectVerdict('passed');
+  });
 });
 
 // The next test also completes a name of the contract.
@@ -62,12 +70,4 @@ test('an editor that is opened second in a page completes, marks and undoes like
   await expect(workbench.text).toContainText('const wrong');
   expect(await page.evaluate(() => (window as { same?: boolean }).same)).toBe(true);
   expect(complaints).toEqual([]);
-});
-
-test('a type error is counted and does not stand in the way of submitting', async ({ workbench }) => {
-  await workbench.paste(`${correct}\nconst wrong: number = 'a word';\n`);
-  await workbench.untilTyped('TypeScript ready, 1 problem');
-  await expect(workbench.editor.locator('.squiggly-error')).toBeVisible();
-  await workbench.submit();
-  await workbench.expectVerdict('passed');
 });

@@ -3,7 +3,8 @@ import { Workbench } from './harness/workbench.ts';
 
 test.use({ languageService: true });
 
-test('where TypeScript’s worker could not be loaded, it starts once there is a connection, without a reload', async ({
+// editor-python.spec.ts also starts a checker again once there is a connection.
+test('where TypeScript’s worker could not be loaded, it starts once there is a connection, without a reload @full', async ({
   signedIn: page,
   context,
 }) => {

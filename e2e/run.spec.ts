@@ -27,25 +27,24 @@ test('Run prints fifty events and their concurrent pairs, as often as one likes,
   expect(await database.submission.count({ where: { accountId: account.id } })).toBe(0);
   await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
   await expect(workbench.verdict).toContainText('No submissions yet.');
-});
 
-test('what a run prints is shown as text: no colours, no hidden turns, no markup', async ({ workbench }) => {
-  const { page } = workbench;
-  const dialogs: string[] = [];
-  page.on('dialog', (dialog) => {
-    dialogs.push(dialog.message());
-    void dialog.dismiss();
+  await test.step('what a run prints is shown as text: no colours, no hidden turns, no markup', async () => {
+    const dialogs: string[] = [];
+    page.on('dialog', (dialog) => {
+      dialogs.push(dialog.message());
+      void dialog.dismiss();
+    });
+    const hostile = String.raw`console.log('\u001b[31mred\u001b[0m \u001b]0;title\u0007 \u202Eturned\u202C ze\u200Bro <img src=x onerror=alert(1)>');`;
+    await workbench.paste(inLocalEvent(hostile).source);
+    await page.keyboard.press(`Control+'`);
+    const report = await workbench.expectRun('ran');
+    const output = report.getByRole('region', { name: 'Console' });
+    await expect(output).toContainText('<img src=x onerror=alert(1)>');
+    await expect(output).toContainText('red');
+    expect(await output.textContent()).not.toMatch(/[^\P{Cc}\n]|\p{Bidi_Control}|\u200b/u);
+    await expect(output.locator('img')).toHaveCount(0);
+    expect(dialogs).toEqual([]);
   });
-  const hostile = String.raw`console.log('\u001b[31mred\u001b[0m \u001b]0;title\u0007 \u202Eturned\u202C ze\u200Bro <img src=x onerror=alert(1)>');`;
-  await workbench.paste(inLocalEvent(hostile).source);
-  await page.keyboard.press(`Control+'`);
-  const report = await workbench.expectRun('ran');
-  const output = report.getByRole('region', { name: 'Console' });
-  await expect(output).toContainText('<img src=x onerror=alert(1)>');
-  await expect(output).toContainText('red');
-  expect(await output.textContent()).not.toMatch(/[^\P{Cc}\n]|\p{Bidi_Control}|\u200b/u);
-  await expect(output.locator('img')).toHaveCount(0);
-  expect(dialogs).toEqual([]);
 });
 
 // The judge's tests cut such output, and the test above shows output on the page.

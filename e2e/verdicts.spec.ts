@@ -39,52 +39,46 @@ const rejected = {
   },
 };
 
-test('whatever a solution uses up, it is told of what and how much it may use, and the next one is judged as ever', async ({
-  workbench,
-}) => {
-  // The judge's tests try the time limit, and app/_ui/verdict/words.test.ts its words.
-  const cases = sample(Object.entries(exhausted), ['a list that only grows used too much memory'], ([title]) => title);
-  for (const [title, { source, heading, says }] of cases)
-    await test.step(title, async () => {
-      const verdict = await workbench.judge(source, 'exhausted');
-      await expect(verdict.getByRole('heading', { level: 2 })).toHaveText(heading);
-      await expect(verdict).toContainText(says);
-      await expectNextPasses(workbench);
-    });
-});
+const oversized = {
+  wide: `// ${'x'.repeat(64_997)}\n${correct}`,
+  long: '// line after line\n'.repeat(16_000) + correct,
+};
 
-test('whatever cannot be judged is not accepted, with the reason, and the next one is judged as ever', async ({
+test('a learner is told why code is not judged or what it used up, and the next solution is judged as ever', async ({
   workbench,
 }) => {
-  const cases = sample(
-    Object.entries(rejected),
-    ['an import is not accepted', 'a picture is no source'],
-    ([title]) => title,
-  );
-  for (const [title, { source, says }] of cases)
-    await test.step(title, async () => {
+  const step = (title: string, act: () => Promise<void>) =>
+    test.step(title, async () => {
+      await act();
+      if (isFull) await expectNextPasses(workbench);
+    });
+
+  for (const [shape, source] of sample(Object.entries(oversized), ['wide'], ([shape]) => shape))
+    await step(`code that is too ${shape} is not submitted, and stays in the editor`, async () => {
+      await workbench.paste(source);
+      await workbench.submit();
+      await expect(workbench.verdict).toContainText(
+        'Your code is over the 64 KiB limit and wasn’t submitted. It’s still in the editor.',
+      );
+    });
+
+  const typical = ['an import is not accepted', 'a picture is no source'];
+  for (const [title, { source, says }] of sample(Object.entries(rejected), typical, ([title]) => title))
+    await step(title, async () => {
       const verdict = await workbench.judge(source, 'rejected');
       await expect(verdict.getByRole('heading', { level: 2 })).toHaveText('Not accepted');
       await expect(verdict).toContainText(says);
-      if (isFull || title === cases.at(-1)![0]) await expectNextPasses(workbench);
     });
-});
 
-test('what is larger than a solution may be is not handed in, stays in the editor, and a smaller one is judged as ever', async ({
-  workbench,
-}) => {
-  const sources = {
-    wide: `// ${'x'.repeat(64_997)}\n${correct}`,
-    long: '// line after line\n'.repeat(16_000) + correct,
-  };
-  for (const [, source] of sample(Object.entries(sources), ['wide'], ([shape]) => shape)) {
-    await workbench.paste(source);
-    await workbench.submit();
-    await expect(workbench.verdict).toContainText(
-      'Your code is over the 64 KiB limit and wasn’t submitted. It’s still in the editor.',
-    );
-    await expectNextPasses(workbench);
-  }
+  // The judge's tests try the time limit, and app/_ui/verdict/words.test.ts its words.
+  const cases = sample(Object.entries(exhausted), ['a list that only grows used too much memory'], ([title]) => title);
+  for (const [title, { source, heading, says }] of cases)
+    await step(title, async () => {
+      const verdict = await workbench.judge(source, 'exhausted');
+      await expect(verdict.getByRole('heading', { level: 2 })).toHaveText(heading);
+      await expect(verdict).toContainText(says);
+    });
+  if (!isFull) await expectNextPasses(workbench);
 });
 
 // first-start.spec.ts also passes and breaks a kata, and the judge’s tests repeat a seed.
@@ -165,23 +159,17 @@ test('what a solution throws is shown as text, with the line in its own source, 
   await verdict.getByRole('button', { name: `line ${line}` }).click();
   await workbench.expectCaret(line, `    ${thrown}`.length + 1);
   await takeScreenshots(workbench.page, 'workbench-crashed', expectAccessible);
-});
 
-test('a promise in the place of a stamp is told to be none', async ({ workbench }) => {
-  const source = correct.replace('localEvent(): Stamp {', 'localEvent(): any {\n    return new Promise(() => {});');
-  await expect(await workbench.judge(source, 'crashed')).toContainText(/promise/i);
-  if (isFull) await expectNextPasses(workbench);
-});
-
-test('a syntax error is shown with its line, which follows the text as it is edited', async ({ workbench }) => {
-  const { source, line } = inLocalEvent('const = 1;');
-  const verdict = await workbench.judge(source, 'rejected');
-  await expect(verdict).toContainText(`On line ${line}, column`);
-  await workbench.page.keyboard.press('Control+2');
-  await workbench.page.keyboard.press('Control+Home');
-  await workbench.page.keyboard.press('Enter');
-  await expect(verdict).toContainText(`On line ${line + 1}, column`);
-  await expect(verdict).toContainText(`line ${line} when it was judged`);
+  await test.step('so is a syntax error, whose line follows the text as it is edited', async () => {
+    const { source, line } = inLocalEvent('const = 1;');
+    const verdict = await workbench.judge(source, 'rejected');
+    await expect(verdict).toContainText(`On line ${line}, column`);
+    await workbench.page.keyboard.press('Control+2');
+    await workbench.page.keyboard.press('Control+Home');
+    await workbench.page.keyboard.press('Enter');
+    await expect(verdict).toContainText(`On line ${line + 1}, column`);
+    await expect(verdict).toContainText(`line ${line} when it was judged`);
+  });
   if (isFull) await expectNextPasses(workbench);
 });
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { mutantOf, mutantsOf } from '../content/testing/mutants.ts';
-import { sample } from '../contract/testing/depth.ts';
+import { byDepth, sample } from '../contract/testing/depth.ts';
 import { exitCodeOf } from './grade/exit-code.ts';
 import { verdictSchema } from '../contract/verdict.ts';
 
@@ -57,7 +57,7 @@ describe('the grade command', () => {
   test('judges `Process` alone with --part, replays such a verdict, and refuses a part that the kata lacks', async () => {
     const { source } = await mutantOf('logical-clocks', 'live-vector-in-stamps');
     const path = await file('process.ts', source.slice(0, source.indexOf('export function')));
-    const { stdout } = await grade('logical-clocks', path, '--part', 'process', '--json');
+    const { stdout } = await grade('logical-clocks', path, '--part', 'process', '--schedules', '30', '--json');
     const verdict = JSON.parse(stdout);
     expect(verdict).toMatchObject({ kind: 'failed', part: 'process' });
     const again = await grade(path, '--replay', await file('part.json', stdout), '--json');
@@ -77,7 +77,7 @@ describe('the grade command', () => {
 
   test('names the rule that a wrong solution breaks and the function that broke it, and shows its events', async () => {
     const mutant = await mutantOf('logical-clocks', 'receive-does-not-tick');
-    const { code, stdout } = await grade('logical-clocks', await file(mutant.file, mutant.source));
+    const { code, stdout } = await grade('logical-clocks', await file(mutant.file, mutant.source), '--schedules', '30');
     expect(code).toBe(1);
     expect(stdout).toMatch(
       /^○ Failed: \d rules? broken\.\n[^]*\(own-entry-counts-events\) in `receive`\n {2}\S.*\n\n {2} +at {2}node {2}event/,
@@ -96,7 +96,7 @@ describe('the grade command', () => {
     async (kata, name, right) => {
       const mutant = await mutantOf(kata, name);
       const wrong = await file(mutant.file, mutant.source);
-      const { stdout } = await grade(kata, wrong, '--json', '--seed', '7');
+      const { stdout } = await grade(kata, wrong, '--json', '--seed', '7', ...byDepth(['--schedules', '30'], []));
       const saved = await file(`${kata}.json`, stdout);
 
       const again = await grade('--replay', saved, wrong, '--json');

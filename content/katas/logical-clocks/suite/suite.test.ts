@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { byDepth, sample } from '../../../../contract/testing/depth.ts';
+import { byDepth, isFull, sample } from '../../../../contract/testing/depth.ts';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
 import { mutantOf, mutantsOf, sampleOf } from '../../../testing/mutants.ts';
 import suite from './index.ts';
@@ -40,7 +40,7 @@ test('every event of five hundred schedules is pinned: the same seed gives the s
       56092,
     ]
   `);
-  expect(judge(solution, { schedules: 500 })).toEqual(result);
+  if (isFull) expect(judge(solution, { schedules: 500 })).toEqual(result);
 });
 
 test('the schedules reach every situation that the suite tests', () => {
