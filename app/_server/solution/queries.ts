@@ -11,7 +11,8 @@ export type { KataSolution } from '../../../content/solution-files/read-solution
 
 export type RefusedSolutions = Exclude<SolutionAccess, { kind: 'shown' }>;
 export type SeenSolutions =
-  (SolutionAccess & { kind: 'shown'; solutions: KataSolution[]; wild: RuleInTheWild[] }) | RefusedSolutions;
+  | (SolutionAccess & { kind: 'shown'; solutions: KataSolution[]; wild: RuleInTheWild[] })
+  | RefusedSolutions;
 
 /** The solutions of a coding kata, or why this actor may not see them now. */
 export async function selectSolutions(actor: Actor, kata: Kata): Promise<SeenSolutions> {
