@@ -33,8 +33,9 @@ export interface Timer {
   cancel(): void;
 }
 
-/** Between two awaits. Further calls are never answered, so that a loop without an await cannot fill the memory. */
+/** Between two awaits. One more is a misuse, so that a loop without an await cannot fill the memory. */
 const asksMax = 1_000;
+const tooMany = 'Your code made more than 1,000 calls without waiting for any. Is an await missing in a loop?';
 
 export class Process<T extends Types> {
   readonly life: Life;
@@ -83,9 +84,10 @@ export class Process<T extends Types> {
    */
   ask<Read>(read: () => Read, act: (read: Read) => void, deed?: (read: Read) => Deed<T>): void {
     const { programs } = this.#ground;
-    if (this.asked.length >= asksMax) return;
+    if (this.asked.length > asksMax) return;
     let given: Read;
     try {
+      if (this.asked.length === asksMax) throw new Misuse(tooMany);
       given = read();
     } catch (thrown) {
       if (!(thrown instanceof Misuse)) throw thrown;

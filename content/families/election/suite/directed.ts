@@ -18,7 +18,7 @@ const neighbours = (from: number): Fault[] => [
 
 export const calm: Schedule[] = [
   schedule({ lastsMs: 2 * ttlMs }),
-  schedule({ starts: [0], fresh: true }),
+  schedule({ starts: [0], fresh: true, renamed: true }),
   schedule({ starts: [0, 0, 0, 0, 0], fresh: true, lastsMs: settledAt }),
   schedule({ starts: [0, 0, 0], latencyMs: [1, 20], seed: 2, lastsMs: settledAt }),
   schedule({ starts: inLine(3), ttlMs: 2_000, lastsMs: 24_000 }),

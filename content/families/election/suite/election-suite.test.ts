@@ -80,7 +80,18 @@ test('a token that is no number is a crash at its line, even if the node catches
   });
 });
 
-test('a node that calls in a loop without awaiting breaks the pace, and not the judge', async () => {
+test('a node that calls in a loop without awaiting is told so', async () => {
   const verdict = await judge.grade(startingWith('for (let n = 0; n < 50_000; n++) this.env.etcd.get("x");').request);
-  expect(verdict).toMatchObject({ kind: 'failed', violations: [{ invariant: 'sensible-pace' }] });
+  expect(verdict).toMatchObject({ kind: 'crashed', error: expect.stringContaining('more than 1,000 calls') });
+});
+
+test('a candidate without stop is told so', async () => {
+  const request = { ...startingWith('').request, source: right.replace('async stop(', 'async halt(') };
+  expect(await judge.grade(request)).toMatchObject({ kind: 'crashed', error: 'Candidate has no stop() method.' });
+});
+
+test('a node fails if it assumes the election’s name', async () => {
+  const { request } = startingWith('(this as any).env = { ...this.env, election: "jobs" };');
+  const verdict = await judge.grade(request);
+  expect(verdict.kind === 'failed' && verdict.violations[0]!.invariant).toBe('only-its-own');
 });

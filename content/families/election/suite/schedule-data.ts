@@ -42,7 +42,7 @@ export function fromData([first, ...entries]: readonly Entry[]): Schedule | null
   return {
     ...{ seed: first.integer('seed', uint32), starts: first.integers('starts', time, [1, nodesMax]), ttlMs, latencyMs },
     ...{ fresh: first.boolean('fresh'), lastsMs: first.integer('lastsMs', time), drains: first.boolean('drains') },
-    ...{ faults, troubles },
+    ...{ faults, troubles, ...(first.has('renamed') && { renamed: first.boolean('renamed') }) },
   };
 }
 

@@ -9,6 +9,7 @@ export function* smallerSchedules(schedule: Schedule): Generator<Schedule> {
   for (const fewer of withoutChunks(faults)) yield { ...schedule, faults: fewer };
   for (let gone = starts.length - 1; gone >= 0 && starts.length > 1; gone--) yield withoutNode(schedule, gone);
   if (schedule.drains) yield { ...schedule, drains: false };
+  if (schedule.renamed) yield { ...schedule, renamed: false };
   if (schedule.fresh) yield { ...schedule, fresh: false };
   if (latencyMs[0] < latencyMs[1]) yield { ...schedule, latencyMs: [latencyMs[1], latencyMs[1]] };
   for (const [index, one] of troubles.entries())

@@ -86,6 +86,8 @@ export interface Coordination<T extends ElectionTypes> {
   words: { service: string; hold: string; claim: string };
   phrases: Phrases<T>;
   service: ServiceOf<T>;
+  /** The same service for an election with another name. */
+  named(name: string): Coordination<T>;
   /** Revisions and counters start anywhere, by the schedule's seed. Neighbours have their own entries. */
   initial(schedule: Schedule): T['state'];
   /** The members of `Environment` that only this variant has. */

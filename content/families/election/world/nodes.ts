@@ -1,7 +1,7 @@
 /** An election's nodes while it runs: it starts and stops their programs, and keeps track of who leads. */
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import type { Turn } from '../../../../grader/sim/service/history.ts';
-import type { Process } from '../../../../grader/sim/service/process.ts';
+import { Misuse, type Process } from '../../../../grader/sim/service/process.ts';
 import type { World } from '../../../../grader/sim/service/world.ts';
 import type { Coordination, ElectionTypes } from './coordination.ts';
 import { environmentOf } from './environment.ts';
@@ -25,6 +25,10 @@ export interface Node {
 }
 
 const nothing = (): undefined => undefined;
+
+function refuse(why: string): never {
+  throw new Misuse(why);
+}
 
 export class Nodes {
   /** By index: the latest life. */
@@ -60,7 +64,16 @@ export class Nodes {
       const own = this.#coordination.equip(this.#world, process, this.#schedule);
       const environment = environmentOf(process, this.#schedule.seed, own);
       const Candidate = this.#subject.load()['Candidate'] as new (environment: object) => Candidate;
-      this.#await(node, () => (node.candidate = new Candidate(environment)).start(), nothing);
+      this.#await(
+        node,
+        () => {
+          const candidate = (node.candidate = new Candidate(environment));
+          const lacking = (['start', 'stop'] as const).find((name) => typeof candidate[name] !== 'function');
+          if (lacking === undefined) return candidate.start();
+          return process.ask(() => refuse(`Candidate has no ${lacking}() method.`), nothing);
+        },
+        nothing,
+      );
     });
     const blank = { candidate: undefined, token: undefined, stopCalledAt: undefined, stoppedAt: undefined };
     const node: Node = (this.all[client] = { process, requests: [], ...blank });

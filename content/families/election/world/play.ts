@@ -9,16 +9,17 @@ import type { Coordination, ElectionTypes } from './coordination.ts';
 import type { Election } from './election.ts';
 import { watchForTheEnd } from './ending.ts';
 import { Nodes } from './nodes.ts';
-import type { Fault, Schedule, Trouble } from './schedule.ts';
+import { electionNames, type Fault, type Schedule, type Trouble } from './schedule.ts';
 import { storyTraceOf } from './story.ts';
 
 /** Throws a `Crash`, with the trace so far, if the module does not load or a call is misused. */
 export function* playElection(
-  on: Coordination<ElectionTypes>,
+  usual: Coordination<ElectionTypes>,
   schedule: Schedule,
   subject: Subject,
   log: Log,
 ): Steps<Election> {
+  const on = schedule.renamed ? usual.named(electionNames.other) : usual;
   const { seed, latencyMs } = schedule;
   const world: World<ElectionTypes> = new World({
     ...{ seed, latencyMs, service: on.service, state: on.initial(schedule), programs: subject },

@@ -40,6 +40,8 @@ export interface Schedule {
   latencyMs: readonly [number, number];
   /** Whether the service has never seen this election: ZooKeeper then lacks its node. */
   fresh: boolean;
+  /** Whether the election has its other name. */
+  renamed?: boolean;
   faults: readonly Fault[];
   troubles: readonly Trouble[];
   /** No trouble strikes after this, and the election lasts at least until then. */
@@ -48,8 +50,8 @@ export interface Schedule {
   drains: boolean;
 }
 
-/** The election's name in every execution. */
-export const election = 'jobs';
+/** The election's name, and the one that it has if it is `renamed`. */
+export const electionNames = { usual: 'jobs', other: 'mail' } as const;
 
 /** "A" for the first node. Its `id` is `node-a`. */
 export const letterOf = (node: number): string => String.fromCharCode(65 + node);

@@ -2,7 +2,7 @@
 import { outsider } from '../../../../grader/sim/service/service.ts';
 import { draw } from '../../../../grader/sim/world/draw.ts';
 import type { Claim, Coordination } from '../../../families/election/world/coordination.ts';
-import { election } from '../../../families/election/world/schedule.ts';
+import { electionNames } from '../../../families/election/world/schedule.ts';
 import { type Call, type Entry, type EtcdTypes, noLease } from './calls.ts';
 import { clientOf } from './client.ts';
 import { phrases } from './phrases.ts';
@@ -11,21 +11,20 @@ import { emptyStore, etcdService } from './service.ts';
 /** Keeps the first revision's draws apart from all others. */
 const revisionPlace = 3_000;
 
-/** Their names begin with the election's, so a prefix without its slash finds them. */
-const [neighbour, neighboursChild] = [`${election}-2`, `${election}-2/x`];
+/** Their names begin with the election's usual one, so a prefix without its slash finds them. */
+const [neighbour, neighboursChild] = [`${electionNames.usual}-2`, `${electionNames.usual}-2/x`];
 const put = (key: string): Call => ({ name: 'put', key, value: 'neighbour' });
 
-const inElection = `${election}/`;
-
-const claimOf = ({ kv: { key, lease, modRevision }, maker }: Entry): Claim => ({
+const claimOf = ({ kv: { key, lease, modRevision }, maker }: Entry, election: string): Claim => ({
   name: key,
   maker,
   hold: lease === noLease ? null : lease,
   revision: modRevision,
-  inElection: key === election || key.startsWith(inElection),
+  inElection: key === election || key.startsWith(`${election}/`),
 });
 
-export const etcd: Coordination<EtcdTypes> = {
+const named = (election: string): Coordination<EtcdTypes> => ({
+  named,
   words: { service: 'etcd', hold: 'lease', claim: 'key' },
   phrases,
   service: etcdService,
@@ -43,6 +42,8 @@ export const etcd: Coordination<EtcdTypes> = {
     kind === 'traffic'
       ? [{ name: 'delete', key: neighboursChild }, put(neighboursChild)]
       : [put(neighbour), put(neighbour), { name: 'compact' }],
-  holdings: ({ leases, entries }) => ({ holds: leases, claims: entries.map(claimOf) }),
+  holdings: ({ leases, entries }) => ({ holds: leases, claims: entries.map((entry) => claimOf(entry, election)) }),
   provenBy: (answer) => ('TTL' in answer && answer.TTL > 0 ? { hold: answer.ID, ms: answer.TTL * 1_000 } : undefined),
-};
+});
+
+export const etcd = named(electionNames.usual);

@@ -6,7 +6,7 @@ import { isRunning, recentOutages } from '../../../families/election/suite/calm.
 import { Name, name, quoted, type Rule, when } from '../../../families/election/suite/rules/rule.ts';
 import type { Election } from '../../../families/election/world/election.ts';
 import type { Server, ZooKeeperTypes } from '../world/calls.ts';
-import { electionPath } from '../world/coordination.ts';
+import { electionPathOf } from '../world/coordination.ts';
 import { parentOf } from '../world/tree.ts';
 
 const electionIn = ({ election }: Books) => election as Election<ZooKeeperTypes>;
@@ -19,6 +19,7 @@ export const onlyEphemeralChildren: Rule = {
   source: 'ZooKeeper Recipes, “Leader Election”',
   reached: ({ stocks }) => stocks.some((stock) => stock.some(({ claims }) => claims.length > 0)),
   check(books) {
+    const electionPath = electionPathOf(books.election.schedule);
     for (const [index, event] of electionIn(books).events.entries()) {
       if (event.kind !== 'applied' || event.call.name !== 'create' || 'error' in event.answer || !event.message)
         continue;
@@ -45,10 +46,10 @@ interface Departure {
   notices: Reply<ZooKeeperTypes>[];
 }
 
-const candidatesIn = ({ znodes }: Server) => znodes.filter(({ parent }) => parent === electionPath);
-
 function departuresOf(books: Books): Departure[] {
-  const { events, initial } = electionIn(books);
+  const { events, initial, schedule } = electionIn(books);
+  const electionPath = electionPathOf(schedule);
+  const candidatesIn = ({ znodes }: Server) => znodes.filter(({ parent }) => parent === electionPath);
   const departures: Departure[] = [];
   let before = initial;
   for (const [index, event] of events.entries()) {

@@ -36,8 +36,8 @@ test.each([
   expect(violations.find(({ invariant }) => invariant === rule)?.message).toMatch(sentence);
 });
 
-/** Fewer than 450 schedules are directed, so at least 3,000 of these are seeded. */
-const schedules = 3_450;
+/** Fewer than 500 schedules are directed, so at least 3,000 of these are seeded. */
+const schedules = 3_500;
 
 test.runIf(isFull).each(solutions)('3,000 seeded schedules pass $file', { timeout: 300_000 }, async ({ source }) => {
   expect(await judge(source, schedules)).toMatchObject({ kind: 'explored', schedules, violations: [] });

@@ -2,16 +2,16 @@
 import { outsider } from '../../../../grader/sim/service/service.ts';
 import { draw } from '../../../../grader/sim/world/draw.ts';
 import type { Claim, Coordination } from '../../../families/election/world/coordination.ts';
-import { election, type Schedule } from '../../../families/election/world/schedule.ts';
+import { electionNames, type Schedule } from '../../../families/election/world/schedule.ts';
 import type { Server, Znode, ZooKeeperTypes } from './calls.ts';
 import { connectOn } from './connect.ts';
 import { phrases } from './phrases.ts';
 import { emptyServer, givenZnode, service } from './service.ts';
 
-export const electionPath = `/${election}`;
+export const electionPathOf = ({ renamed }: Schedule): string => `/${electionNames[renamed ? 'other' : 'usual']}`;
 
 /** Another election on the same server, whose path begins like ours. Its session outlasts every execution. */
-const neighbour = { path: `${electionPath}-2`, session: '0x1000000000000', ms: 86_400_000 };
+const neighbour = { path: `/${electionNames.usual}-2`, session: '0x1000000000000', ms: 86_400_000 };
 
 /** Keep these draws apart from all others. */
 const [startPlace, backOffPlace] = [3_000, 4_000];
@@ -28,19 +28,20 @@ function startsOf(seed: number): { counter: number; zxid: number } {
   return choices[seed % choices.length]!;
 }
 
-function initial({ seed, fresh }: Schedule): Server {
+function initial(schedule: Schedule): Server {
+  const { seed, fresh } = schedule;
   const { counter, zxid } = startsOf(seed);
   const { path, session, ms } = neighbour;
   const znodes = [
     ...emptyServer.znodes,
     givenZnode(path, 1),
     { ...givenZnode(`${path}/n-0000000000`), session },
-    ...(fresh ? [] : [givenZnode(electionPath, counter)]),
+    ...(fresh ? [] : [givenZnode(electionPathOf(schedule), counter)]),
   ];
   return { zxid, sessions: [{ id: session, owner: outsider, renewedAt: 0, ms, endsAt: ms }], znodes, watches: [] };
 }
 
-const claimOf = ({ path, parent, maker, session, czxid }: Znode): Claim => ({
+const claimOf = ({ path, parent, maker, session, czxid }: Znode, electionPath: string): Claim => ({
   name: path,
   maker: path === electionPath ? outsider : maker,
   hold: session,
@@ -51,7 +52,8 @@ const claimOf = ({ path, parent, maker, session, czxid }: Znode): Claim => ({
 /** Most calls are pings, which leave the znodes as they are. */
 let latest: { znodes: readonly Znode[]; claims: readonly Claim[] } = { znodes: [], claims: [] };
 
-export const zooKeeper: Coordination<ZooKeeperTypes> = {
+const named = (name: string): Coordination<ZooKeeperTypes> => ({
+  named,
   words: { service: 'ZooKeeper', hold: 'session', claim: 'znode' },
   phrases,
   service,
@@ -61,7 +63,7 @@ export const zooKeeper: Coordination<ZooKeeperTypes> = {
     let draws = 0;
     const random = (): number => draw(seed ^ startedAt, backOffPlace + client, draws++);
     const connect = connectOn({ world, process, timeoutMs: ttlMs, random });
-    return { election: electionPath, sessionTimeout: ttlMs, connect };
+    return { election: `/${name}`, sessionTimeout: ttlMs, connect };
   },
   intrusion(kind) {
     if (kind !== 'traffic') return [];
@@ -72,7 +74,9 @@ export const zooKeeper: Coordination<ZooKeeperTypes> = {
     ];
   },
   holdings({ sessions, znodes }) {
-    if (latest.znodes !== znodes) latest = { znodes, claims: znodes.map(claimOf) };
+    if (latest.znodes !== znodes) latest = { znodes, claims: znodes.map((znode) => claimOf(znode, `/${name}`)) };
     return { holds: sessions, claims: latest.claims };
   },
-};
+});
+
+export const zooKeeper = named(electionNames.usual);

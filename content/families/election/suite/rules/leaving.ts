@@ -37,11 +37,7 @@ function goesOn(run: Run): Finding | null {
 function keepsItsClaim(books: Books, run: Run): Finding | null {
   const [stopping, due] = [run.stopping!, run.stopped!.at + underWayMs];
   if (due >= books.endedAt || recentOutages(books, stopping.at, due).length > 0) return null;
-  const after = stockAt(books, run, due)?.claims ?? [];
-  const kept = stockAt(books, run, stopping.at - underWayMs)?.claims.some(({ name }) =>
-    after.some((one) => one.name === name),
-  );
-  if (!kept) return null;
+  if (!stockAt(books, run, due)?.claims.length) return null;
   return finding`${Name(run)} had stopped ${when(run.stopped!)}, and nothing had failed. Its ${books.election.on.words.claim} was still there ${when(deadline(books, run, due))}.`;
 }
 
