@@ -17,7 +17,7 @@ import type { Rule } from './rules/rule.ts';
 import * as succession from './rules/succession.ts';
 import { asData, fromData } from './schedule-data.ts';
 import { seededSchedule } from './seeded.ts';
-import { smallerSchedules } from './smaller.ts';
+import { shorterSchedules, smallerSchedules } from './smaller.ts';
 import { toldOf } from './told.ts';
 
 export interface Variant {
@@ -50,6 +50,7 @@ export function electionSuite(variant: Variant): KitSuite {
         return booksOf(yield* playElection(on, schedule, subject, log));
       },
       smaller: smallerSchedules,
+      shorter: shorterSchedules,
       trace: ({ election }) => traceOf(election),
       told: toldOf,
       sample: ({ election }) => storyTraceOf(election),

@@ -1,6 +1,7 @@
 /** Shrinks an election: fewer faults and nodes, plainer ones, and less waiting before them. */
 import { withoutChunks } from '../../../../grader/check/shrink.ts';
 import type { Blow, Schedule, Trouble, Who } from '../world/schedule.ts';
+import { trouble } from './schedule-parts.ts';
 
 /** Candidates, boldest first; each is smaller by some measure. */
 export function* smallerSchedules(schedule: Schedule): Generator<Schedule> {
@@ -29,11 +30,19 @@ export function* smallerSchedules(schedule: Schedule): Generator<Schedule> {
   }
 }
 
-function* plainerTroubles({ blow, ...trouble }: Trouble): Generator<Trouble> {
-  if (blow) yield trouble;
-  if (blow && trouble.kind !== 'usual') yield { ...trouble, blow, kind: 'usual', ms: 0 };
-  if (trouble.kind.startsWith('lost') && trouble.ms > 0) yield { ...trouble, ...(blow && { blow }), ms: 0 };
-  if (blow && blow.kind !== 'compaction') for (const plainer of plainerBlows(blow)) yield { ...trouble, blow: plainer };
+/** Candidates that are no smaller, but strike sooner: at an earlier call, or with a stop before anybody has won. */
+export function* shorterSchedules(schedule: Schedule): Generator<Schedule> {
+  const { troubles, drains } = schedule;
+  for (const [index, one] of troubles.entries())
+    for (let nth = 0; nth < one.nth; nth++) yield { ...schedule, troubles: troubles.with(index, { ...one, nth }) };
+  if (drains) yield { ...schedule, drains: false, troubles: [...troubles, trouble({ blow: { kind: 'stop' } })] };
+}
+
+function* plainerTroubles({ blow, ...rest }: Trouble): Generator<Trouble> {
+  if (blow) yield rest;
+  if (blow && rest.kind !== 'usual') yield { ...rest, blow, kind: 'usual', ms: 0 };
+  if (rest.kind.startsWith('lost') && rest.ms > 0) yield { ...rest, ...(blow && { blow }), ms: 0 };
+  if (blow && blow.kind !== 'compaction') for (const plainer of plainerBlows(blow)) yield { ...rest, blow: plainer };
 }
 
 function* plainerBlows(blow: Blow): Generator<Blow> {
