@@ -33,7 +33,7 @@ export interface Reign extends Span {
   writes: number[];
 }
 
-/** A longer gap between two beats is a pause, whoever caused it. */
+/** A longer gap between two beats is a pause, even if the machine caused it. */
 const gapMsMax = 5 * beatMs;
 /** Counted in beats, because the machine may not let the node run during 20 ms on the clock. */
 const graceBeats = 20 / beatMs;

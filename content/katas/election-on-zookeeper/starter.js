@@ -9,7 +9,7 @@ export class Candidate {
     this.environment = environment;
   }
 
-  /** From here on, campaign until stop(), whatever happens. */
+  /** From here on, campaign until stop(), through any fault. */
   start() {
     this.connect();
   }

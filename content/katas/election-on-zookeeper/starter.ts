@@ -8,7 +8,7 @@ export class Candidate {
     this.environment = environment;
   }
 
-  /** From here on, campaign until stop(), whatever happens. */
+  /** From here on, campaign until stop(), through any fault. */
   start(): void {
     this.connect();
   }

@@ -24,7 +24,7 @@ export const openEtcd = (address: string): library.Etcd3 => {
 
 /** Calls `onRequest` for each request, and answers through `turns`. */
 export function etcdOver(client: library.Etcd3, turns: Turns, onRequest: () => void = () => {}): Etcd {
-  /** The library rejects whatever comes from the server, so a throw is a mistake in the arguments. */
+  /** The library rejects with every error of the server’s, so a throw is a mistake in the arguments. */
   const ask = <Raw, Answer>(send: () => Promise<Raw>, read: (raw: Raw) => Answer): Promise<Answer> =>
     new Promise((resolve, reject) => {
       onRequest();

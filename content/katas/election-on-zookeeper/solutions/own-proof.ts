@@ -59,7 +59,7 @@ export class Candidate {
     if (!(await this.zk.exists(`${election}/${ahead[0]}`, () => this.wake()))) this.wake();
   }
 
-  /** Whatever comes of it, the next step looks at the result. */
+  /** Even if it fails, the next step looks at the result. */
   private async create(path: string, mode: 'PERSISTENT' | 'EPHEMERAL_SEQUENTIAL'): Promise<void> {
     this.wake();
     await this.zk.create(path, '', mode);

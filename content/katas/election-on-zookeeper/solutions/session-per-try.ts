@@ -48,7 +48,7 @@ export class Candidate {
         await over.done;
       }
     } catch {
-      // Whatever the failed call did, it ends with this session.
+      // Any effect of the failed call ends with this session.
     }
     this.environment.follow();
     await zk.close().catch(() => {});
