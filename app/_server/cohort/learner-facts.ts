@@ -18,6 +18,8 @@ interface KataFacts extends KataWork {
 
 export interface LearnerFacts extends LearnerWork {
   katas: readonly KataFacts[];
+  /** Their passes with a clock and their texts, as a cohort counts them. */
+  records: readonly StandingRecord[];
   /** The standard's requirements in order, as a cohort counts them. Their evidence omits work that does not count. */
   requirements: readonly RequirementStanding[];
   /** By slug, for every variant: the passes that count, fastest first. */
@@ -59,7 +61,8 @@ interface Rows {
 
 function factsOf({ tries, passes, writings, newest, answeredAt }: Rows, at: Date): LearnerFacts {
   const passed = passes.map(passRecord);
-  const requirements = requirementsOf([...passed, ...forCohort(writings.map(writingRecord))]);
+  const records = [...passed, ...forCohort(writings.map(writingRecord))];
+  const requirements = requirementsOf(records);
   const isDone = ({ kata, triedAt }: TriesRow): boolean => {
     const own = requirements.find(({ requirement }) => requirement.katas.length === 1 && requirement.katas[0] === kata);
     return own ? !isLeft(own) : passesThatCount(passed, kata).length > 0 || isSetAside(triedAt, at);
@@ -73,6 +76,7 @@ function factsOf({ tries, passes, writings, newest, answeredAt }: Rows, at: Date
     ...newest.flatMap(({ startedAt, savedAt }) => [startedAt, savedAt]),
   ].filter((moment) => moment !== null);
   return {
+    records,
     requirements,
     variants: new Map(variants.map(({ slug }) => [slug, passesThatCount(passed, slug)])),
     texts,

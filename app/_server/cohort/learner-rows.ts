@@ -62,15 +62,18 @@ export type PassRow = OfAttempt &
     attemptId: string;
   };
 
-/** Reads the first pass of each attempt that has a clock. It unpacks only the verdicts that may name a part. */
+/**
+ * Reads the first pass per language of each attempt that has a clock, because a course may count only some languages.
+ * It unpacks only the verdicts that may name a part.
+ */
 export const readPasses = (ids: readonly string[]): Promise<PassRow[]> =>
   database().$queryRaw`
-    select distinct on (s."attemptId") s."accountId", s."attemptId", s.id, s.kata, s."createdAt" as at, s.language,
+    select distinct on (s."attemptId", s.language) s."accountId", s."attemptId", s.id, s.kata, s."createdAt" as at, s.language,
       case when a.mode = 'from-memory' then s.verdict->>'part' end as part,
       s."pastedPercent", a."startedAt", a."deadlineAt", a."endedAt", a."end"::text as "end", a.mode::text as mode, a.number, a.incident
     from "Submission" s join "Attempt" a on a.id = s."attemptId"
     where s."accountId" = any(${[...ids]}::uuid[]) and s.outcome = 'passed' and a.mode <> 'practice'
-    order by s."attemptId", s."createdAt", s.id`;
+    order by s."attemptId", s.language, s."createdAt", s.id`;
 
 export type WritingRow = Pick<WritingRecord, 'id' | 'kind' | 'kata' | 'incident' | 'at' | 'words'> & {
   accountId: string;

@@ -1,9 +1,10 @@
 /** The cohorts that a user is in. A page asks several questions about them, which one statement answers. */
 import { cache } from 'react';
-import type { Assignment, CohortRole, Prisma } from '../../../prisma/generated/client.ts';
+import type { StoredCourse } from '../../../content/course/course.ts';
+import type { CohortRole, Prisma } from '../../../prisma/generated/client.ts';
 import { database } from '../database.ts';
 
-export interface OwnMembership {
+export interface OwnMembership extends StoredCourse {
   /** The cohort's id. */
   id: string;
   name: string;
@@ -15,7 +16,6 @@ export interface OwnMembership {
   extraPercent: number;
   extraMinutes: number;
   extraById: string | null;
-  assignments: Pick<Assignment, 'kata' | 'opens' | 'due'>[];
 }
 
 /** In the order of the cohorts' names, and without those that the user has left. */
@@ -25,9 +25,8 @@ export const readMemberships = (
 ): Promise<OwnMembership[]> => reading.$queryRaw<OwnMembership[]>`
   select c.id, c.name, c."timeZone", c."closedAt" is not null as archived, m.role::text,
     (m."sharesSince" is not null or m."declinedAt" is not null) as "answeredSharing",
-    m."extraPercent", m."extraMinutes", m."extraById",
-    (select coalesce(json_agg(json_build_object('kata', kata, 'opens', opens, 'due', due) order by kata), '[]')
-      from "Assignment" where "cohortId" = c.id) as assignments
+    m."extraPercent", m."extraMinutes", m."extraById", c.languages, c.incidents,
+    (select coalesce(json_agg(a order by kata), '[]') from "Assignment" a where "cohortId" = c.id) as assignments
   from "Membership" m join "Cohort" c on c.id = m."cohortId"
   where m."accountId" = ${accountId}::uuid and m."leftAt" is null
   order by c.name, c.id`;

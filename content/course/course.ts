@@ -1,0 +1,58 @@
+/** What a cohort's instructors have set. It decides points and lateness, but never a learner's standing. Pure. */
+import { languages, type Language } from '../../contract/languages.ts';
+import { catalogue } from '../catalogue.ts';
+import type { StandingRecord } from '../standing/standing-record.ts';
+
+export interface SetKata {
+  kata: string;
+  /** Wall-clock times in the cohort's zone, such as `2027-02-12T23:59`. */
+  opens: string | null;
+  due: string | null;
+  /** Whether learners must wait for `opens` before they start an attempt. */
+  locked: boolean;
+  points: number;
+}
+
+export interface Course {
+  /** Katas and variants, in catalogue order. */
+  katas: readonly SetKata[];
+  /** The languages that earn points. Null for all. */
+  languages: readonly Language[] | null;
+  /** Slugs of the incidents that earn points. Null for all. */
+  incidents: readonly string[] | null;
+}
+
+/** A cohort's columns and `Assignment` rows. An empty list restricts nothing. */
+export interface StoredCourse {
+  languages: readonly string[];
+  incidents: readonly string[];
+  assignments: readonly (SetKata & { isSet: boolean })[];
+}
+
+/** A kata's terms until an instructor changes them. */
+export const usualTerms = { opens: null, due: null, locked: false, points: 1 } as const satisfies Omit<SetKata, 'kata'>;
+
+/** A kata without a row is set if the completion standard requires it, so a new cohort's course is the standard. */
+export function courseOf(stored: StoredCourse): Course {
+  const katas = catalogue.flatMap(({ slug: kata, required }): SetKata[] => {
+    const row = stored.assignments.find((one) => one.kata === kata) ?? { ...usualTerms, isSet: required };
+    const { opens, due, locked, points } = row;
+    return row.isSet ? [{ kata, opens, due, locked, points }] : [];
+  });
+  return {
+    katas,
+    languages: stored.languages.length > 0 ? languages.filter((one) => stored.languages.includes(one)) : null,
+    incidents: stored.incidents.length > 0 ? stored.incidents : null,
+  };
+}
+
+/** Whether an instructor has set points. Until then, only the gradebook mentions them. */
+export const hasPoints = ({ katas }: Course): boolean => katas.some(({ points }) => points !== usualTerms.points);
+
+/** Drops code in other languages and analyses of other incidents. */
+export const inCourse = (records: readonly StandingRecord[], course: Course): StandingRecord[] =>
+  records.filter((record) =>
+    record.kind === 'submission'
+      ? (course.languages?.includes(record.language) ?? true)
+      : record.incident === null || (course.incidents?.includes(record.incident) ?? true),
+  );

@@ -1,0 +1,91 @@
+import { expect, test } from 'vitest';
+import type { StandingRecord } from '../standing/standing-record.ts';
+import { accepted, analysis, argument, attempt, explanation, into } from '../testing/standing-records.ts';
+import { returned, submission } from '../testing/standing-records.ts';
+import { courseOf, usualTerms, type StoredCourse } from './course.ts';
+import { creditsOf, latenessOf, partsOf } from './credit.ts';
+
+const [clocks, raft, etcd] = ['logical-clocks', 'raft-election', 'election-on-etcd'];
+const [payments, outage] = ['idempotent-payments', 'outage-postmortem'];
+const untouched: StoredCourse = { languages: [], incidents: [], assignments: [] };
+const dayMs = 86_400_000;
+
+function creditFor(kata: string, records: StandingRecord[], more: Partial<StoredCourse> = {}) {
+  const assignments = [{ ...usualTerms, kata, isSet: true, points: 20 }];
+  return creditsOf(records, courseOf({ ...untouched, assignments, ...more })).find((one) => one.kata === kata)!;
+}
+
+const explained = (kata: string) => explanation(kata, { review: accepted, at: new Date(0) });
+const analysed = (incident: string, review = accepted) => analysis(attempt(outage, 'timed', { incident }), { review });
+
+test('a cohort sets the required katas until an instructor chooses others', () => {
+  expect(courseOf(untouched).katas.map(({ kata }) => kata)).toEqual([clocks, raft, payments, outage]);
+  const assignments = [
+    { ...usualTerms, kata: etcd, isSet: true },
+    { ...usualTerms, kata: clocks, isSet: false },
+  ];
+  expect(courseOf({ ...untouched, assignments }).katas.map(({ kata }) => kata)).toEqual([raft, etcd, payments, outage]);
+});
+
+test('a kata earns its points only with its accepted sentence, and a variant needs none', () => {
+  const pass = submission(attempt(raft, 'timed'));
+  expect(creditFor(raft, [pass]).points).toBe(0);
+  expect(creditFor(raft, [pass, explanation(raft)]).points).toBe(0);
+  expect(creditFor(raft, [explained(raft)]).points).toBe(0);
+  expect(creditFor(raft, [pass, explained(raft)])).toMatchObject({ points: 20, metMs: pass.at.getTime() });
+  expect(creditFor(etcd, [submission(attempt(etcd, 'timed'))]).points).toBe(20);
+  expect(creditFor(etcd, [submission(attempt(etcd, 'practice'))]).points).toBe(0);
+});
+
+test('only the cohort’s languages earn points, even within one attempt', () => {
+  const sitting = attempt(raft, 'timed');
+  const [first, second] = [submission(sitting), submission(sitting, { language: 'python', at: into(sitting, 30) })];
+  const python = { languages: ['python'] };
+  expect(creditFor(raft, [first, explained(raft)], python).points).toBe(0);
+  expect(creditFor(raft, [first, second, explained(raft)], python).metMs).toBe(second.at.getTime());
+});
+
+test('clocks is met with the pass that completes the pair, and a faster pass later changes nothing', () => {
+  const [one, two] = [submission(attempt(clocks, 'timed')), submission(attempt(clocks, 'timed'))];
+  const remembered = submission(attempt(clocks, 'from-memory'), { part: 'process' });
+  const faster = submission(attempt(clocks, 'from-memory'), { usedMs: 1 });
+  expect(creditFor(clocks, [one, two, explained(clocks)]).metMs).toBeNull();
+  expect(creditFor(clocks, [one, two, remembered, faster, explained(clocks)]).metMs).toBe(remembered.at.getTime());
+});
+
+test('payments is met with the first argument of enough words in the attempt that passed', () => {
+  const sitting = attempt(payments, 'timed');
+  const texts = [argument(sitting, { words: 3, at: into(sitting, 12) }), argument(sitting, { at: into(sitting, 15) })];
+  const records = [submission(sitting), ...texts, argument(sitting), explained(payments)];
+  expect(creditFor(payments, records).metMs).toBe(into(sitting, 15).getTime());
+});
+
+test('the outage kata needs accepted analyses of two of the cohort’s incidents', () => {
+  const texts = [analysed('a'), analysed('a'), analysed('b', returned), analysed('c'), analysed('d')];
+  const metMs = (incidents: string[]) => creditFor(outage, [...texts, explained(outage)], { incidents }).metMs;
+  expect(metMs([])).toBe(texts[3]!.at.getTime());
+  expect(metMs(['a', 'd'])).toBe(texts[4]!.at.getTime());
+  expect(metMs(['a', 'b'])).toBeNull();
+});
+
+test('no review makes a learner late who submitted in time', () => {
+  const pass = submission(attempt(raft, 'timed'));
+  const dueMs = pass.at.getTime() + dayMs;
+  const revised = explanation(raft, { review: accepted, at: new Date(dueMs + 9 * dayMs) });
+  const first = explanation(raft, { at: pass.at });
+  for (const texts of [[first], [{ ...first, review: returned }], [{ ...first, review: returned }, revised]]) {
+    const parts = partsOf(creditFor(raft, [pass, ...texts]));
+    expect(latenessOf(parts, { dueMs, excused: false }, dueMs + 30 * dayMs)).toBe('not-late');
+  }
+});
+
+test('a learner stays late after the work is done, until an instructor excuses it', () => {
+  const pass = submission(attempt(raft, 'timed'));
+  const dueMs = pass.at.getTime() - dayMs;
+  const lateness = (records: StandingRecord[], nowMs: number, excused = false) =>
+    latenessOf(partsOf(creditFor(raft, records)), { dueMs, excused }, nowMs);
+  expect(lateness([explained(raft)], dueMs + 59_999)).toBe('not-late');
+  expect(lateness([explained(raft)], dueMs + 60_000)).toBe('overdue');
+  expect(lateness([explained(raft), pass], dueMs + 30 * dayMs)).toBe('late');
+  expect(lateness([explained(raft), pass], dueMs + 30 * dayMs, true)).toBe('excused');
+});

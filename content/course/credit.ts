@@ -1,0 +1,52 @@
+/** What a learner has earned in a course, and whether they were late. Pure. */
+import { findKata } from '../catalogue.ts';
+import type { StandingRecord } from '../standing/standing-record.ts';
+import { inCourse, type Course } from './course.ts';
+import { sentenceOf, workOf, type HandedIn } from './handed-in.ts';
+
+export interface Credit {
+  kata: string;
+  /** The kata's requirement, or one pass of a variant. */
+  work: HandedIn;
+  /** Null if the kata asks for none. */
+  sentence: HandedIn | null;
+  /** When the last of the work was submitted, in ms since 1970. Null until all of it is accepted. */
+  metMs: number | null;
+  /** All of the kata's points, or none. */
+  points: number;
+}
+
+/** One credit per set kata. `records` must be as a cohort counts them (standing/cohort-count.ts). */
+export function creditsOf(records: readonly StandingRecord[], course: Course): Credit[] {
+  const counted = inCourse(records, course);
+  return course.katas.map(({ kata, points }) => {
+    const { requirement, explanation } = findKata(kata)!;
+    const work = workOf(counted, kata, requirement?.demand ?? 'pass');
+    const sentence = explanation ? sentenceOf(counted, kata) : null;
+    const lastMs = Math.max(...partsOf({ work, sentence }).map((part) => (part.kind === 'met' ? part.atMs : Infinity)));
+    const met = lastMs < Infinity;
+    return { kata, work, sentence, metMs: met ? lastMs : null, points: met ? points : 0 };
+  });
+}
+
+export const partsOf = ({ work, sentence }: Pick<Credit, 'work' | 'sentence'>): HandedIn[] =>
+  sentence === null ? [work] : [work, sentence];
+
+/** `overdue`: some work is still missing. `late`: all of it was submitted, but some after the due date. */
+export type Lateness = 'not-late' | 'overdue' | 'late' | 'excused';
+
+export interface Due {
+  /** ms since 1970. Null if the kata has no due date. */
+  dueMs: number | null;
+  excused: boolean;
+}
+
+/** A due date names a minute, and work submitted during that minute is in time: 23:59 means "before midnight". */
+const dueMinuteMs = 60_000;
+
+export function latenessOf(parts: readonly HandedIn[], { dueMs, excused }: Due, nowMs: number): Lateness {
+  const lastMs = Math.max(...parts.map((part) => (part.kind === 'open' ? nowMs : part.atMs)));
+  if (dueMs === null || lastMs < dueMs + dueMinuteMs) return 'not-late';
+  if (excused) return 'excused';
+  return parts.some(({ kind }) => kind === 'open') ? 'overdue' : 'late';
+}
