@@ -1,0 +1,42 @@
+/**
+ * Shows a short text that one person wrote for another, and treats it as hostile. It keeps line breaks and sets code in
+ * backticks as code. It makes no links, and shows characters that would reorder or hide text.
+ */
+import { visibleText } from '../../../content/words/visible-text.ts';
+
+/** Captures the lines between two fences. The first may name a language. */
+const fenced = /(?:^|\n+)```[\w+-]*\n([^]*?)\n```(?:\n+|$)/;
+/** Captures code within a line. A lone backtick stays as it is. */
+const quoted = /`([^`\n]+)`/;
+
+export function PlainText({ text, className = '' }: { text: string; className?: string }) {
+  return (
+    <div className={`plain-text ${className}`}>
+      {visibleText(text)
+        .split(fenced)
+        .map((part, index) =>
+          index % 2 === 1 ? (
+            <pre key={index} dir="ltr" translate="no">
+              {part}
+            </pre>
+          ) : (
+            part !== '' && <Paragraph key={index} text={part} />
+          ),
+        )}
+    </div>
+  );
+}
+
+const Paragraph = ({ text }: { text: string }) => (
+  <p dir="auto">
+    {text.split(quoted).map((part, index) =>
+      index % 2 === 1 ? (
+        <code key={index} dir="ltr" translate="no">
+          {part}
+        </code>
+      ) : (
+        part
+      ),
+    )}
+  </p>
+);
