@@ -1,0 +1,11 @@
+/** A place as a conversation's row holds it. */
+import type { Place } from '../../../contract/conversation.ts';
+
+export interface StoredPlace {
+  line: number | null;
+  execution: string | null;
+  step: number | null;
+}
+
+export const placeOf = ({ line, execution, step }: StoredPlace): Place =>
+  execution === null ? { kind: 'line', line: line ?? 1 } : { kind: 'step', execution, step: step ?? 0 };
