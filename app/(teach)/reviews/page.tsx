@@ -1,7 +1,7 @@
 /** Leads to the oldest entry in the queue, or says that the queue is empty. */
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
-import { listWaiting } from '../../_server/review/queries.ts';
+import { listWaiting } from '../../_server/review/waiting.ts';
 import { requireTeacher } from '../../_server/review/teaching.ts';
 import { buttonClass } from '../../_ui/button.tsx';
 import { EmptyRing } from '../../_ui/empty-ring.tsx';

@@ -11,7 +11,8 @@ import { someActor, withServerDatabase } from '../testing/database.ts';
 import { start } from '../attempt/start.ts';
 import { listEarlierVersions } from './earlier.ts';
 import { handInExplanation, handInRevision } from './hand-in-again.ts';
-import { listWaiting, listWritings, selectOptionalWriting } from './queries.ts';
+import { listWritings, selectOptionalWriting } from './queries.ts';
+import { listWaiting } from './waiting.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 
 withServerDatabase();

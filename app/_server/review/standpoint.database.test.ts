@@ -8,7 +8,8 @@ import { database } from '../database.ts';
 import { listRecords } from '../standing/records.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { handInExplanation } from './hand-in-again.ts';
-import { listWaiting, selectOptionalWriting } from './queries.ts';
+import { selectOptionalWriting } from './queries.ts';
+import { listWaiting } from './waiting.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 
 withServerDatabase();

@@ -4,7 +4,7 @@ import { cache } from 'react';
 import { requireActor } from '../account/session.ts';
 import type { Actor } from '../account/session.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
-import { listWaiting } from './queries.ts';
+import { countWaiting } from './waiting.ts';
 
 /** `waiting`: how many writings await this actor's review. */
 export type Teaching = { instructs: boolean; waiting: number };
@@ -13,7 +13,7 @@ export type Teaching = { instructs: boolean; waiting: number };
 export const selectTeaching: (actor: Actor) => Promise<Teaching> = cache(async (actor) => {
   const memberships = await listOwnMemberships(actor.id);
   if (!memberships.some(({ role }) => role === 'instructor')) return { instructs: false, waiting: 0 };
-  return { instructs: true, waiting: (await listWaiting(actor)).length };
+  return { instructs: true, waiting: await countWaiting(actor) };
 });
 
 /** Returns the actor if they teach or operate the installation. Everyone else gets a 404. */

@@ -1,0 +1,103 @@
+/** The texts that await an instructor's review. Each function is one statement, however long the queue is. */
+import { Prisma } from '../../../prisma/generated/client.ts';
+import type { WritingKind } from '../../../records/writing/texts.ts';
+import type { Actor } from '../account/actor.ts';
+import { database } from '../database.ts';
+import { reviewableIn } from '../incident/policy.ts';
+import type { QueueFilter } from './queue-filter.ts';
+
+const { sql, empty } = Prisma;
+
+/**
+ * Pairs each waiting text `w` with each membership `l` through which this actor reviews it. That includes the analyses
+ * and explanations that only their writer has accepted (content/standing/cohort-count.ts). A removed account's texts
+ * wait until it is restored.
+ */
+const waitingFor = (actor: Actor, { cohort, kind, incident, kata }: QueueFilter): Prisma.Sql => sql`
+  from "Membership" i
+  join "Cohort" c on c.id = i."cohortId" and c."closedAt" is null
+  join "Membership" l on l."cohortId" = c.id and l.role = 'learner'
+  join "Account" a on a.id = l."accountId" and a."removedAt" is null
+  join "Writing" w on w."accountId" = l."accountId" and w.complete
+    and (l."leftAt" is null or (l."joinedAt" <= w."createdAt" and l."leftAt" > w."createdAt"))
+  where i."accountId" = ${actor.id}::uuid and i.role = 'instructor' and i."leftAt" is null
+    and w."accountId" <> i."accountId" and ${reviewableIn(sql`w.incident`, sql`l."cohortId"`)}
+    and not exists (
+      select from "Review" r
+      where r."writingId" = w.id and not (r."selfAssessed" and r.outcome = 'accepted' and w.kind <> 'argument')
+    )
+    ${cohort === undefined ? empty : sql`and c.id = ${cohort}::uuid`}
+    ${kind === undefined ? empty : sql`and w.kind = ${kind}::"WritingKind"`}
+    ${incident === undefined ? empty : sql`and w.incident = ${incident}`}
+    ${kata === undefined ? empty : sql`and w.kata = ${kata}`}`;
+
+export async function countWaiting(actor: Actor, filter: QueueFilter = {}): Promise<number> {
+  const [{ count }] = await database().$queryRaw<[{ count: number }]>`
+    select count(distinct w.id)::int as count ${waitingFor(actor, filter)}`;
+  return count;
+}
+
+/** Oldest first. They come as one value, because thousands of rows would cost more to decode than to find. */
+export async function listWaitingIds(actor: Actor, filter: QueueFilter): Promise<string[]> {
+  const [{ ids }] = await database().$queryRaw<[{ ids: string | null }]>`
+    select string_agg(id::text, ',' order by "createdAt", id) as ids
+    from (select distinct w.id, w."createdAt" ${waitingFor(actor, filter)}) as waiting`;
+  return ids?.split(',') ?? [];
+}
+
+/** How many texts share a subject and the same of this actor's cohorts. */
+export interface Tally {
+  cohorts: string[];
+  kind: WritingKind;
+  kata: string;
+  incident: string | null;
+  count: number;
+}
+
+/** Every waiting text is in exactly one tally, so sums of tallies give the count of any filter. */
+export const tallyWaiting = (actor: Actor): Promise<Tally[]> => database().$queryRaw<Tally[]>`
+  select cohorts, kind::text, kata, incident, count(*)::int as count
+  from (
+    select array_agg(c.id::text) as cohorts, w.kind, w.kata, w.incident ${waitingFor(actor, {})} group by w.id
+  ) as waiting
+  group by cohorts, kind, kata, incident`;
+
+export type WaitingRow = {
+  id: string;
+  kind: WritingKind;
+  kata: string;
+  incident: string | null;
+  writer: string;
+  createdAt: Date;
+  /** It answers a return. */
+  again: boolean;
+  /** Its writer accepted it, and so has seen the key. */
+  selfAssessed: boolean;
+};
+
+/** A stretch of the queue. `after` names a text that comes before it, and need not be waiting any more. */
+export interface Stretch {
+  after?: string;
+  take?: number;
+}
+
+/** Oldest first. */
+export function listWaiting(actor: Actor, filter: QueueFilter = {}, { after, take }: Stretch = {}) {
+  const later = sql`and not exists (
+    select from "Writing" b where b.id = ${after}::uuid and (w."createdAt", w.id) <= (b."createdAt", b.id))`;
+  return database().$queryRaw<WaitingRow[]>`
+    select w.id, w.kind::text as kind, w.kata, w.incident, waiting.writer, w."createdAt",
+      exists (
+        select from "Writing" e join "Review" r on r."writingId" = e.id
+        where e."accountId" = w."accountId" and e.kind = w.kind and e.kata = w.kata
+          and e.incident is not distinct from w.incident and e."attemptId" is not distinct from w."attemptId"
+          and e."createdAt" < w."createdAt"
+      ) as again,
+      exists (select from "Review" r where r."writingId" = w.id) as "selfAssessed"
+    from (
+      select distinct w."createdAt", w.id, a.name as writer ${waitingFor(actor, filter)}
+        ${after === undefined ? empty : later}
+      order by w."createdAt", w.id limit ${take ?? null}
+    ) as waiting join "Writing" w using (id)
+    order by w."createdAt", w.id`;
+}
