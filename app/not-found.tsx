@@ -14,7 +14,7 @@ export default function NotFound() {
         <div>
           <h1 className="text-20 tracking-normal">Page not found</h1>
           <p className="mt-1 mb-4 text-ink-2">This page doesn’t exist, or you don’t have access to it.</p>
-          <Link href="/" className={buttonClass({ look: 'primary' })}>
+          <Link href="/katas" className={buttonClass({ look: 'primary' })}>
             Go to katas
           </Link>
         </div>

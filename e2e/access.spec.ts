@@ -184,7 +184,8 @@ test.describe('with somebody in every role', () => {
           const [path, method = 'GET'] = address.split(' ').toReversed() as [string, string?];
           const [answer, html] = await ask(installation.url, method, pathOf(path), cookie);
           (found[address] ??= []).push(`${role}: ${answer}`);
-          if (answer === 'opens' && path === address) opened.set(address, html);
+          // The root is a second address for the katas.
+          if (answer === 'opens' && path === address && address !== '/') opened.set(address, html);
           if (answer !== 'not-found' && answer !== 'sign-in') return;
           const secrets = [cohortName, 'Attempt 1', ...(role === 'owner' ? [] : [ownerName])];
           expect(

@@ -120,7 +120,7 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
   await test.step('home shows the best time, the kata’s next step and the same standing, by the keyboard', async () => {
     await page.keyboard.press('g');
     await page.keyboard.press('k');
-    await expect(page).toHaveURL('/');
+    await expect(page).toHaveURL('/katas');
     const row = page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first();
     await expect(row).toContainText(/Best12:30.*Attempts5/);
     await expect(row.getByRole('link', { name: /^Write the explanation/ })).toBeVisible();

@@ -44,7 +44,8 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /metrics': anybody,
 
   // For everybody with an account, about their own work alone.
-  '/': accountsPage,
+  // The root sends an instructor to their cohort: onlyTeaches (cohort/only-teaches.ts).
+  '/': page(all(['instructor', 'stranger', 'unagreed'], 'elsewhere'), 'opens'),
   '/attempts': accountsPage,
   '/concepts': accountsPage,
   '/concepts/[id]': accountsPage,
@@ -53,8 +54,9 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/help/[guide]': accountsPage,
   '/join': accountsPage,
   '/join/[code]': accountsPage,
+  '/katas': accountsPage,
   '/katas/[slug]': accountsPage,
-  // It shows solutions only after one's own pass: accessToSolutions (solution/policy.ts).
+  // It shows solutions only to instructors, and after one's own pass: accessToSolutions (solution/policy.ts).
   '/katas/[slug]/passed': accountsPage,
   '/katas/outage-postmortem': accountsPage,
   '/katas/outage-postmortem/[incident]': accountsPage,

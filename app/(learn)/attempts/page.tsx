@@ -76,7 +76,7 @@ function Empty({ kata, beyond }: { kata: string | undefined; beyond: boolean }) 
             : 'No attempts yet. Each attempt will appear here with its drafts, submissions and verdicts.'}
         </p>
         <p className="mt-3">
-          <Link className={buttonClass({ look: 'primary' })} href={kata ? `/katas/${kata}` : '/'}>
+          <Link className={buttonClass({ look: 'primary' })} href={kata ? `/katas/${kata}` : '/katas'}>
             {kata ? `Open ${findKata(kata)?.title}` : 'Choose a kata'}
           </Link>
         </p>

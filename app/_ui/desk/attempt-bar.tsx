@@ -37,7 +37,7 @@ export function AttemptBar({ title, href, active, buttons }: AttemptBarProps) {
         <h1 className="sr-only">{`${title}, ${name}`}</h1>
         <Brand compact />
         <nav className="crumbs grow" aria-label="Breadcrumb">
-          <Link href="/" className="max-wide:hidden">
+          <Link href="/katas" className="max-wide:hidden">
             Katas
           </Link>
           <ChevronRight {...smallIcon} className="flex-none max-wide:hidden" />

@@ -11,7 +11,7 @@ const titles = (query: string) => matching(destinationsFor(katas, true, learns),
 
 test('only an operator is offered the people', () => {
   expect(destinationsFor(katas, false, learns).map(({ href }) => href)).toEqual([
-    '/',
+    '/katas',
     '/standing',
     '/attempts',
     '/concepts',
@@ -69,10 +69,10 @@ test('each page of the bar has a key of its own', () => {
   expect(new Set(mainPages.map(({ key }) => key)).size).toBe(mainPages.length);
 });
 
-test('a page of the bar is current on the pages below it, and home on the katas’ pages', () => {
+test('a page of the bar is current on the pages below it, and Katas on the root too', () => {
   expect(isWithin('/attempts/0193', '/attempts')).toBe(true);
   expect(isWithin('/attemptsx', '/attempts')).toBe(false);
-  expect(isWithin('/', '/')).toBe(true);
-  expect(isWithin('/katas/raft-election/passed', '/')).toBe(true);
-  expect(isWithin('/standing', '/')).toBe(false);
+  expect(isWithin('/', '/katas')).toBe(true);
+  expect(isWithin('/katas/raft-election/passed', '/katas')).toBe(true);
+  expect(isWithin('/standing', '/katas')).toBe(false);
 });

@@ -17,7 +17,7 @@ interface Open {
 
 /** The pages of the bar, each with the key that follows a G. */
 export const mainPages = [
-  { title: 'Katas', href: '/', key: 'K' },
+  { title: 'Katas', href: '/katas', key: 'K' },
   { title: 'Standing', href: '/standing', key: 'S' },
   { title: 'History', href: '/attempts', key: 'H' },
   { title: 'Concepts', href: '/concepts', key: 'C' },
@@ -39,9 +39,9 @@ export const teachingPages = ({ instructs, waiting }: Teaching): { title: string
       ]
     : [];
 
-/** Whether a path is one of `mainPages` or lies below it. */
+/** Whether a path is one of `mainPages` or lies below it. The root shows the katas too. */
 export const isWithin = (path: string, href: string): boolean =>
-  path === href || path.startsWith(href === '/' ? '/katas/' : `${href}/`);
+  `${path === '/' ? '/katas' : path}/`.startsWith(`${href}/`);
 
 /** Everywhere this person can go, in the order in which an empty query lists it. */
 export function destinationsFor(katas: readonly Open[], operator: boolean, teaching: Teaching): Destination[] {

@@ -1,0 +1,25 @@
+/** What the home page asks an operator to see to. Server only. */
+import { cookies } from 'next/headers';
+import { cache } from 'react';
+import type { Actor } from '../../../_server/account/actor.ts';
+import { readDisk } from '../../../_server/installation/disk.ts';
+import { type InstallationSteps, selectInstallationSteps } from '../../../_server/installation/first-steps.ts';
+import type { Disk } from '../../../_ui/disk/disk-words.ts';
+import { stepsCookie } from './installation-steps.ts';
+
+interface Chores {
+  steps: InstallationSteps | null;
+  disk: Disk | null;
+}
+
+/** Read once per page. */
+export const selectChores = cache(async (actor: Actor): Promise<Chores> => {
+  const hidden = (await cookies()).get(stepsCookie)?.value === 'hidden';
+  const [steps, disk] = await Promise.all([
+    hidden ? null : selectInstallationSteps(actor),
+    actor.operator ? readDisk() : null,
+  ]);
+  return { steps, disk };
+});
+
+export const hasChores = ({ steps, disk }: Chores): boolean => steps !== null || Boolean(disk?.filling);
