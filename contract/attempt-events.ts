@@ -3,6 +3,7 @@
  * server's clock.
  */
 import { z } from 'zod';
+import { heardCohortSchema } from './announcements.ts';
 import { ends } from './attempt.ts';
 
 export const attemptNewsSchema = z.object({
@@ -21,6 +22,8 @@ export const attemptNewsSchema = z.object({
   draft: z.object({ revision: z.number().int(), tab: z.uuid(), savedAt: z.number() }).nullable(),
   /** The kata's attempt that now accepts work, if it is no longer this one. */
   current: z.uuid().nullable(),
+  /** Only on the stream, and only for the attempt's own learner, if they are in a cohort. */
+  cohorts: z.array(heardCohortSchema).optional(),
 });
 export type AttemptNews = z.infer<typeof attemptNewsSchema>;
 

@@ -1,5 +1,6 @@
 /** What passes between the site and the workers: jobs through pg-boss, and news through NOTIFY. */
 import { z } from 'zod';
+import { announcementSchema } from './announcements.ts';
 
 /** A job judges a submission, which is kept, or runs the visible scenario. */
 export const judgingKinds = ['submission', 'run'] as const;
@@ -16,7 +17,8 @@ export const pagesChannel = 'pages';
 
 /**
  * One message on either channel. An attempt's means that it began, got extra time, ended or has a new draft. A writing's
- * means that it was submitted outside an attempt, or reviewed. A cohort's means that someone joined or left.
+ * means that it was submitted outside an attempt, or reviewed. A cohort's means that someone joined or left,
+ * or carries an announcement.
  */
 export const newsSchema = z.object({
   kind: z.enum([...judgingKinds, 'attempt', 'writing', 'cohort']),
@@ -25,6 +27,8 @@ export const newsSchema = z.object({
   draft: z.object({ revision: z.int(), tab: z.uuid(), savedAt: z.number() }).optional(),
   /** Present if a job's start or progress is all that happened. */
   progress: z.object({ schedules: z.number(), of: z.number() }).optional(),
+  /** Present if a cohort's notice or notes changed. */
+  announced: announcementSchema.optional(),
 });
 export type PieceOfNews = z.infer<typeof newsSchema>;
 

@@ -1,8 +1,13 @@
-/** News for an attempt's open page, by stream or on request: granted time, the end, and drafts saved by other tabs. */
+/**
+ * News for an attempt's open page, by stream or on request: granted time, the end, and drafts saved by other tabs. The
+ * stream adds what the learner's instructors announce.
+ */
 import { z } from 'zod';
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
+import type { PieceOfNews } from '../../../contract/queue.ts';
 import { actorOf, sessionHolds, type Actor } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
+import { afterAnnouncement, listHeardCohorts } from '../announcement/heard-cohorts.ts';
 import { now } from '../../../records/clock.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
@@ -19,12 +24,13 @@ export async function selectAttemptNews(actor: Actor, id: string): Promise<Attem
 }
 
 /** Also null if the session has ended. For a learner's own open attempt, it takes one statement. */
-async function selectSessionNews(session: Session, id: string): Promise<AttemptNews | null> {
+async function selectSessionNews(session: Session, id: string): Promise<{ row: NewsRow; news: AttemptNews } | null> {
   const row = await selectNewsRow(id, sessionHolds(session));
   if (row === null) return null;
-  if (isOwnAndOpen(session.accountId, row)) return newsOf(id, row);
+  if (isOwnAndOpen(session.accountId, row)) return { row, news: await newsOf(id, row) };
   const actor = await actorOf(session);
-  return actor && newsFor(actor, id, row);
+  const news = actor && (await newsFor(actor, id, row));
+  return news && { row, news };
 }
 
 /** A learner has one open attempt of a kata, so no other can hide it. */
@@ -61,16 +67,33 @@ const known = (id: string): string | null => (z.uuid().safeParse(id).success ? i
 export async function attemptEvents(session: Session | null, given: string, request: Request): Promise<Response> {
   const id = known(given);
   if (session === null || id === null) return answerNothing(session);
+  let kata = '';
   return answerWithStream<AttemptNews>(session, request, {
     about: id,
-    read: () => selectSessionNews(session, id),
+    async read() {
+      const found = await selectSessionNews(session, id);
+      if (found === null) return null;
+      const { row, news } = found;
+      kata = row.kata;
+      if (!row.hasJoined || row.accountId !== session.accountId) return news;
+      return { ...news, cohorts: await listHeardCohorts(row.accountId, kata) };
+    },
     // An expired attempt continues in overtime, and another may follow it. Only the other two ends close the stream.
     isDone: ({ state }) => state.kind === 'ended' && state.end !== 'expired',
-    // A draft's number and time reveal no work, so they need no new check of the session. The heartbeat makes that.
-    amend: ({ draft }, news) =>
-      draft && draft.revision > (news.draft?.revision ?? 0) ? { ...news, draft } : undefined,
-    concern: () => 'now',
+    amend: (piece, news) => amended(news, piece, kata),
+    // Every cohort's announcements arrive here. One of the learner's own needs a read only if it crosses another read.
+    concern: (piece, news) =>
+      piece?.announced && news && !news.cohorts?.some((cohort) => cohort.id === piece.id) ? 'no' : 'now',
   });
+}
+
+/** Neither a draft's number nor an announcement reveals any work, so the heartbeat's check of the session is enough. */
+function amended(news: AttemptNews, { id, draft, announced }: PieceOfNews, kata: string): AttemptNews | undefined {
+  if (announced) {
+    const cohorts = news.cohorts?.map((one) => (one.id === id ? afterAnnouncement(one, announced, kata) : one));
+    return { ...news, cohorts };
+  }
+  return draft && draft.revision > (news.draft?.revision ?? 0) ? { ...news, draft } : undefined;
 }
 
 /**
@@ -78,7 +101,7 @@ export async function attemptEvents(session: Session | null, given: string, requ
  */
 export async function attemptNow(session: Session | null, given: string): Promise<Response> {
   const id = known(given);
-  const news = session && id && (await selectSessionNews(session, id));
-  if (!news) return answerNothing(session);
-  return Response.json({ ...news, serverNow: now().getTime() }, { headers: { 'Cache-Control': 'no-store' } });
+  const found = session && id && (await selectSessionNews(session, id));
+  if (!found) return answerNothing(session);
+  return Response.json({ ...found.news, serverNow: now().getTime() }, { headers: { 'Cache-Control': 'no-store' } });
 }

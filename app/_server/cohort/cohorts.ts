@@ -28,7 +28,7 @@ export async function makeCohort(actor: Actor, name: string, timeZone = 'UTC'): 
 type Cohort = Prisma.CohortGetPayload<object>;
 
 /** Applies `change` to a cohort that the actor manages, while holding a lock on it. */
-async function manage<Value>(
+export async function manage<Value>(
   actor: Actor,
   cohortId: string,
   change: (transaction: Prisma.TransactionClient, cohort: Cohort) => Promise<CohortDone<Value>>,

@@ -12,6 +12,7 @@ export type Listener = (news: PieceOfNews | null) => void;
 export interface News {
   /**
    * Calls `listener` on every piece of news, or only on those `about` one id, until the returned function is called.
+   * An announcement reaches every listener, because only the listener knows its cohorts.
    * Connects on the first subscription.
    */
   subscribe(listener: Listener, about?: string): () => void;
@@ -32,7 +33,8 @@ export function createNews(databaseUrl: string, log: (line: string) => void = co
   let retry: NodeJS.Timeout | undefined;
 
   const tell = (news: PieceOfNews | null): void => {
-    const groups = news === null ? [...listeners.values()] : [listeners.get(undefined), listeners.get(news.id)];
+    const groups =
+      news === null || news.announced ? [...listeners.values()] : [listeners.get(undefined), listeners.get(news.id)];
     for (const listener of groups.flatMap((group) => [...(group ?? [])])) listener(news);
   };
 
