@@ -80,6 +80,8 @@ export const serverActions = {
   // What a cohort works on, when, and for how long: mayManageCohort (cohort/policy.ts).
   'assignment/setDatesByForm': formOf(managers),
   'extra-time/setExtraTimeByForm': formOf(managers),
+  'gradebook/setExcuseByForm': formOf(managers),
+  'gradebook/checkGradebook': doneBy(managers),
 
   // The installation: account/policy.ts and mayManagePublications (publication/policy.ts).
   'account/makePasswordLinkByForm': formOf(['operator']),

@@ -42,6 +42,8 @@ export const changeDetails = {
   'dates-set': z.object({ kata: z.string(), opens: date, due: date }),
   'dates-removed': z.object({ kata: z.string() }),
   'extra-time-set': z.object({ percent: z.int(), minutes: z.int() }),
+  'lateness-excused': z.object({ kata: z.string() }),
+  'excuse-withdrawn': z.object({ kata: z.string() }),
   'minutes-granted': z.object({ kata: z.string(), attempt: z.string(), minutes: z.int() }),
   /** Written by `npm run regrade`. `outcome` is that of the wrong verdict. */
   'pass-added': z.object({ kata: z.string(), submission: z.string(), outcome: z.string() }),

@@ -64,6 +64,10 @@ export function changeWords({ kind, detail }: ChangeOf): string {
       return `Removed the dates for ${kataTitle(detail.kata)}`;
     case 'extra-time-set':
       return `Set extra time for future attempts: ${extraWords(detail) ?? 'none'}`;
+    case 'lateness-excused':
+      return `Excused lateness in ${kataTitle(detail.kata)}`;
+    case 'excuse-withdrawn':
+      return `Withdrew the excuse for lateness in ${kataTitle(detail.kata)}`;
     case 'minutes-granted':
       return `Granted ${counted(detail.minutes, 'minute')} for ${kataTitle(detail.kata)}`;
     case 'pass-added':

@@ -24,6 +24,11 @@ export const ownRecords: Readonly<Record<string, (accountId: string) => Rows>> =
         ...{ role: true, joinedAt: true, leftAt: true, sharesSince: true, extraPercent: true, extraMinutes: true },
       },
     }),
+  excusedLateness: (accountId) =>
+    database().excuse.findMany({
+      where: { accountId },
+      select: { cohort: { select: { name: true } }, kata: true, excusedAt: true },
+    }),
   attempts,
   drafts,
   submissions,

@@ -12,11 +12,16 @@ export interface Format {
 /** Papa Parse quotes for commas and line ends by itself, but a spreadsheet may split at these too. */
 const hasOtherSeparator = (cell: unknown): boolean => typeof cell === 'string' && /[;\t]/.test(cell);
 
-const csvLines = (rows: readonly (readonly Cell[])[]): string =>
-  Papa.unparse(
-    rows.map((row) => row.map(textOf)),
-    { newline: '\r\n', quotes: hasOtherSeparator },
-  ) + '\r\n';
+type Rows<Value> = readonly (readonly Value[])[];
+
+/** Writes each cell as it is, so the caller must defuse what people wrote. */
+export const literalCsvLines = (rows: Rows<Exclude<Cell, Date>>): string =>
+  `${Papa.unparse([...rows], { newline: '\r\n', quotes: hasOtherSeparator })}\r\n`;
+
+export const csvLines = (rows: Rows<Cell>): string => literalCsvLines(rows.map((row) => row.map(textOf)));
+
+/** Tells spreadsheets that a file is UTF-8. */
+export const byteOrderMark = '\uFEFF';
 
 const textOf = (cell: Cell): Exclude<Cell, Date> =>
   cell instanceof Date ? cell.toISOString() : typeof cell === 'string' ? defuseFormulas(cell) : cell;
@@ -25,8 +30,7 @@ export const formats = {
   csv: {
     type: 'text/csv; charset=utf-8',
     async *write(names, batches) {
-      // The byte-order mark tells spreadsheets that this is UTF-8.
-      yield `\uFEFF${csvLines([names])}`;
+      yield byteOrderMark + csvLines([names]);
       for await (const rows of batches) if (rows.length > 0) yield csvLines(rows);
     },
   },

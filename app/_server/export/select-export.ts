@@ -3,6 +3,7 @@ import { encodeText } from '../../../contract/text/codec.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectOptionalCohort } from '../cohort/queries.ts';
 import { attempts } from './attempts.ts';
+import { fileNameOf, type ExportedFile } from './exported-file.ts';
 import { formats } from './formats.ts';
 import { matrix } from './matrix.ts';
 import { submissions } from './submissions.ts';
@@ -10,12 +11,6 @@ import { columnNames, rowsOf } from './table.ts';
 import type { Table } from './table.ts';
 
 const tables = { matrix, attempts, submissions };
-
-export interface ExportedFile {
-  name: string;
-  type: string;
-  body: ReadableStream<Uint8Array<ArrayBuffer>>;
-}
 
 const fileName = /^(matrix|attempts|submissions)[.](csv|json)$/;
 const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
@@ -37,7 +32,7 @@ export async function selectOptionalExport(actor: Actor, cohortId: string, file:
   const table = tables[what as keyof typeof tables] as Table<unknown>;
   const { type, write } = formats[form as keyof typeof formats];
   const text = write(columnNames(table), rowsOf(table, learners));
-  return { name: `${slugOf(cohort.name)}-${file}`, type, body: streamOf(text) };
+  return { name: fileNameOf(cohort.name, file), type, body: streamOf(text) };
 }
 
 /** Pulls the next piece when the stream has room, and stops when the reader disconnects. */
@@ -53,13 +48,3 @@ function streamOf(text: AsyncGenerator<string>): ExportedFile['body'] {
     },
   });
 }
-
-/** Turns "Distributed systems, autumn" into `distributed-systems-autumn`. */
-const slugOf = (name: string): string =>
-  name
-    .normalize('NFKD')
-    .replaceAll(/\p{M}/gu, '')
-    .toLowerCase()
-    .replaceAll(/[^a-z0-9]+/g, '-')
-    .slice(0, 80)
-    .replaceAll(/^-|-$/g, '') || 'cohort';

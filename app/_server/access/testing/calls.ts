@@ -16,6 +16,7 @@ import * as cohort from '../../cohort/actions.ts';
 import { findAppointeeByEmail } from '../../cohort/find-appointee.ts';
 import { database } from '../../database.ts';
 import * as extraTime from '../../extra-time/actions.ts';
+import * as gradebook from '../../gradebook/actions.ts';
 import * as publication from '../../publication/actions.ts';
 import * as record from '../../record/actions.ts';
 import * as review from '../../review/actions.ts';
@@ -132,4 +133,7 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
     post(assignment.setDatesByForm, { cohort: id, seen: emptyPlan, zone: 'Asia/Taipei' }),
   'extra-time/setExtraTimeByForm': ({ cohort: id, owner }) =>
     post(extraTime.setExtraTimeByForm, { cohort: id, account: owner, percent: '25', minutes: '' }),
+  'gradebook/setExcuseByForm': ({ cohort: id, owner }) =>
+    post(gradebook.setExcuseByForm, { cohort: id, account: owner, kata: 'raft-election', excused: 'yes' }),
+  'gradebook/checkGradebook': ({ cohort: id }) => gradebook.checkGradebook({ cohort: id }),
 };

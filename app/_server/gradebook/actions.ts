@@ -1,0 +1,28 @@
+'use server';
+/** What instructors do before they hand in grades. The functions behind these check that they manage the cohort. */
+import { z } from 'zod';
+import type { FormState } from '../../../contract/form-state.ts';
+import { currentActor, requireActor, type Actor } from '../account/session.ts';
+import { answerForm } from '../form-action.ts';
+import { answerJson } from '../json-action.ts';
+import { missing, type Refused } from '../refusal.ts';
+import { excuseSchema, setExcuse } from './excuse.ts';
+import { caveatsOf, type Caveats } from './gradebook.ts';
+import { selectGradebook } from './select-gradebook.ts';
+
+/** Fields `cohort`, `account`, `kata` and `excused`, which is `yes` or `no`. */
+export async function setExcuseByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return answerForm({ schema: excuseSchema, who: requireActor, act: setExcuse }, data);
+}
+
+export type Checked = { kind: 'found'; caveats: Caveats } | Refused;
+
+/** Says what a gradebook would lack if it were exported now. Changes nothing. */
+export async function checkGradebook(given: { cohort: string }): Promise<Checked> {
+  return answerJson({ schema: z.object({ cohort: z.uuid(missing.cohort) }), act: check }, await currentActor(), given);
+}
+
+async function check(actor: Actor, { cohort }: { cohort: string }): Promise<Checked> {
+  const found = await selectGradebook(actor, cohort);
+  return found.kind === 'found' ? { kind: 'found', caveats: caveatsOf(found.gradebook) } : found;
+}

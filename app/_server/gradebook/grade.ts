@@ -1,0 +1,55 @@
+/** A learner's result in each set kata, as the gradebook and their page show it. Pure. */
+import { findKata } from '../../../content/catalogue.ts';
+import { inCourse } from '../../../content/course/course.ts';
+import { creditsOf, latenessOf, partsOf } from '../../../content/course/credit.ts';
+import type { Credit, Due, Lateness } from '../../../content/course/credit.ts';
+import { needsInstructor } from '../../../content/standing/cohort-count.ts';
+import type { StandingRecord } from '../../../content/standing/standing-record.ts';
+import type { CohortCourse } from '../assignment/read-course.ts';
+
+export interface Grade extends Due, Pick<Credit, 'kata' | 'points' | 'metMs'> {
+  /**
+   * `in-review` and `returned`: everything was submitted, but a text is not accepted. `no-sentence`: only the kata's
+   * sentence is missing.
+   */
+  state: 'met' | 'in-review' | 'returned' | 'no-sentence' | 'open';
+  /** When the last of the work was submitted, accepted or not, in ms since 1970. Null while some is missing. */
+  submittedMs: number | null;
+  lateness: Lateness;
+}
+
+/** One grade per set kata, in the course's order. `records` must be as a cohort counts them. */
+export function gradesOf(
+  accountId: string,
+  records: readonly StandingRecord[],
+  course: CohortCourse,
+  nowMs: number,
+): Grade[] {
+  const waiting = new Set(inCourse(records, course).flatMap((one) => (awaitsInstructor(one) ? one.kata : [])));
+  return creditsOf(records, course).map((credit) => {
+    const { kata, points, metMs } = credit;
+    const [parts, due] = [partsOf(credit), course.dueOf(accountId, kata)];
+    const lastMs = Math.max(...parts.map((part) => (part.kind === 'open' ? Infinity : part.atMs)));
+    return {
+      ...{ kata, points, metMs, ...due },
+      state: stateOf(credit, waiting.has(kata)),
+      submittedMs: lastMs < Infinity ? lastMs : null,
+      lateness: latenessOf(parts, due, nowMs),
+    };
+  });
+}
+
+const awaitsInstructor = (record: StandingRecord): boolean =>
+  record.kind !== 'submission' && needsInstructor(record.kind) && record.review.kind === 'waiting';
+
+function stateOf({ work, sentence, metMs }: Credit, textWaits: boolean): Grade['state'] {
+  if (metMs !== null) return 'met';
+  if (work.kind === 'open') return 'open';
+  if (sentence?.kind === 'open') return 'no-sentence';
+  return textWaits ? 'in-review' : 'returned';
+}
+
+export const totalOf = (katas: readonly { points: number }[]): number =>
+  katas.reduce((sum, { points }) => sum + points, 0);
+
+export const titleOf = ({ kata }: { kata: string }): string => findKata(kata)!.title;

@@ -1,0 +1,50 @@
+/** A cohort's gradebook, before it is laid out as a file. */
+import type { SetKata } from '../../../content/course/course.ts';
+import type { Grade } from './grade.ts';
+
+export interface Gradebook {
+  katas: readonly SetKata[];
+  /** The IANA name of the cohort's zone. */
+  zone: string;
+  /** When it was read, in ms since 1970. */
+  atMs: number;
+  /** By name. */
+  rows: readonly GradebookRow[];
+}
+
+/** The roster says who someone is, if it has them: learners choose their own names and addresses. */
+export interface Student {
+  studentId: string | null;
+  section: string | null;
+  name: string;
+  email: string;
+  /** Whether the cohort has a roster, and its latest import lacks them. */
+  offRoster: boolean;
+}
+
+/** Why someone has no grades. That is not the same as having no points. */
+export type Ungraded = 'not joined' | 'left' | 'not shared';
+
+/** `grades` has one entry per set kata. */
+export type GradedRow = Student & { grades: readonly Grade[] };
+export type GradebookRow = GradedRow | (Student & { ungraded: Ungraded });
+
+export const isGraded = (row: GradebookRow): row is GradedRow => 'grades' in row;
+
+/** Whether a review could still raise their total. */
+export const awaitsReview = (row: GradebookRow): boolean =>
+  isGraded(row) && row.grades.some(({ state }) => state === 'in-review');
+
+/** What an instructor should know before they hand the grades in. Each figure counts people. */
+export interface Caveats {
+  awaitingReview: number;
+  ungraded: number;
+  /** Among those with grades. */
+  withoutId: number;
+}
+
+export const caveatsOf = ({ rows }: Gradebook): Caveats => ({
+  awaitingReview: rows.filter(awaitsReview).length,
+  ungraded: rows.filter((row) => !isGraded(row)).length,
+  withoutId: rows.filter((row) => isGraded(row) && row.studentId === null).length,
+});

@@ -1,0 +1,76 @@
+/**
+ * The gradebook as Canvas, Moodle and Brightspace import it. docs/gradebook.md names the sources for each layout.
+ *
+ * They hold only points: an importer would take a total for one more assignment. People without grades are left out,
+ * because an empty cell can erase a grade. No file has a byte order mark, which an importer may take for part of the
+ * first heading.
+ */
+import { defuseFormulas } from '../../../contract/text/defuse-formulas.ts';
+import { csvLines, literalCsvLines } from '../export/formats.ts';
+import { titleOf } from './grade.ts';
+import { isGraded, type Gradebook, type GradedRow } from './gradebook.ts';
+
+type ScoredRow = GradedRow & { scores: (number | null)[] };
+
+/** A kata has no score until it is met or due, because learners would see a 0 in their running grade. */
+const scoredRows = ({ rows, atMs }: Gradebook): ScoredRow[] =>
+  rows.filter(isGraded).map((row) => ({
+    ...row,
+    scores: row.grades.map(({ points, metMs, dueMs }) => (metMs === null && (dueMs ?? 0) > atMs ? null : points)),
+  }));
+
+/** Canvas tries `ID`, `SIS User ID`, `SIS Login ID` and then the name. `ID` is its own number, so it stays empty. */
+export const canvasCsv = (gradebook: Gradebook): string =>
+  csvLines([
+    ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', ...gradebook.katas.map(titleOf)],
+    ['Points Possible', null, null, null, null, ...gradebook.katas.map(({ points }) => points)],
+    ...scoredRows(gradebook).map((row) => [
+      canvasName(row),
+      null,
+      row.studentId,
+      row.email,
+      row.section,
+      ...row.scores,
+    ]),
+  ]);
+
+/**
+ * Learners choose their own names. Canvas would give a stranger's points to the student of the same name, and would set
+ * each assignment's maximum from any row whose name contains "Points Possible".
+ */
+const canvasName = ({ name, offRoster }: GradedRow): string =>
+  name.replaceAll('Points Possible', 'points possible') + (offRoster ? ' (not on the roster)' : '');
+
+/**
+ * The instructor tells Moodle which column identifies people. Moodle gives a row whose identifier is empty to the
+ * person in the row above, so the address stands in for a missing id: Moodle then stops, and names it.
+ */
+export function moodleCsv(gradebook: Gradebook): string {
+  const rows = scoredRows(gradebook);
+  const keys = rows.some(({ studentId }) => studentId !== null) ? 2 : 1;
+  return literalCsvLines([
+    [...['Email address', 'ID number'].slice(0, keys), ...gradebook.katas.map(titleOf)],
+    ...rows.map(({ email, studentId, scores }) => [
+      ...[email, studentId ?? email].slice(0, keys).map(defuseFormulas),
+      // Moodle's sign for "no grade", which an apostrophe would spoil.
+      ...scores.map((score) => score ?? '-'),
+    ]),
+  ]);
+}
+
+/**
+ * Brightspace needs an id or a username, and many installations use the address as the username. It ignores the `#`
+ * before each, which keeps an id's leading zeros in a spreadsheet.
+ */
+export function brightspaceCsv(gradebook: Gradebook): string {
+  const rows = scoredRows(gradebook);
+  const keys = Object.entries({
+    OrgDefinedId: ({ studentId }: GradedRow) => studentId && `#${studentId}`,
+    Username: ({ studentId, email }: GradedRow) => (studentId === null ? `#${email}` : null),
+  }).filter(([, keyOf]) => rows.length === 0 || rows.some(keyOf));
+  const items = gradebook.katas.map((set) => `${titleOf(set)} Points Grade <Numeric MaxPoints:${set.points}>`);
+  return csvLines([
+    [...keys.map(([heading]) => heading), ...items, 'End-of-Line Indicator'],
+    ...rows.map((row) => [...keys.map(([, keyOf]) => keyOf(row)), ...row.scores, '#']),
+  ]);
+}

@@ -1,0 +1,68 @@
+/**
+ * The plain gradebook's columns, for the CSV file and the workbook. As in every export, a column keeps its name and its
+ * meaning.
+ */
+import type { Lateness } from '../../../content/course/credit.ts';
+import { wallAt } from '../assignment/moment-of.ts';
+import { presentName, zoneWords } from '../assignment/zones.ts';
+import { byteOrderMark, csvLines } from '../export/formats.ts';
+import { titleOf, totalOf, type Grade } from './grade.ts';
+import { awaitsReview, isGraded, type Gradebook, type GradebookRow } from './gradebook.ts';
+
+/** Spreadsheets know no time zones, so a date's UTC fields hold what the cohort's clocks showed. */
+export type PlainCell = string | number | Date | null;
+
+interface Column {
+  /** In the CSV file. */
+  name: string;
+  /** In the workbook. */
+  heading: string;
+  cellOf(row: GradebookRow): PlainCell;
+}
+
+const lateWords: Record<Lateness, string> = { 'not-late': 'no', overdue: 'yes', late: 'yes', excused: 'excused' };
+
+export function plainColumns({ katas, zone }: Gradebook): Column[] {
+  const wallOf = (ms: number | null): Date | null => (ms === null ? null : new Date(`${wallAt(ms, zone)}Z`));
+  return [
+    { name: 'student_id', heading: 'Student ID', cellOf: ({ studentId }) => studentId },
+    { name: 'section', heading: 'Section', cellOf: ({ section }) => section },
+    { name: 'name', heading: 'Name', cellOf: ({ name }) => name },
+    { name: 'email', heading: 'Email', cellOf: ({ email }) => email },
+    {
+      name: 'total',
+      heading: `Total\nout of ${totalOf(katas)}`,
+      cellOf: (row) => (isGraded(row) ? totalOf(row.grades) : null),
+    },
+    { name: 'note', heading: 'Note', cellOf: noteOf },
+    ...katas.flatMap((set, index) => {
+      const column = (name: string, heading: string, cellOf: (grade: Grade) => PlainCell): Column => ({
+        name: `${set.kata.replaceAll('-', '_')}_${name}`,
+        heading: `${titleOf(set)}\n${heading}`,
+        cellOf: (row) => (isGraded(row) ? cellOf(row.grades[index]!) : null),
+      });
+      return [
+        column('points', `points out of ${set.points}`, ({ points }) => points),
+        column('met_at', `met (${zoneWords(zone)})`, ({ metMs }) => wallOf(metMs)),
+        column('late', 'late', ({ lateness }) => lateWords[lateness]),
+      ];
+    }),
+  ];
+}
+
+const noteOf = (row: GradebookRow): string | null =>
+  [!isGraded(row) && row.ungraded, awaitsReview(row) && 'awaiting review', row.offRoster && 'not on the roster']
+    .filter(Boolean)
+    .join(', ') || null;
+
+/**
+ * Writes dates as `2027-02-12T23:59:00`. By default, LibreOffice 7.4 takes that for a date in any locale, but leaves it
+ * as text if it has a space for the `T`, no seconds or a zone.
+ */
+export function plainCsv(gradebook: Gradebook): string {
+  const columns = plainColumns(gradebook);
+  const textOf = (cell: PlainCell) => (cell instanceof Date ? cell.toISOString().slice(0, 19) : cell);
+  const same = { points_possible: totalOf(gradebook.katas), time_zone: presentName(gradebook.zone) };
+  const rows = gradebook.rows.map((row) => [...columns.map((one) => textOf(one.cellOf(row))), ...Object.values(same)]);
+  return byteOrderMark + csvLines([[...columns.map(({ name }) => name), ...Object.keys(same)], ...rows]);
+}

@@ -1,0 +1,59 @@
+/** Reads a cohort's gradebook in a fixed number of queries, and writes it as a file. For the cohort's managers. */
+import { now } from '../../../records/clock.ts';
+import type { Actor } from '../account/actor.ts';
+import { readCourse } from '../assignment/read-course.ts';
+import { listLearnerFacts } from '../cohort/learner-facts.ts';
+import { selectOptionalCohort } from '../cohort/queries.ts';
+import { fileNameOf, type ExportedFile } from '../export/exported-file.ts';
+import { formats } from '../export/formats.ts';
+import { missing, refused, type Refused } from '../refusal.ts';
+import { gradesOf } from './grade.ts';
+import type { Gradebook } from './gradebook.ts';
+import { brightspaceCsv, canvasCsv, moodleCsv } from './lms-layouts.ts';
+import { plainCsv } from './plain.ts';
+import { listStudents } from './students.ts';
+import { workbookOf, workbookType } from './workbook.ts';
+
+/** Nobody sees an archived cohort's work, and a file of empty cells could pass for its grades. */
+const archived = refused('This cohort is archived, so its grades are hidden. Restore it to export its gradebook.');
+
+export async function selectGradebook(
+  actor: Actor,
+  cohortId: string,
+): Promise<{ kind: 'found'; cohortName: string; gradebook: Gradebook } | Refused> {
+  const cohort = await selectOptionalCohort(actor, cohortId);
+  if (cohort === null) return refused(missing.cohort);
+  if (cohort.archived) return archived;
+  const [course, students] = await Promise.all([readCourse(cohortId), listStudents(cohortId, cohort.members)]);
+  const facts = await listLearnerFacts(students.flatMap((one) => ('accountId' in one ? one.accountId : [])));
+  const atMs = now().getTime();
+  const rows = students.map((one) =>
+    'accountId' in one
+      ? { ...one, grades: gradesOf(one.accountId, facts.get(one.accountId)!.records, course, atMs) }
+      : one,
+  );
+  return { kind: 'found', cohortName: cohort.name, gradebook: { katas: course.katas, zone: course.zone, atMs, rows } };
+}
+
+const files = {
+  'gradebook.xlsx': { type: workbookType, write: workbookOf },
+  'gradebook.csv': { type: formats.csv.type, write: plainCsv },
+  'gradebook-canvas.csv': { type: formats.csv.type, write: canvasCsv },
+  'gradebook-moodle.csv': { type: formats.csv.type, write: moodleCsv },
+  'gradebook-brightspace.csv': { type: formats.csv.type, write: brightspaceCsv },
+};
+
+export type GradebookFile = keyof typeof files;
+
+export const isGradebookFile = (file: string): file is GradebookFile => Object.hasOwn(files, file);
+
+export async function selectGradebookFile(
+  actor: Actor,
+  cohortId: string,
+  file: GradebookFile,
+): Promise<ExportedFile | Refused> {
+  const found = await selectGradebook(actor, cohortId);
+  if (found.kind === 'refused') return found;
+  const { type, write } = files[file];
+  return { name: fileNameOf(found.cohortName, file), type, body: new Blob([await write(found.gradebook)]).stream() };
+}

@@ -1,0 +1,58 @@
+/** Decides who has a row in a gradebook: the cohort's learners, and everyone else whom its roster lists. */
+import type { Member } from '../cohort/queries.ts';
+import { database } from '../database.ts';
+import { nameFromAddress } from '../roster/name-from-address.ts';
+import type { Student, Ungraded } from './gradebook.ts';
+
+export type Enrolled = Student & ({ accountId: string } | { ungraded: Ungraded });
+
+/** An account may have used two invitations. The one that the roster still lists comes first, and then the newer. */
+const inOrder = [{ unlistedAt: { sort: 'desc', nulls: 'first' } }, { invitedAt: 'desc' }, { id: 'desc' }] as const;
+
+const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
+
+/** Lists them by name, without instructors and removed accounts. Checks no policy. */
+export async function listStudents(cohortId: string, members: readonly Member[]): Promise<Enrolled[]> {
+  const invitations = await database().invitation.findMany({
+    where: { cohortId, OR: [{ accountId: null }, { account: { removedAt: null } }] },
+    select: { accountId: true, studentId: true, section: true, name: true, email: true, unlistedAt: true },
+    orderBy: [...inOrder],
+  });
+  const byAccount = Map.groupBy(invitations, ({ accountId }) => accountId);
+  const present = members
+    .filter(({ role, removed }) => role === 'learner' && !removed)
+    .map(({ id, name, email, shares }): Enrolled => {
+      const invited = byAccount.get(id)?.[0];
+      return {
+        studentId: invited?.studentId ?? null,
+        section: invited?.section ?? null,
+        // A roster of bare addresses has only guessed the names.
+        name: invited && invited.name !== nameFromAddress(invited.email) ? invited.name : name,
+        email: invited?.email ?? email,
+        offRoster: invitations.length > 0 && invited?.unlistedAt !== null,
+        ...(shares ? { accountId: id } : { ungraded: 'not shared' }),
+      };
+    });
+  const memberIds = new Set<string | null>(members.map(({ id }) => id));
+  const absent = [...byAccount]
+    .flatMap(([accountId, own]) => (memberIds.has(accountId) ? [] : accountId === null ? own : own[0]!))
+    .filter(({ unlistedAt }) => unlistedAt === null)
+    .map(({ accountId, studentId, section, name, email }): Enrolled => ({
+      ...{ studentId, section, name, email, offRoster: false },
+      ungraded: accountId === null ? 'not joined' : 'left',
+    }));
+  return [...present, ...absent].toSorted(
+    (one, other) => byName.compare(one.name, other.name) || byName.compare(one.email, other.email),
+  );
+}
+
+/** A member's entry on the roster, or null if they have none. Checks no policy. */
+export const selectRosterEntry = (
+  cohortId: string,
+  accountId: string,
+): Promise<Pick<Student, 'studentId' | 'section'> | null> =>
+  database().invitation.findFirst({
+    where: { cohortId, accountId },
+    select: { studentId: true, section: true },
+    orderBy: [...inOrder],
+  });
