@@ -1,0 +1,58 @@
+/** Turns the demo's two cohorts into one course for credit, in which an instructor has fallen behind. */
+import type { PrismaClient } from '../../prisma/generated/client.ts';
+
+/** Returns the cohort's id. */
+export async function makeOneCohort(database: PrismaClient, instructorId: string): Promise<string> {
+  const { id: cohortId } = await database.cohort.findFirstOrThrow({ orderBy: { id: 'asc' } });
+  await database.membership.updateMany({ where: { role: 'learner' }, data: { cohortId } });
+  await database.membership.deleteMany({ where: { cohortId: { not: cohortId } } });
+  await database.cohort.deleteMany({ where: { id: { not: cohortId } } });
+  await database.assignment.updateMany({ data: { points: 25 } });
+  await listOnRoster(database, cohortId);
+  await askForHelp(database, cohortId, instructorId);
+  // The texts of every other learner await review.
+  await database.$executeRaw`
+    delete from "Review" r using "Writing" w
+    where w.id = r."writingId" and get_byte(uuid_send(w."accountId"), 15) % 2 = 0`;
+  await database.$executeRaw`vacuum analyze`;
+  return cohortId;
+}
+
+/** Every learner has a student id, a section and a line in the change log. One more in ten has not joined. */
+async function listOnRoster(database: PrismaClient, cohortId: string): Promise<void> {
+  const members = await database.membership.findMany({ where: { role: 'learner' }, include: { account: true } });
+  const joined = members.map(({ accountId, joinedAt, account: { name, email } }) => ({ name, email, accountId, joinedAt }));
+  const absent = joined.slice(0, joined.length / 10).map(({ name, email }) => ({ name, email: `absent-${email}` }));
+  await database.invitation.createMany({
+    data: [...joined, ...absent].map((person, index) => ({
+      ...person,
+      cohortId,
+      studentId: String(20_270_000 + index),
+      section: `Section ${(index % 12) + 1}`,
+      code: `BENCH${String(index).padStart(11, '0')}`,
+      invitedAt: members[0]!.joinedAt,
+    })),
+  });
+  await database.excuse.createMany({
+    data: joined
+      .filter((_, index) => index % 20 === 0)
+      .map(({ accountId, joinedAt }) => ({ cohortId, accountId, kata: 'logical-clocks', excusedAt: joinedAt })),
+  });
+}
+
+/** Each learner has asked about their last failure and had an answer. One in ten has asked again, and is waiting. */
+async function askForHelp(database: PrismaClient, cohortId: string, instructorId: string): Promise<void> {
+  await database.$executeRaw`
+    insert into "Conversation" (id, "cohortId", "submissionId", line, "waitingSince")
+    select id, ${cohortId}::uuid, id, 3, case when row_number() over (order by id) % 10 = 0 then "createdAt" end
+    from (
+      select distinct on ("accountId") id, "createdAt" from "Submission" join "Membership" using ("accountId")
+      where outcome = 'failed' and "sharesSince" is not null order by "accountId", "createdAt" desc) as last`;
+  await database.$executeRaw`
+    insert into "Comment" (id, "conversationId", "authorId", text, "createdAt")
+    select gen_random_uuid(), c.id, case when turn = 2 then ${instructorId}::uuid else s."accountId" end,
+      'Why does this line run before the reply has arrived? I expected the other order.',
+      s."createdAt" + turn * interval '1 second'
+    from "Conversation" c join "Submission" s on s.id = c."submissionId",
+      generate_series(1, case when c."waitingSince" is null then 2 else 3 end) as turn`;
+}
