@@ -127,3 +127,25 @@ ALTER TABLE "SavedRemark" ADD CONSTRAINT "SavedRemark_accountId_fkey" FOREIGN KE
 
 -- AddForeignKey
 ALTER TABLE "OwnIncident" ADD CONSTRAINT "OwnIncident_cohortId_fkey" FOREIGN KEY ("cohortId") REFERENCES "Cohort"("id") ON DELETE CASCADE ON UPDATE CASCADE;
+
+-- A cohort's page reads every try of every learner. "resultHash" stands for all that it needs from one: the language,
+-- and the columns "outcome", "brokenRules" and "progress", which a generated column may not name.
+ALTER TABLE "Submission" ADD COLUMN "resultHash" TEXT GENERATED ALWAYS AS (to_hex(hashtextextended(
+  "language" || ' ' || ("verdict" ->> 'kind')
+  || jsonb_path_query_array("verdict", '$.violations[*] ? (@.bonus == false).invariant')::text
+  || CASE WHEN "verdict" @? '$ ? (exists(@.stages[*]) && (@.kind != "passed" || exists(@.part)))' THEN
+    coalesce("verdict" ->> 'unfinished', 'false')
+    || jsonb_path_query_array("verdict", '$.stages[*].outcome')::text
+    || CASE WHEN "verdict" @? '$ ? (exists(@.part) || @.stages[*].outcome == "not-started")'
+      THEN jsonb_path_query_array("verdict", '$.rules[*] ? (@.outcome == "held").id')::text ELSE '' END
+    ELSE '' END, 0))) STORED,
+ADD COLUMN "judgedPart" TEXT GENERATED ALWAYS AS ("verdict" ->> 'part') STORED;
+ALTER TABLE "Submission" ALTER COLUMN "resultHash" SET STORAGE MAIN,
+ALTER COLUMN "judgedPart" SET STORAGE MAIN;
+
+-- This index alone answers for a learner's tries, already in order.
+DROP INDEX "Submission_accountId_kata_createdAt_idx";
+CREATE INDEX "Submission_tries_idx" ON "Submission"("accountId", "kata", "createdAt", "id", "outcome", "resultHash");
+
+-- Few submissions are passes. The schema cannot describe a partial index.
+CREATE INDEX "Submission_passes_idx" ON "Submission"("attemptId") WHERE "outcome" = 'passed';
