@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { AttemptRecord, SubmissionRecord } from '../../../content/standing/standing-record.ts';
 import { afterDeadline, attempt, submission } from '../../../content/testing/standing-records.ts';
+import type { Place } from '../cohort/only-teaches.ts';
 import { accessToSolutions } from './policy.ts';
 
 const kata = 'raft-election';
@@ -44,3 +45,22 @@ test('a pass of a part opens no solution, and leaves an earlier whole pass besid
   expect(access([part])).toEqual({ kind: 'not-passed' });
   expect(access([whole, part])).toEqual({ kind: 'shown', pass: whole });
 });
+
+const teaching = { id: 'autumn', role: 'instructor', archived: false } as const;
+const learning = { id: 'masters', role: 'learner', archived: false } as const;
+const accessIn = (places: Place[], ...attempts: AttemptRecord[]) =>
+  accessToSolutions(kata, { records: [], attempts }, places);
+
+test('an instructor needs no pass while their cohort is open', () => {
+  expect(accessIn([teaching], attempt(kata, 'practice', open))).toEqual({ kind: 'shown', pass: null });
+  expect(accessIn([{ ...teaching, archived: true }]).kind).toBe('not-passed');
+});
+
+test('an instructor who also learns in an open cohort must pass first', () => {
+  expect(accessIn([teaching, learning]).kind).toBe('not-passed');
+  expect(accessIn([teaching, { ...learning, archived: true }]).kind).toBe('shown');
+});
+
+test.each(['timed', 'from-memory'] as const)('an instructor’s own %s attempt closes them too', (mode) =>
+  expect(accessIn([teaching], attempt(kata, mode, open)).kind).toBe('attempt-open'),
+);

@@ -1,24 +1,31 @@
-/** Who may see a kata's own solutions. The rule has no exception for instructors or operators. */
+/** Who may see a kata's own solutions. */
 import { isGivenUp } from '../../../content/standing/evidence.ts';
 import type { AttemptRecord, StandingRecord, SubmissionRecord } from '../../../content/standing/standing-record.ts';
+import { onlyTeaches, type Place } from '../cohort/only-teaches.ts';
 
 export type SolutionAccess =
-  /** `pass` is the latest one. */
-  { kind: 'shown'; pass: SubmissionRecord } | { kind: 'attempt-open'; attempt: AttemptRecord } | { kind: 'not-passed' };
+  /** `pass` is the latest one. An instructor may have none. */
+  | { kind: 'shown'; pass: SubmissionRecord | null }
+  | { kind: 'attempt-open'; attempt: AttemptRecord }
+  | { kind: 'not-passed' };
+
+/** An instructor of an open cohort needs no pass, unless they also learn in one, where a pass may earn them credit. */
+export const needsNoPass = (places: readonly Place[]): boolean => onlyTeaches(places).length > 0;
 
 /**
  * Any pass of the whole kata unlocks the solutions, even in practice or overtime, unless its attempt was given up. A
- * timed or from-memory attempt hides them until its row says that it has ended, so a last-moment grant of time finds
- * nothing revealed. `records` are oldest first.
+ * timed or from-memory attempt hides them from everyone until its row says that it has ended, so a last-moment grant
+ * of time finds nothing revealed. `records` are oldest first. Without `places`, only a pass counts.
  */
 export function accessToSolutions(
   kata: string,
   { attempts, records }: { attempts: readonly AttemptRecord[]; records: readonly StandingRecord[] },
+  places: readonly Place[] = [],
 ): SolutionAccess {
   const attempt = attempts.find((one) => one.kata === kata && one.mode !== 'practice' && one.end === null);
   if (attempt) return { kind: 'attempt-open', attempt };
-  const pass = passesOf(kata, records).findLast(({ part }) => part === null);
-  return pass ? { kind: 'shown', pass } : { kind: 'not-passed' };
+  const pass = passesOf(kata, records).findLast(({ part }) => part === null) ?? null;
+  return pass || needsNoPass(places) ? { kind: 'shown', pass } : { kind: 'not-passed' };
 }
 
 /** The passes whose attempt was not given up. */

@@ -1,6 +1,7 @@
 /** The only way from a kata's solutions and its mistakes in the wild to a page. */
 import type { Kata } from '../../../content/kata.ts';
 import type { Actor } from '../account/actor.ts';
+import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { selectRecords } from '../standing/queries.ts';
 import { accessToSolutions, type SolutionAccess } from './policy.ts';
 import { readSolutions, type KataSolution } from '../../../content/solution-files/read-solutions.ts';
@@ -16,7 +17,8 @@ export type SeenSolutions =
 
 /** The solutions of a coding kata, or why this actor may not see them now. */
 export async function selectSolutions(actor: Actor, kata: Kata): Promise<SeenSolutions> {
-  const access = accessToSolutions(kata.slug, await selectRecords(actor));
+  const [records, places] = await Promise.all([selectRecords(actor), listOwnMemberships(actor.id)]);
+  const access = accessToSolutions(kata.slug, records, places);
   if (access.kind !== 'shown') return access;
   const [solutions, wild] = await Promise.all([readSolutions(kata), listWild(actor.id, kata.slug)]);
   return { ...access, solutions, wild };

@@ -10,7 +10,9 @@ import { compareCopy, endAttempt, openHint, postStart, startAttempt } from '../.
 import { listAttempts } from '../../../_server/attempt/history.ts';
 import { selectLastLanguage } from '../../../_server/attempt/last-language.ts';
 import { selectKataTexts, selectOpenAttempt, selectPracticeWork } from '../../../_server/attempt/queries.ts';
+import { listOwnMemberships } from '../../../_server/cohort/own-memberships.ts';
 import { selectExtraMinutes } from '../../../_server/extra-time/queries.ts';
+import { needsNoPass } from '../../../_server/solution/policy.ts';
 import { requestRun, submitSolution } from '../../../_server/submission/actions.ts';
 import { RuleGuideProvider } from '../../../_ui/prompt/rule-links.tsx';
 import { readAsked } from './asked.ts';
@@ -76,6 +78,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
         texts={carried}
         attempts={attempts}
         onward={await selectOnward(actor, attempts[0])}
+        teaches={needsNoPass(await listOwnMemberships(actor.id))}
         extraMinutes={extraMinutes}
         asked={asked}
         layout={readLayout(cookieStore.get(layoutCookie)?.value)}

@@ -19,12 +19,14 @@ interface PromptPaneProps {
   /** Records opened hints. Null if no attempt is open. */
   note: HintNotes | null;
   kata: Kata;
+  /** Whether to link to the solutions. */
+  solutions: boolean;
   /** Brings this pane to the front of a small window before it returns. */
   onShow(): void;
   bodyRef: Ref<HTMLDivElement>;
 }
 
-export function PromptPane({ shown, contentChanged, note, kata, onShow, bodyRef }: PromptPaneProps) {
+export function PromptPane({ shown, contentChanged, note, kata, solutions, onShow, bodyRef }: PromptPaneProps) {
   const [selected, select] = useState<'prompt' | 'contract' | 'hints'>('prompt');
   const hints = useRef<HintsHandle>(null);
   usePlaces(hints, (place) => {
@@ -34,7 +36,12 @@ export function PromptPane({ shown, contentChanged, note, kata, onShow, bodyRef 
   const foot = (
     <p className="pane-foot">
       <span className="grow truncate">{kata.source}</span>
-      {/* Opens in a new tab, so the attempt stays in view. Hidden during an attempt from memory. */}
+      {/* These open in a new tab, so the attempt stays in view. Hidden during an attempt from memory. */}
+      {solutions && (
+        <Link href={`/katas/${kata.slug}/passed#solutions`} target="_blank">
+          Solutions
+        </Link>
+      )}
       {shown !== null && (
         <Link href="/concepts" target="_blank">
           Concepts

@@ -42,6 +42,12 @@ export function StartPage({ page, bench, texts, verdict, onLanguage }: StartPage
       title={<WithCode>{texts?.prompt.title ?? kata.title}</WithCode>}
       notes={
         <>
+          {page.teaches && !onward?.solutions && (
+            <p className="mt-2 text-ink-2">
+              As an instructor, you can <Link href={`/katas/${kata.slug}/passed`}>see the solutions</Link> without a
+              pass.
+            </p>
+          )}
           <LastAttempt page={page} onOvertime={bench.continueInOvertime} />
           {step && <NextStepNote step={step} primary={leadsOn} className="mt-4" />}
           <LeftList behind={start.behind} attempts={attempts} />

@@ -45,6 +45,8 @@ export interface WorkbenchProps {
   /** This kata's attempts, newest first. */
   attempts: readonly AttemptRow[];
   onward: Onward | null;
+  /** Whether the solutions are open to this person as an instructor. */
+  teaches: boolean;
   /** Time granted to this learner in advance, on top of the kata's limit. */
   extraMinutes: number;
   /** The mode and language in the URL. The page offers them first, but never starts an attempt by itself. */

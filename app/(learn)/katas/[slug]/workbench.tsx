@@ -110,6 +110,7 @@ function BenchPanes({ page, bench, commands, front, side }: BenchPanesProps) {
       contentChanged={controls.attempt?.contentChanged ?? false}
       note={bench.hintNotes}
       kata={kata}
+      solutions={page.teaches && controls.attempt?.mode === 'practice'}
       onShow={() => front.showNow('prompt')}
       bodyRef={commands.promptBody}
     />

@@ -1,4 +1,4 @@
-/** After a pass: what it achieved, what the standard asks next, and other ways to write it. */
+/** After a pass: what it achieved, what the standard asks next, and other ways to write it. Instructors need no pass. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '../../../../../content/catalogue.ts';
@@ -12,6 +12,7 @@ import { NextSteps } from './_passed/next-steps.tsx';
 import { OtherSolutions } from './_passed/other-solutions.tsx';
 import { PassedHead } from './_passed/passed-head.tsx';
 import { Refused } from './_passed/refused.tsx';
+import { SolutionsHead } from './_passed/solutions-head.tsx';
 
 interface PassedPageProps {
   params: Promise<{ slug: string }>;
@@ -28,6 +29,7 @@ export default async function PassedPage({ params, searchParams }: PassedPagePro
   if (kata?.status !== 'open' || kata.languages.length === 0) notFound();
   const actor = await requireActor();
   const [passed, { solution, whole }] = await Promise.all([loadPassed(actor, kata), searchParams]);
+  const asked = { chosen: typeof solution === 'string' ? solution : null, whole: whole !== undefined };
   return (
     <>
       <TopBar person={actor} />
@@ -40,14 +42,15 @@ export default async function PassedPage({ params, searchParams }: PassedPagePro
             <MoreVariants kata={kata} progress={passed.progress} />
             <InTheWild wild={passed.wild} pass={passed.pass} />
             {passed.compared ? (
-              <OtherSolutions
-                {...passed.compared}
-                chosen={typeof solution === 'string' ? solution : null}
-                whole={whole !== undefined}
-              />
+              <OtherSolutions {...passed.compared} {...asked} />
             ) : (
               <p className="mt-8 text-ink-2">Other solutions open once you pass the whole kata.</p>
             )}
+          </>
+        ) : passed.kind === 'taught' ? (
+          <>
+            <SolutionsHead kata={kata} />
+            <OtherSolutions {...passed.compared} {...asked} />
           </>
         ) : (
           <Refused kata={kata} why={passed} />

@@ -16,6 +16,18 @@ import { selectProgress, type Progress } from '../../../../../_server/standing/p
 import { selectOptionalSubmission } from '../../../../../_server/submission/queries.ts';
 import { attemptsMax } from '../../result.ts';
 
+/** The kata's solutions, and the reader's latest whole pass. An instructor may have none. */
+export interface Compared {
+  solutions: readonly KataSolution[];
+  own: { source: string; language: Language } | null;
+}
+
+/** What an instructor gets before any pass of their own. */
+interface Taught {
+  kind: 'taught';
+  compared: Compared;
+}
+
 export interface Passed {
   kind: 'shown';
   /** The latest one, which may cover only a part of the kata. */
@@ -23,26 +35,27 @@ export interface Passed {
   verdict: Verdict & { kind: 'passed' };
   /** This kata's attempts, newest first. */
   attempts: readonly AttemptRow[];
-  /** The kata's solutions, and the learner's latest whole pass. Null before they have one. */
-  compared: { solutions: readonly KataSolution[]; own: { source: string; language: Language } } | null;
+  /** Null while the solutions are closed. */
+  compared: Compared | null;
   /** Empty before a whole pass. */
   wild: readonly RuleInTheWild[];
   progress: Progress;
 }
 
-export async function loadPassed(actor: Actor, kata: Kata): Promise<Passed | RefusedSolutions> {
+export async function loadPassed(actor: Actor, kata: Kata): Promise<Passed | Taught | RefusedSolutions> {
   const [seen, progress] = await Promise.all([selectSolutions(actor, kata), selectProgress(actor)]);
   if (seen.kind === 'attempt-open') return seen;
   const pass = passesOf(kata.slug, progress.read.records).at(-1);
-  if (pass === undefined) return { kind: 'not-passed' };
+  if (pass === undefined)
+    return seen.kind === 'shown' ? { kind: 'taught', compared: { solutions: seen.solutions, own: null } } : seen;
   const [latest, attempts] = await Promise.all([
     selectOptionalSubmission(actor, pass.id),
     listAttempts(actor, { kata: kata.slug, limit: attemptsMax }),
   ]);
-  const whole =
-    seen.kind === 'shown' && seen.pass.id !== pass.id ? await selectOptionalSubmission(actor, seen.pass.id) : latest;
+  const wholePass = seen.kind === 'shown' ? seen.pass : null;
+  const whole = wholePass && wholePass.id !== pass.id ? await selectOptionalSubmission(actor, wholePass.id) : latest;
   if (whole && latest?.state.kind === 'done' && latest.state.verdict.kind === 'passed') {
-    const own = { source: whole.source, language: whole.language };
+    const own = wholePass && { source: whole.source, language: whole.language };
     const compared = seen.kind === 'shown' ? { solutions: seen.solutions, own } : null;
     const wild = seen.kind === 'shown' ? seen.wild : [];
     return { kind: 'shown', pass, verdict: latest.state.verdict, attempts, compared, wild, progress };

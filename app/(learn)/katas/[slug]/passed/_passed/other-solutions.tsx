@@ -1,4 +1,4 @@
-/** One of the kata's solutions beside the learner's own, under the sentence that sets it apart. */
+/** One of the kata's solutions under the sentence that sets it apart, and beside the reader's own if they have one. */
 import { visibleText } from '../../../../../../content/words/visible-text.ts';
 import { languageRecords } from '../../../../../../contract/languages.ts';
 import { counted } from '../../../../../../contract/text/counted.ts';
@@ -7,10 +7,10 @@ import { Link } from '../../../../../_ui/link.tsx';
 import { WithCode } from '../../../../../_ui/prose/with-code.tsx';
 import { excerptOf, linesOf, linesWith } from './excerpt.ts';
 import { Listing } from './listing.tsx';
-import type { Passed } from './load-passed.ts';
+import type { Compared } from './load-passed.ts';
 import { SolutionList } from './solution-list.tsx';
 
-interface OtherSolutionsProps extends NonNullable<Passed['compared']> {
+interface OtherSolutionsProps extends Compared {
   /** An id from the address. If it names no solution, the first one in the learner's language is shown. */
   chosen: string | null;
   /** Whole files rather than excerpts. */
@@ -20,9 +20,10 @@ interface OtherSolutionsProps extends NonNullable<Passed['compared']> {
 const excerptLines = 16;
 
 export function OtherSolutions({ solutions: listed, own, chosen, whole }: OtherSolutionsProps) {
-  const { family } = languageRecords[own.language];
+  const nearest = own?.language ?? 'typescript';
+  const { family } = languageRecords[nearest];
   const nearness = ({ language }: KataSolution) =>
-    Number(language === own.language) + Number(languageRecords[language].family === family);
+    Number(language === nearest) + Number(languageRecords[language].family === family);
   const solutions = listed.toSorted((a, b) => nearness(b) - nearness(a));
   const other = solutions.find(({ id }) => id === chosen) ?? solutions[0];
   if (other === undefined) return null;
@@ -32,15 +33,17 @@ export function OtherSolutions({ solutions: listed, own, chosen, whole }: OtherS
     title: one.title,
     about: `${one.style}, ${languageRecords[one.language].name}`,
   }));
-  const ownLines = linesOf(visibleText(own.source));
+  const ownLines = linesOf(visibleText(own?.source ?? ''));
   const sides = [
-    { name: 'Yours', language: own.language, lines: ownLines, marked: linesWith(ownLines, other.yours) },
+    ...(own
+      ? [{ name: 'Yours', language: own.language, lines: ownLines, marked: linesWith(ownLines, other.yours) }]
+      : []),
     { name: other.title, language: other.language, lines: linesOf(other.source), marked: other.marked },
   ];
   return (
     <section aria-labelledby="solutions" className="mt-8">
       <div className="side-head">
-        <h2 id="solutions">Other ways to write it</h2>
+        <h2 id="solutions">{own ? 'Other ways to write it' : 'Solutions'}</h2>
         <span className="text-12 text-ink-3">All pass the same rules</span>
       </div>
       <div className="beside">
@@ -49,9 +52,13 @@ export function OtherSolutions({ solutions: listed, own, chosen, whole }: OtherS
           <WithCode>{other.differs}</WithCode>
         </p>
         <p className="beside-tools">
-          <Link href={hrefOf(other, !whole)} scroll={false} replace>
-            {whole ? 'Show excerpts' : 'Compare the whole files'}
-          </Link>
+          {own ? (
+            <Link href={hrefOf(other, !whole)} scroll={false} replace>
+              {whole ? 'Show excerpts' : 'Compare the whole files'}
+            </Link>
+          ) : (
+            <span>The lines in question are marked.</span>
+          )}
           <span className="max-wide:hidden">
             <kbd translate="no">[</kbd> <kbd translate="no">]</kbd> another solution
           </span>
@@ -65,7 +72,7 @@ export function OtherSolutions({ solutions: listed, own, chosen, whole }: OtherS
               lines={lines}
               language={language}
               marked={marked}
-              excerpt={excerptOf(lines.length, marked, whole ? lines.length : excerptLines)}
+              excerpt={excerptOf(lines.length, marked, whole || !own ? lines.length : excerptLines)}
             />
           </figure>
         ))}

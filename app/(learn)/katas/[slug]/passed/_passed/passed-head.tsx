@@ -21,7 +21,7 @@ export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
     <header className="flex flex-wrap items-center gap-x-8 gap-y-4">
       <div className="min-w-0 grow basis-[30rem]">
         <h1>
-          {kata.title}, {compared ? 'passed' : 'part passed'}
+          {kata.title}, {compared?.own ? 'passed' : 'part passed'}
         </h1>
         <p className="mt-1 text-ink-2">
           {attemptName(pass.attempt)}. {row && passedSentence(row, attempts)}

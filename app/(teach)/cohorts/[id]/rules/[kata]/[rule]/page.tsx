@@ -6,8 +6,10 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { medianOf } from '../../../../../../../content/trouble/broken-rules.ts';
 import { counted } from '../../../../../../../contract/text/counted.ts';
+import { listOwnMemberships } from '../../../../../../_server/cohort/own-memberships.ts';
 import { selectOptionalClearest } from '../../../../../../_server/cohort/rule.ts';
 import { requireTeacher } from '../../../../../../_server/review/teaching.ts';
+import { needsNoPass } from '../../../../../../_server/solution/policy.ts';
 import { notFoundTitle, titled } from '../../../../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../../../../_ui/shell/top-bar.tsx';
 import { Breakers } from './_rule/breakers.tsx';
@@ -37,7 +39,7 @@ export default async function RulePage(props: RulePageProps) {
     <>
       <TopBar person={actor} />
       <main id="main" tabIndex={-1} className="page rule-page outline-none">
-        <RuleHead {...asked}>
+        <RuleHead {...asked} solutions={needsNoPass(await listOwnMemberships(actor.id))}>
           <ClassLink href={`/cohorts/${cohort.id}/rules/${kata.slug}/${rule.id}/class`} />
         </RuleHead>
         {breakers.length === 0 ? (

@@ -5,7 +5,13 @@ import type { CohortRule } from '../../../../../../../_server/cohort/rule.ts';
 import { Link } from '../../../../../../../_ui/link.tsx';
 import { WithCode } from '../../../../../../../_ui/prose/with-code.tsx';
 
-export function RuleHead({ cohort, kata, rule, children }: CohortRule & { children: ReactNode }) {
+interface RuleHeadProps extends CohortRule {
+  /** Whether to link to the kata's solutions. */
+  solutions: boolean;
+  children: ReactNode;
+}
+
+export function RuleHead({ cohort, kata, rule, solutions, children }: RuleHeadProps) {
   return (
     <header className="rule-head">
       <p className="text-13 text-ink-3">
@@ -13,6 +19,12 @@ export function RuleHead({ cohort, kata, rule, children }: CohortRule & { childr
           <bdi>{visibleText(cohort.name)}</bdi>
         </Link>
         , {kata.title}
+        {solutions && (
+          <>
+            {' · '}
+            <Link href={`/katas/${kata.slug}/passed#solutions`}>Solutions</Link>
+          </>
+        )}
       </p>
       <h1>
         <WithCode>{rule.title}</WithCode>
