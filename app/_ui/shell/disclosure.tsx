@@ -13,12 +13,23 @@ interface DisclosureProps {
   /** The button's classes. The default suits a lone icon. */
   look?: string;
   className?: string;
+  /** The class that sets the panel's width. */
+  width?: string;
+  onOpen?: () => void;
   children: ReactNode;
 }
 
 const iconLook = 'grid size-control place-items-center rounded-1 hover:bg-hover';
 
-export function Disclosure({ label, button, look = iconLook, className = '', children }: DisclosureProps) {
+export function Disclosure({
+  label,
+  button,
+  look = iconLook,
+  className = '',
+  width = 'w-56',
+  onOpen,
+  children,
+}: DisclosureProps) {
   const id = useId();
   const box = useRef<HTMLDivElement>(null);
   const path = usePathname();
@@ -66,14 +77,17 @@ export function Disclosure({ label, button, look = iconLook, className = '', chi
         aria-label={label}
         aria-expanded={open}
         aria-controls={id}
-        onClick={() => setOpenAt(open ? null : path)}
+        onClick={() => {
+          setOpenAt(open ? null : path);
+          if (!open) onOpen?.();
+        }}
       >
         {button}
       </button>
       <div
         id={id}
         hidden={!open}
-        className="absolute right-0 top-full z-20 mt-2 max-h-[calc(100dvh-4rem)] w-56 overflow-y-auto rounded-2 border border-line bg-raised p-2 shadow-float"
+        className={`absolute right-0 top-full z-20 mt-2 max-h-[calc(100dvh-4rem)] overflow-y-auto rounded-2 border border-line bg-raised p-2 shadow-float ${width}`}
       >
         {children}
       </div>

@@ -1,40 +1,68 @@
 'use client';
-/** A cohort's work as files, for a spreadsheet or a program. */
-import { Download } from 'lucide-react';
+/** A cohort's gradebook, and below it the records behind the grades. */
+import { Download, Sheet } from 'lucide-react';
+import { useState } from 'react';
+import { checkGradebook, type Checked } from '../../../_server/gradebook/actions.ts';
+import type { GradebookFile } from '../../../_server/gradebook/select-gradebook.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
-import { smallIcon } from '../../../_ui/icon.ts';
+import { icon, smallIcon } from '../../../_ui/icon.ts';
 import { Disclosure, panelItem } from '../../../_ui/shell/disclosure.tsx';
+import { GradebookCaveats } from './gradebook-caveats.tsx';
 
-const files = [
-  { name: 'matrix', title: 'Matrix' },
-  { name: 'attempts', title: 'Attempts' },
-  { name: 'submissions', title: 'Submissions' },
-] as const;
+const otherLayouts: Record<Exclude<GradebookFile, 'gradebook.xlsx'>, string> = {
+  'gradebook.csv': 'as CSV',
+  'gradebook-canvas.csv': 'for Canvas',
+  'gradebook-moodle.csv': 'for Moodle',
+  'gradebook-brightspace.csv': 'for Brightspace',
+};
+
+const records = { matrix: 'Matrix', attempts: 'Attempts', submissions: 'Submissions' };
+
+const unchecked: Checked = { kind: 'refused', message: 'Couldn’t check the grades. Reload the page and try again.' };
 
 export function ExportMenu({ cohort }: { cohort: string }) {
+  const [checked, setChecked] = useState<Checked | null>(null);
+  const file = (name: string) => ({ href: `/cohorts/${cohort}/export/${name}`, download: true });
   return (
     <Disclosure
       label="Export"
       look={buttonClass({}, 'w-full')}
+      width="w-72"
+      onOpen={() => void checkGradebook({ cohort }).then(setChecked, () => setChecked(unchecked))}
       button={
         <>
           <Download {...smallIcon} /> Export
         </>
       }
     >
+      <a {...file('gradebook.xlsx')} className={panelItem}>
+        <Sheet {...icon} />
+        <span>
+          <b>Gradebook</b> as Excel workbook
+        </span>
+      </a>
       <ul>
-        {files.map(({ name, title }) => (
-          <li key={name} className="flex items-center px-2 text-13">
+        {Object.entries(otherLayouts).map(([name, words]) => (
+          <li key={name}>
+            <a {...file(name)} className={`${panelItem} pl-8!`}>
+              Gradebook {words}
+            </a>
+          </li>
+        ))}
+      </ul>
+      <GradebookCaveats checked={checked} />
+      <ul aria-label="Raw records" className="mt-2 border-t border-line pt-2 text-ink-2">
+        {Object.entries(records).map(([name, title]) => (
+          <li key={name} className="flex items-center pl-2 text-13">
             <span className="flex-1">{title}</span>
-            {(['csv', 'json'] as const).map((type) => (
+            {['CSV', 'JSON'].map((type) => (
               <a
                 key={type}
+                {...file(`${name}.${type.toLowerCase()}`)}
                 className={`${panelItem} w-14! justify-center`}
-                href={`/cohorts/${cohort}/export/${name}.${type}`}
-                aria-label={`${title} as ${type.toUpperCase()}`}
-                download
+                aria-label={`${title} as ${type}`}
               >
-                {type.toUpperCase()}
+                {type}
               </a>
             ))}
           </li>
