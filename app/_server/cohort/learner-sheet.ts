@@ -10,6 +10,9 @@ import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import { maySeeOldWork } from '../attempt/policy.ts';
 import { now } from '../../../records/clock.ts';
+import type { Student } from '../gradebook/gradebook.ts';
+import { selectLearnerGrades, type LearnerGrades } from '../gradebook/learner-grades.ts';
+import { selectRosterEntry } from '../gradebook/students.ts';
 import { listRecords } from '../standing/records.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '../submission/rule-titles.ts';
 import type { LearnerPlace } from './learner.ts';
@@ -30,12 +33,16 @@ export interface SheetAttempt extends AttemptRecord, Around {
 interface Work {
   /** As the cohort counts it. */
   standing: Standing;
+  /** Null if the cohort's course is just the standard. */
+  course: LearnerGrades | null;
   /** The most urgent first. */
   stuck: readonly StuckWords[];
   trouble: Trouble | null;
 }
 
 export interface LearnerSheet {
+  /** Null if they are not on the cohort's roster. */
+  entry: Pick<Student, 'studentId' | 'section'> | null;
   /** Newest first. If the learner does not share their work, only open attempts are listed. */
   attempts: readonly SheetAttempt[];
   /** Newest first. */
@@ -50,7 +57,12 @@ export interface LearnerSheet {
 export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Promise<LearnerSheet> {
   const { id, shares, reads } = place;
   const hidings = await listHidings(actor);
-  const [found, around, results] = await Promise.all([listRecords([id], hidings), readAround(id), readResults(id)]);
+  const [found, around, results, entry] = await Promise.all([
+    listRecords([id], hidings),
+    readAround(id),
+    readResults(id),
+    selectRosterEntry(place.cohort.id, id),
+  ]);
   const { attempts, records: own } = found.get(id)!;
   const records = forCohort(own);
   const isSeen = (kata: string, attempt = ''): boolean => maySeeOldWork(hidings, { kata, attempt }).kind === 'allowed';
@@ -68,10 +80,10 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
       writings: writings.filter((writing) => writing.attempt?.id === attempt.id),
     }))
     .toReversed();
-  const rest = { writings: writings.toReversed(), hidden: hidings.map(({ kata }) => kata) };
-  return shares
-    ? { ...rest, attempts: sheet, work: { standing: standingOf(records), ...(await selectStuck(id, submissions)) } }
-    : { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf), work: null };
+  const rest = { entry, writings: writings.toReversed(), hidden: hidings.map(({ kata }) => kata) };
+  if (!shares) return { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf), work: null };
+  const [course, stuck] = await Promise.all([selectLearnerGrades(place, records), selectStuck(id, submissions)]);
+  return { ...rest, attempts: sheet, work: { standing: standingOf(records), course, ...stuck } };
 }
 
 /** Reduces an attempt to what every learner shares: that it is open, and until when. */

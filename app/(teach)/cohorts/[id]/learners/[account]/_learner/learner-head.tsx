@@ -3,6 +3,7 @@ import { Eye } from 'lucide-react';
 import type { StuckWords } from '../../../../../../../content/trouble/stuck-words.ts';
 import { visibleText } from '../../../../../../../content/words/visible-text.ts';
 import type { LearnerPlace } from '../../../../../../_server/cohort/learner.ts';
+import type { LearnerSheet } from '../../../../../../_server/cohort/learner-sheet.ts';
 import { extraWords } from '../../../../../../_server/extra-time/extra-time.ts';
 import { smallIcon } from '../../../../../../_ui/icon.ts';
 import { Link } from '../../../../../../_ui/link.tsx';
@@ -10,12 +11,13 @@ import { Moment } from '../../../../../../_ui/moment.tsx';
 
 interface LearnerHeadProps {
   place: LearnerPlace;
+  entry: LearnerSheet['entry'];
   /** Null when learners view their own page. */
   cohortHref: string | null;
   stuck: readonly StuckWords[];
 }
 
-export function LearnerHead({ place, cohortHref, stuck }: LearnerHeadProps) {
+export function LearnerHead({ place, entry, cohortHref, stuck }: LearnerHeadProps) {
   const { name, cohort, joinedAt, own, shares } = place;
   const extra = extraWords(place.extra);
   const cohortName = <bdi>{visibleText(cohort.name)}</bdi>;
@@ -27,6 +29,16 @@ export function LearnerHead({ place, cohortHref, stuck }: LearnerHeadProps) {
       <p className="mt-0.5 text-ink-2">
         {cohortHref ? <Link href={cohortHref}>{cohortName}</Link> : cohortName}, joined{' '}
         <Moment ms={joinedAt.getTime()} />.{' '}
+        {entry?.studentId && (
+          <>
+            Student ID: <bdi className="wrap-anywhere">{visibleText(entry.studentId)}</bdi>.{' '}
+          </>
+        )}
+        {entry?.section && (
+          <>
+            Section: <bdi className="wrap-anywhere">{visibleText(entry.section)}</bdi>.{' '}
+          </>
+        )}
         {shares && (
           <span className="whitespace-nowrap print:hidden">
             <Eye {...smallIcon} className="mr-1 ml-2 inline align-[-2px] max-wide:ml-0" />

@@ -9,6 +9,7 @@ import { HiddenNote } from '../../../../../../_ui/history/hidden-note.tsx';
 import { PrintButton } from '../../../../../../_ui/print-button.tsx';
 import { AtWorkNow } from './at-work-now.tsx';
 import { AttemptsSection } from './attempts-section.tsx';
+import { CoursePanel } from './course-panel.tsx';
 import { ExtraTime } from './extra-time.tsx';
 import { HelpPanel } from './help-panel.tsx';
 import { LearnerHead } from './learner-head.tsx';
@@ -39,7 +40,7 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
   return (
     <main id="main" tabIndex={-1} className="page learner outline-none">
       <header className="learner-head">
-        <LearnerHead place={place} cohortHref={cohortHref} stuck={work?.stuck ?? []} />
+        <LearnerHead place={place} entry={sheet.entry} cohortHref={cohortHref} stuck={work?.stuck ?? []} />
         <div className="flex flex-none flex-wrap items-center gap-2 max-wide:items-end print:hidden">
           {pager}
           {!place.own && <ExtraTime place={place} />}
@@ -69,8 +70,9 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
       </div>
       {work && (
         <aside className="learner-side" aria-label="Standing, written work and help">
+          {work.course && <CoursePanel place={place} course={work.course} nowMs={time.getTime()} />}
           <StandingPanel standing={work.standing} />
-          <VariantsPanel attempts={attempts} />
+          <VariantsPanel attempts={attempts} set={work.course?.grades ?? []} />
           {texts}
           <HelpPanel attempts={attempts} hintTitles={await hintTitlesOf(attempts)} />
         </aside>

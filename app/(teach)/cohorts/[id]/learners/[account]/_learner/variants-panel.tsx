@@ -1,4 +1,4 @@
-/** How far a learner is with the variants that they have tried. */
+/** How far a learner is with the variants that they have tried, other than those that their cohort has set. */
 import { variants } from '../../../../../../../content/catalogue.ts';
 import { passesThatCount } from '../../../../../../../content/standing/evidence.ts';
 import type { SheetAttempt } from '../../../../../../_server/cohort/learner-sheet.ts';
@@ -6,9 +6,15 @@ import { clockText } from '../../../../../../_ui/attempt/countdown.ts';
 import { Link } from '../../../../../../_ui/link.tsx';
 import { RequirementGlyph } from '../../../../../../_ui/standing/requirement-state.tsx';
 
-export function VariantsPanel({ attempts }: { attempts: readonly SheetAttempt[] }) {
+interface VariantsPanelProps {
+  attempts: readonly SheetAttempt[];
+  set: readonly { kata: string }[];
+}
+
+export function VariantsPanel({ attempts, set }: VariantsPanelProps) {
   const submitted = attempts.flatMap(({ submissions }) => submissions);
-  const tried = variants.filter(({ slug }) => submitted.some(({ kata }) => kata === slug));
+  const optional = variants.filter(({ slug }) => !set.some(({ kata }) => kata === slug));
+  const tried = optional.filter(({ slug }) => submitted.some(({ kata }) => kata === slug));
   if (tried.length === 0) return null;
   return (
     <section aria-labelledby="variants">

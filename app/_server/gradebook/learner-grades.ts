@@ -1,0 +1,41 @@
+/** One learner's row of the gradebook, for their page. */
+import { catalogue } from '../../../content/catalogue.ts';
+import { hasPoints, type Course } from '../../../content/course/course.ts';
+import type { StandingRecord } from '../../../content/standing/standing-record.ts';
+import { now } from '../../../records/clock.ts';
+import { readCourse } from '../assignment/read-course.ts';
+import type { LearnerPlace } from '../cohort/learner.ts';
+import { gradesOf, type Grade } from './grade.ts';
+
+export interface LearnerGrades {
+  /** One per set kata. `outOf` is null until an instructor sets points. */
+  grades: readonly (Grade & { outOf: number | null })[];
+  /** The IANA name of the cohort's zone. */
+  zone: string;
+}
+
+/**
+ * `records` must be as a cohort counts them. Returns null if the course asks for the completion standard and no more,
+ * because the learner's standing then says the same.
+ */
+export async function selectLearnerGrades(
+  place: LearnerPlace,
+  records: readonly StandingRecord[],
+): Promise<LearnerGrades | null> {
+  const course = await readCourse(place.cohort.id);
+  if (isStandard(course)) return null;
+  const grades = gradesOf(place.id, records, course, now().getTime()).map((grade, index) => ({
+    ...grade,
+    outOf: hasPoints(course) ? course.katas[index]!.points : null,
+  }));
+  return { grades, zone: course.zone };
+}
+
+const required = catalogue.filter((kata) => kata.required).map(({ slug }) => slug);
+
+const isStandard = (course: Course): boolean =>
+  course.katas.map(({ kata }) => kata).join() === required.join() &&
+  course.katas.every(({ due }) => due === null) &&
+  !hasPoints(course) &&
+  course.languages === null &&
+  course.incidents === null;
