@@ -1,0 +1,48 @@
+/** A small gradebook with every kind of row, for tests of its files. */
+import { usualTerms } from '../../../../content/course/course.ts';
+import type { Grade } from '../grade.ts';
+import type { Gradebook, GradebookRow, Student } from '../gradebook.ts';
+
+const [raft, etcd] = ['raft-election', 'election-on-etcd'];
+const dueMs = Date.parse('2026-10-25T22:59Z');
+
+export const grade = (kata: string, more: Partial<Grade> = {}): Grade => ({
+  ...{ kata, points: 0, state: 'open', metMs: null, submittedMs: null },
+  ...{ dueMs, excused: false, lateness: 'overdue', ...more },
+});
+
+function met(kata: string, points: number, at: string, lateness: Grade['lateness']): Grade {
+  const ms = Date.parse(at);
+  return grade(kata, { points, state: 'met', metMs: ms, submittedMs: ms, lateness, excused: lateness === 'excused' });
+}
+
+const student = (studentId: string | null, name: string, email: string): Student => ({
+  ...{ studentId, name, email },
+  ...{ section: studentId && '01', offRoster: studentId === null },
+});
+
+/** Berlin's clocks go back between her two passes. */
+export const zoe = {
+  ...student('0012345', 'Zoë Müller, 李', 'zoe@example.test'),
+  grades: [met(raft, 20, '2026-10-03T08:06:59Z', 'not-late'), met(etcd, 5, '2026-11-02T23:30:00Z', 'late')],
+};
+
+const rows: GradebookRow[] = [
+  zoe,
+  {
+    ...student(null, '=1+1', 'formula@example.test'),
+    grades: [grade(raft, { state: 'in-review', lateness: 'excused', excused: true }), grade(etcd)],
+  },
+  { ...student('1E5', 'Never Came', 'never@example.test'), ungraded: 'not joined' },
+];
+
+export const someGradebook = (more: Partial<Gradebook> = {}): Gradebook => ({
+  katas: [
+    { ...usualTerms, kata: raft, points: 20 },
+    { ...usualTerms, kata: etcd, points: 5 },
+  ],
+  zone: 'Europe/Berlin',
+  atMs: Date.parse('2026-12-01T12:00Z'),
+  rows,
+  ...more,
+});
