@@ -1,9 +1,17 @@
 /** What a cohort's instructors write for all its learners: its notice, and notes on rules. All of it is hostile text. */
 import { z } from 'zod';
+import { plainTextOrEmpty } from './text/plain-text.ts';
+import { rulesOf, type Verdict, violationsOf } from './verdict.ts';
 
 /** A notice travels in a NOTIFY, which holds 8,000 bytes. In JSON, a character takes at most six. */
-export const noticeLengthMax = 300;
+export const noticeLengthMax = 500;
 export const ruleNoteLengthMax = 1000;
+
+/** A notice is one paragraph, because it shares the window with an editor. */
+export const noticeTextSchema = plainTextOrEmpty('a notice', noticeLengthMax).transform((text) =>
+  text.replaceAll(/\s*\n\s*/g, ' '),
+);
+export const ruleNoteTextSchema = plainTextOrEmpty('a note', ruleNoteLengthMax);
 
 /** `at` is when it last changed, in ms since 1970. */
 export const noticeSchema = z.object({ text: z.string(), at: z.number() });
@@ -32,3 +40,7 @@ export type Announcement = z.infer<typeof announcementSchema>;
 /** A note on a rule that a submission breaks. `cohort` is the cohort's name. */
 export const instructorNoteSchema = z.object({ rule: z.string(), cohort: z.string(), text: z.string() });
 export type InstructorNote = z.infer<typeof instructorNoteSchema>;
+
+/** Whether a note could go with this verdict. A missed bonus counts, and so does a rule without a counterexample. */
+export const breaksRules = (verdict: Verdict): boolean =>
+  violationsOf(verdict).length > 0 || (rulesOf(verdict) ?? []).some(({ outcome }) => outcome === 'broken');

@@ -1,5 +1,6 @@
 /** One message of a submission's or run's event stream. */
 import { z } from 'zod';
+import { instructorNoteSchema } from './announcements.ts';
 import { runOutcomeSchema } from './run-report.ts';
 import { ruleOutcomes, verdictSchema } from './verdict.ts';
 
@@ -39,6 +40,8 @@ export const submissionStateSchema = z.discriminatedUnion('kind', [
     verdict: verdictSchema,
     ruleNotes: ruleNotesSchema.optional(),
     explained: explainedSchema.optional(),
+    /** Only for the submission's own learner. */
+    instructorNotes: z.array(instructorNoteSchema).optional(),
   }),
 ]);
 export type SubmissionState = z.infer<typeof submissionStateSchema>;

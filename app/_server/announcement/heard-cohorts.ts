@@ -1,5 +1,5 @@
 /** What an attempt's stream says about its learner's cohorts, and how an announcement changes that. */
-import type { Announcement, HeardCohort } from '../../../contract/announcements.ts';
+import type { Announcement, HeardCohort, Notice } from '../../../contract/announcements.ts';
 import { Prisma } from '../../../prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { isFromMemory, ownCohorts } from './audience.ts';
@@ -9,7 +9,15 @@ export const notesMark = (cohortId: Prisma.Sql, kata: string): Prisma.Sql => Pri
   select coalesce(md5(string_agg(rule || extract(epoch from "savedAt") || length(text), ' ' order by rule)), '')
   from "RuleNote" where "cohortId" = ${cohortId} and kata = ${kata})`;
 
-type Row = Omit<HeardCohort, 'notice'> & { notice: string | null; noticeAt: Date | null };
+export interface StoredNotice {
+  notice: string | null;
+  noticeAt: Date | null;
+}
+
+export const noticeOf = ({ notice, noticeAt }: StoredNotice): Notice | null =>
+  notice === null || noticeAt === null ? null : { text: notice, at: noticeAt.getTime() };
+
+type Row = Omit<HeardCohort, 'notice'> & StoredNotice;
 
 /** The open cohorts in which this account learns, by name. Checks no session. */
 export async function listHeardCohorts(accountId: string, kata: string): Promise<HeardCohort[]> {
@@ -18,12 +26,7 @@ export async function listHeardCohorts(accountId: string, kata: string): Promise
       case when not ${isFromMemory(accountId)} then ${notesMark(Prisma.sql`own.id`, kata)} end as "notesMark"
     from (${ownCohorts(accountId)}) as own
     order by name, id`;
-  return rows.map(({ id, name, notice, noticeAt, notesMark }) => ({
-    id,
-    name,
-    notice: notice === null ? null : { text: notice, at: noticeAt?.getTime() ?? 0 },
-    notesMark,
-  }));
+  return rows.map((row) => ({ id: row.id, name: row.name, notice: noticeOf(row), notesMark: row.notesMark }));
 }
 
 /** The cohort after its announcement, for an attempt at `kata`. */

@@ -2,9 +2,10 @@
 import { cache } from 'react';
 import type { StoredCourse } from '../../../content/course/course.ts';
 import type { CohortRole, Prisma } from '../../../prisma/generated/client.ts';
+import type { StoredNotice } from '../announcement/heard-cohorts.ts';
 import { database } from '../database.ts';
 
-export interface OwnMembership extends StoredCourse {
+export interface OwnMembership extends StoredCourse, StoredNotice {
   /** The cohort's id. */
   id: string;
   name: string;
@@ -25,7 +26,7 @@ export const readMemberships = (
 ): Promise<OwnMembership[]> => reading.$queryRaw<OwnMembership[]>`
   select c.id, c.name, c."timeZone", c."closedAt" is not null as archived, m.role::text,
     (m."sharesSince" is not null or m."declinedAt" is not null) as "answeredSharing",
-    m."extraPercent", m."extraMinutes", m."extraById", c.languages, c.incidents,
+    m."extraPercent", m."extraMinutes", m."extraById", c.languages, c.incidents, c.notice, c."noticeAt",
     (select coalesce(json_agg(a order by kata), '[]') from "Assignment" a where "cohortId" = c.id) as assignments
   from "Membership" m join "Cohort" c on c.id = m."cohortId"
   where m."accountId" = ${accountId}::uuid and m."leftAt" is null

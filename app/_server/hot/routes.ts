@@ -4,6 +4,7 @@
  */
 import type { Front } from '../../../contract/site-process.ts';
 import type { Session } from '../account/session-token.ts';
+import { answerInstructorNotes } from '../announcement/instructor-notes.ts';
 import { attemptEvents, attemptNow } from '../attempt/events.ts';
 import { cohortEvents } from '../cohort/events.ts';
 import { answerDraftText, answerLeisureDraft } from '../draft/read-request.ts';
@@ -33,6 +34,7 @@ export const hotRoutes: Readonly<Record<string, HotRoute>> = {
   'POST /api/submissions': signed((session, _params, request) => answerHandIn(session, 'submission', request)),
   'POST /api/runs': signed((session, _params, request) => answerHandIn(session, 'run', request)),
   'GET /api/katas/[slug]/submissions': signed((session, { slug }) => answerSubmissionList(session, slug)),
+  'GET /api/submissions/[id]/notes': signed((session, { id }) => answerInstructorNotes(session, id)),
   'GET /api/attempts/[id]': signed((session, { id }) => attemptNow(session, id)),
 
   // All streams are here, so one process counts them and holds the site's one LISTEN connection.

@@ -36,6 +36,8 @@ export const limits = {
   runs: createLimiter(...runsLimit),
   attempts: createLimiter('attempt', 30, minute),
   grants: createLimiter('grant', 300, minute),
+  /** Changes to notices and notes on rules, each of which reaches a whole cohort's open pages. */
+  announcements: createLimiter('announcement', 30, minute),
   /** Lists read for a preview, each in a process of its own. */
   rosters: createLocalLimiter('roster', 60, minute),
   /** Enough for one learner typing non-stop in twenty tabs. */

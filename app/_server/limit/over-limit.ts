@@ -9,6 +9,7 @@ const requests = 'Too many requests.';
 const submissions = 'Too many submissions.';
 
 const reasons = {
+  announcements: 'Too many changes.',
   attempts: 'Too many attempts started.',
   grants: requests,
   invitationsByAddress: 'Too many links were tried from your network.',

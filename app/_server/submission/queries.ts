@@ -8,10 +8,12 @@ import type { SubmissionState } from '../../../contract/progress.ts';
 import { decodeText } from '../../../contract/text/codec.ts';
 import type { HandedInBy } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
+import { withInstructorNotes } from '../announcement/instructor-notes.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import { modeOf } from '../../../records/attempt/mode.ts';
 import { maySeeOldWork } from '../attempt/policy.ts';
 import { inTime, usedMs } from '../../../records/attempt/state.ts';
+import { listOwnCohorts } from '../cohort/own-memberships.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { maySee } from './policy.ts';
@@ -48,6 +50,8 @@ export async function selectOptionalSubmission(actor: Actor, id: string): Promis
   const old = maySeeOldWork(hidings, { kata: row.kata, attempt: row.attemptId });
   if (old.kind === 'denied') return null;
   const { attempt } = row;
+  const state = await shownState(row, hidings);
+  const isTaught = row.accountId === actor.id && (await listOwnCohorts(actor.id)).length > 0;
   return {
     id,
     owner: row.accountId,
@@ -64,7 +68,7 @@ export async function selectOptionalSubmission(actor: Actor, id: string): Promis
       usedMs: usedMs(attempt, row.createdAt),
       inTime: inTime(attempt, row.createdAt),
     },
-    state: await shownState(row, hidings),
+    state: isTaught ? await withInstructorNotes(state, row) : state,
   };
 }
 

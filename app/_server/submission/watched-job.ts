@@ -4,6 +4,8 @@ import type { JudgingJob } from '../../../contract/queue.ts';
 import { Prisma } from '../../../prisma/generated/client.ts';
 import { actorOf, sessionHolds } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
+import { hasJoined } from '../announcement/audience.ts';
+import { withInstructorNotes } from '../announcement/instructor-notes.ts';
 import { maySeeOldWork, type Hiding } from '../attempt/policy.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
@@ -13,14 +15,15 @@ import { runState, type RunRow } from './state.ts';
 export type JobState = SubmissionState | RunState;
 
 type Row = { accountId: string; createdAt: Date; hidingAttempt: string | null; hiddenSince: Date | null } & (
-  | ({ kind: 'submission'; attemptId: string } & ShownRow)
+  | ({ kind: 'submission'; attemptId: string; hasJoined: boolean } & ShownRow)
   | ({ kind: 'run' } & RunRow)
 );
 
 const tables = {
   submission: Prisma.sql`
     select 'submission' as kind, id, "accountId", kata, "createdAt", state::text,
-      "attemptId", language::text, "schedulesExplored", "schedulesPlanned", verdict
+      "attemptId", language::text, "schedulesExplored", "schedulesPlanned", verdict,
+      ${hasJoined(Prisma.sql`"Submission"."accountId"`)} as "hasJoined"
     from "Submission"`,
   run: Prisma.sql`select 'run' as kind, id, "accountId", kata, "createdAt", state::text, report from "Run"`,
 };
@@ -45,7 +48,9 @@ export async function selectJobState(
   const hidings: Hiding[] = hidingAttempt && hiddenSince ? [{ kata, attempt: hidingAttempt, since: hiddenSince }] : [];
   const work = row.kind === 'run' ? { kata, createdAt } : { kata, attempt: row.attemptId };
   if (maySeeOldWork(hidings, work).kind === 'denied') return null;
-  return row.kind === 'run' ? runState(row, placeSince) : shownState(row, hidings, placeSince);
+  if (row.kind === 'run') return runState(row, placeSince);
+  const state = await shownState(row, hidings, placeSince);
+  return row.hasJoined && row.accountId === session.accountId ? withInstructorNotes(state, row) : state;
 }
 
 async function isShared(session: Session, { kind, accountId }: Row): Promise<boolean> {

@@ -3,6 +3,7 @@
 import { useRef, useState } from 'react';
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
 import type { Mode } from '../../../contract/attempt.ts';
+import { useNotices } from '../announcement/use-notices.ts';
 import type { EndAs } from './end-dialog.tsx';
 import { afterNews, phaseOf, type PageAttempt } from './page-attempt.ts';
 import { useAttemptNews } from './use-attempt-news.ts';
@@ -45,6 +46,7 @@ export function useAttempt({ kata, given, told: toldFirst, actions, onNews }: At
   });
   const news = heard ?? toldFirst;
   const attempt = given && news && given.state.kind !== 'ended' ? afterNews(given, news) : given;
+  const notices = useNotices(given?.id, heard?.cohorts);
   const clock = useServerClock(given?.id ?? null, given?.serverNow ?? 0);
 
   /** Resolves to whether it started; if not, `refusal` says why. Calls `onBegun` before the page shows the attempt. */
@@ -86,6 +88,9 @@ export function useAttempt({ kata, given, told: toldFirst, actions, onNews }: At
     attempt,
     phase: attempt ? phaseOf(attempt) : null,
     clock,
+    /** Undefined until the stream has spoken, and for a learner without a cohort. */
+    cohorts: heard?.cohorts,
+    notices,
     start,
     /** The mode being started, until the page that shows it has arrived. */
     starting: starting ?? (refreshing ? begun.current : null),

@@ -1,4 +1,5 @@
 /** Where the mistake starts: the rule that broke before the harm. Its own picture is among the further violations. */
+import { NotesOn } from '../announcement/notes-on.tsx';
 import { WithCode } from '../prose/with-code.tsx';
 import { withCode } from './cited-sentence.tsx';
 import type { LineLinks } from './ending-view.tsx';
@@ -17,6 +18,7 @@ export function CauseView({ finding: { violation, title }, ...links }: { finding
         <span className="text-ink-2">From another counterexample:</span> {withCode(violation.message)}
       </p>
       <Pointers violation={violation} {...links} />
+      <NotesOn rule={violation.invariant} />
     </div>
   );
 }

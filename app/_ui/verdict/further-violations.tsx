@@ -2,26 +2,35 @@
 /** The other violations, folded. Each execution is drawn only when the reader opens it. */
 import { ChevronRight } from 'lucide-react';
 import { useState } from 'react';
+import { NotesOn } from '../announcement/notes-on.tsx';
 import { smallIcon } from '../icon.ts';
 import { WithCode } from '../prose/with-code.tsx';
 import type { Finding } from './findings.ts';
 import { type ViolationLinks, ViolationView } from './violation-view.tsx';
 
-export function FurtherViolations({ findings, ...links }: { findings: readonly Finding[] } & ViolationLinks) {
+interface FurtherViolationsProps extends ViolationLinks {
+  findings: readonly Finding[];
+  /** One of `findings`. The verdict has shown the instructors' notes on it already. */
+  cause: Finding | undefined;
+}
+
+export function FurtherViolations({ findings, cause, ...links }: FurtherViolationsProps) {
   if (findings.length === 0) return null;
   return (
     <>
       <h3 className="quiet-h">Other counterexamples</h3>
       <ul className="border-t border-line">
         {findings.map((finding) => (
-          <Folded key={finding.violation.invariant} finding={finding} {...links} />
+          <Folded key={finding.violation.invariant} finding={finding} isCause={finding === cause} {...links} />
         ))}
       </ul>
     </>
   );
 }
 
-function Folded({ finding: { violation, title, why }, ...links }: { finding: Finding } & ViolationLinks) {
+type FoldedProps = { finding: Finding; isCause: boolean } & ViolationLinks;
+
+function Folded({ finding: { violation, title, why }, isCause, ...links }: FoldedProps) {
   const [open, setOpen] = useState(false);
   return (
     <li className="verdict-further border-b border-line text-13">
@@ -37,6 +46,7 @@ function Folded({ finding: { violation, title, why }, ...links }: { finding: Fin
         </span>
         {violation.bonus && <span className="tag">missed bonus</span>}
       </button>
+      {!isCause && <NotesOn rule={violation.invariant} />}
       {open && <ViolationView {...{ violation, title, why }} {...links} />}
     </li>
   );

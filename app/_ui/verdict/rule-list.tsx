@@ -3,6 +3,7 @@ import { Check, CircleDashed, type LucideIcon } from 'lucide-react';
 import type { RuleNotes } from '../../../contract/progress.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../../contract/verdict.ts';
+import { NotesOn } from '../announcement/notes-on.tsx';
 import { DiamondX } from '../diamond-x.ts';
 import { smallIcon } from '../icon.ts';
 import { WithCode } from '../prose/with-code.tsx';
@@ -61,7 +62,7 @@ function Group({ group, shown }: { group: RuleGroup; shown: ReadonlySet<string> 
         {rules.map(({ id, title }) => (
           <li key={id} className="rule-line">
             <Sign outcome={outcome} />
-            <span>
+            <div className="min-w-0 grow">
               <WithCode>{title}</WithCode>
               {outcome === 'broken' && (
                 <span className="block text-12 text-ink-3">
@@ -71,7 +72,8 @@ function Group({ group, shown }: { group: RuleGroup; shown: ReadonlySet<string> 
                   {!shown.has(id) && ', no counterexample shown'}
                 </span>
               )}
-            </span>
+              {outcome === 'broken' && !shown.has(id) && <NotesOn rule={id} />}
+            </div>
           </li>
         ))}
       </ul>
@@ -95,16 +97,18 @@ const bonusWords: Record<Outcome, string> = { held: 'held', broken: 'missed', 'n
 
 /** A missed bonus fails nothing, so it isn't vermilion. */
 export function Bonuses({ verdict }: { verdict: Verdict }) {
+  const shown = new Set(violationsOf(verdict).map(({ invariant }) => invariant));
   return bonusesOf(verdict).map(({ id, title, outcome }) => (
-    <p key={id} className="rule-line mt-1">
+    <div key={id} className="rule-line mt-1">
       <Sign outcome={outcome} tone={outcome === 'broken' ? 'caution' : undefined} />
-      <span>
+      <div className="min-w-0 grow">
         <b className="font-medium">
           Bonus {bonusWords[outcome]}
           {outcome === 'held' && verdict.kind !== 'passed' && ' so far'}:
         </b>{' '}
         {title === undefined ? <code translate="no">{id}</code> : <WithCode>{title}</WithCode>}
-      </span>
-    </p>
+        {outcome === 'broken' && !shown.has(id) && <NotesOn rule={id} />}
+      </div>
+    </div>
   ));
 }

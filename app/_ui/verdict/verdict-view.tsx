@@ -40,7 +40,7 @@ export interface VerdictViewProps extends LineLinks {
 
 export function VerdictView({ verdict, ruleNotes, explained, createdAt, edited, ...links }: VerdictViewProps) {
   const { tone, glyph } = outcomes[shownOutcome(verdict)];
-  const { further } = findingsOf(verdict, explained);
+  const { further, cause } = findingsOf(verdict, explained);
   return (
     <div key={links.submission} data-verdict={verdict.kind}>
       <div className="verdict-head">
@@ -56,7 +56,7 @@ export function VerdictView({ verdict, ruleNotes, explained, createdAt, edited, 
       </div>
       <StageRow stages={stagesOf(verdict)} />
       <Body {...{ verdict, ruleNotes, explained }} {...links} />
-      <FurtherViolations findings={further} kata={verdict.kata} {...links} />
+      <FurtherViolations findings={further} cause={cause} kata={verdict.kata} {...links} />
       {!isUnfinished(verdict) && <RuleList verdict={verdict} notes={ruleNotes} />}
       <Details verdict={verdict} notes={ruleNotes} />
     </div>

@@ -2,6 +2,7 @@
 /** One violation: its sentence with numbered causes, where to look, a short execution, and why the rule matters. */
 import { type ReactNode, useState } from 'react';
 import type { Violation } from '../../../contract/verdict.ts';
+import { NotesOn } from '../announcement/notes-on.tsx';
 import { RuleLinks } from '../prompt/rule-links.tsx';
 import { WithCode } from '../prose/with-code.tsx';
 import { StepThrough } from '../viewer/step-through.tsx';
@@ -47,6 +48,7 @@ export function ViolationView({
         <CitedSentence message={message} told={telling.told} onActive={setActive} />
       </p>
       {!cause && <Pointers violation={violation} {...links} />}
+      {first && <NotesOn rule={invariant} />}
       <Execution
         name={`Counterexample for “${title.replaceAll('`', '')}”`}
         rule={invariant}

@@ -12,6 +12,7 @@ import { KataDate } from './kata-date.tsx';
 import { KataRow } from './kata-row.tsx';
 import { loadHome } from './load-home.ts';
 import { NextPanel } from './next-panel.tsx';
+import { Notices } from './notices.tsx';
 import { Recent } from './recent.tsx';
 import { RepetitionLine } from './repetition-line.tsx';
 import { selectChores } from './select-chores.ts';
@@ -44,6 +45,7 @@ export async function Home() {
       }
     >
       <DiskNotice disk={disk} />
+      <Notices account={actor.id} />
       {steps && (
         <div className="mt-6 mb-8">
           <Checklist title="Set up this installation" steps={listInstallationSteps(steps)} />

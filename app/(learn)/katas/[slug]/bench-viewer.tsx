@@ -1,6 +1,6 @@
 'use client';
 /** The viewer over the workbench, with the attempt's clock. */
-import { useEffect, useMemo } from 'react';
+import { useEffect, useMemo, type ReactNode } from 'react';
 import { rulesOf } from '../../../../contract/verdict.ts';
 import { Timer } from '../../../_ui/attempt/timer.tsx';
 import { focusMain } from '../../../_ui/attempt/use-arrival-focus.ts';
@@ -12,11 +12,13 @@ import type { Viewed } from './use-viewing.ts';
 interface BenchViewerProps {
   viewed: Viewed;
   active: ActiveAttempt;
+  /** The attempt's notices, which would otherwise be covered. */
+  foot: ReactNode;
   onBack(): void;
 }
 
 /** Render it before the workbench, so that the link to the main content finds the viewer's. */
-export function BenchViewer({ viewed: { submission, verdict, name }, active, onBack }: BenchViewerProps) {
+export function BenchViewer({ viewed: { submission, verdict, name }, active, foot, onBack }: BenchViewerProps) {
   const execution = useMemo(() => executionOf(verdict, name), [verdict, name]);
   useEffect(focusMain, []);
   if (execution === null) return null;
@@ -34,6 +36,7 @@ export function BenchViewer({ viewed: { submission, verdict, name }, active, onB
         attempt={{ timer, onBack }}
         path={executionPath(submission, name)}
       />
+      {foot}
     </div>
   );
 }

@@ -4,6 +4,9 @@ import { useRef, useState, type RefObject } from 'react';
 import { flushSync } from 'react-dom';
 import type { Language } from '../../../../contract/languages.ts';
 import { shownOutcome } from '../../../../contract/shown-outcome.ts';
+import { InstructorNotes } from '../../../_ui/announcement/notes-on.tsx';
+import { NoticeBar } from '../../../_ui/announcement/notice-bar.tsx';
+import { useInstructorNotes } from '../../../_ui/announcement/use-instructor-notes.ts';
 import { TabTitle } from '../../../_ui/attempt/tab-title.tsx';
 import { useFreshPage } from '../../../_ui/attempt/use-fresh-page.ts';
 import { AttemptBar } from '../../../_ui/desk/attempt-bar.tsx';
@@ -51,10 +54,16 @@ function Bench({ page, arrivals }: { page: WorkbenchProps; arrivals: RefObject<n
     commands.showArgument();
   };
   const { viewed } = commands;
-  const panes = <BenchPanes page={page} bench={bench} commands={commands} front={front} side={side} />;
+  const notes = useInstructorNotes(bench.jobs.submission.followed, bench.controls.cohorts);
+  const notices = <NoticeBar notices={bench.controls.notices} />;
+  const panes = (
+    <InstructorNotes value={notes}>
+      <BenchPanes page={page} bench={bench} commands={commands} front={front} side={side} />
+    </InstructorNotes>
+  );
   return (
     <InAttempt value={commands.executions}>
-      {active && viewed && <BenchViewer viewed={viewed} active={active} onBack={commands.backToCode} />}
+      {active && viewed && <BenchViewer viewed={viewed} active={active} foot={notices} onBack={commands.backToCode} />}
       {active ? (
         <div className="app" inert={viewed !== null}>
           <Desk
@@ -63,7 +72,12 @@ function Bench({ page, arrivals }: { page: WorkbenchProps; arrivals: RefObject<n
             front={front}
             side={{ panes: ['prompt', 'verdict'], current: side }}
             className="flex flex-col"
-            foot={<ActionBar {...buttons} />}
+            foot={
+              <>
+                {notices}
+                <ActionBar {...buttons} />
+              </>
+            }
           >
             {panes}
           </Desk>

@@ -2,6 +2,7 @@
 /** A submission's source beside its verdict, or beside the judge's progress until the verdict arrives. */
 import { useCallback, useState } from 'react';
 import type { SubmissionState } from '../../../../contract/progress.ts';
+import { InstructorNotes } from '../../../_ui/announcement/notes-on.tsx';
 import type { SourceHandle } from '../../../_ui/editor/mount-source.ts';
 import { SourceView } from '../../../_ui/editor/source-view.tsx';
 import type { Subject } from '../../../_ui/verdict/job.ts';
@@ -29,16 +30,18 @@ export function SubmissionView({ subject, state, leftOut }: SubmissionViewProps)
     <div className="submission-columns">
       <section aria-label="Verdict" className="min-w-0">
         {followed.state.kind === 'done' ? (
-          <VerdictView
-            submission={id}
-            verdict={followed.state.verdict}
-            ruleNotes={followed.state.ruleNotes}
-            explained={followed.state.explained}
-            createdAt={createdAt}
-            edited={0}
-            lineNow={(line) => line}
-            onReveal={reveal}
-          />
+          <InstructorNotes value={followed.state.instructorNotes ?? []}>
+            <VerdictView
+              submission={id}
+              verdict={followed.state.verdict}
+              ruleNotes={followed.state.ruleNotes}
+              explained={followed.state.explained}
+              createdAt={createdAt}
+              edited={0}
+              lineNow={(line) => line}
+              onReveal={reveal}
+            />
+          </InstructorNotes>
         ) : (
           <JobProgress progress={followed.state} connection={followed.connection} />
         )}

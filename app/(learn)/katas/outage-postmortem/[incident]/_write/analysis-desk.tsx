@@ -1,6 +1,7 @@
 'use client';
 /** The desk for the fourth kata: the incident, the six answers and the checks. */
 import { useRef, useState, type RefObject } from 'react';
+import { NoticeBar } from '../../../../../_ui/announcement/notice-bar.tsx';
 import type { EndAs } from '../../../../../_ui/attempt/end-dialog.tsx';
 import { TabTitle } from '../../../../../_ui/attempt/tab-title.tsx';
 import { focusMain, useArrivalFocus } from '../../../../../_ui/attempt/use-arrival-focus.ts';
@@ -49,7 +50,12 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
         tabs={tabsOf(state)}
         front={commands.front}
         className="desk"
-        foot={isOpen && <ActionBar findings={findings} {...buttons} />}
+        foot={
+          <>
+            <NoticeBar notices={controls.notices} />
+            {isOpen && <ActionBar findings={findings} {...buttons} />}
+          </>
+        }
       >
         <AnalysisPanes page={page} state={state} commands={commands} />
       </Desk>

@@ -1,0 +1,52 @@
+/**
+ * The only way from a note on a rule to a learner. A note may give the answer away, so a learner gets it only with a
+ * submission of their own that breaks the rule, and never while they work from memory.
+ */
+import { z } from 'zod';
+import { breaksRules, type InstructorNote } from '../../../contract/announcements.ts';
+import type { SubmissionState } from '../../../contract/progress.ts';
+import { Prisma } from '../../../prisma/generated/client.ts';
+import { sessionHolds } from '../account/actor.ts';
+import type { Session } from '../account/session-token.ts';
+import { database } from '../database.ts';
+import { answerNothing } from '../event-stream/answer-with-stream.ts';
+import { isFromMemory, ownCohorts } from './audience.ts';
+
+/** Null unless the submission is this account's and `condition` holds. It unpacks the verdict only if there are notes. */
+async function selectNotes(
+  accountId: string,
+  submission: string,
+  condition = Prisma.sql`true`,
+): Promise<InstructorNote[] | null> {
+  const [row] = await database().$queryRaw<{ notes: InstructorNote[] }[]>`
+    with broken as materialized (
+      select jsonb_path_query_array(verdict, '$.violations[*].invariant')
+        || jsonb_path_query_array(verdict, '$.bonusViolations[*].invariant')
+        || jsonb_path_query_array(verdict, '$.rules[*] ? (@.outcome == "broken").id') as rules
+      from "Submission" where id = ${submission}::uuid)
+    select (
+      select coalesce(json_agg(json_build_object('rule', rule, 'cohort', name, 'text', text) order by name, own.id, rule), '[]')
+      from (${ownCohorts(accountId)}) as own join "RuleNote" as note on "cohortId" = own.id
+      where note.kata = submission.kata and (select rules from broken) @> to_jsonb(rule) and not ${isFromMemory(accountId)}
+    ) as notes
+    from "Submission" as submission
+    where id = ${submission}::uuid and "accountId" = ${accountId}::uuid and ${condition}`;
+  return row?.notes ?? null;
+}
+
+/** Adds the notes for the submission's own learner. It reads nothing unless the verdict has a broken rule. */
+export async function withInstructorNotes(
+  state: SubmissionState,
+  { id, accountId }: { id: string; accountId: string },
+): Promise<SubmissionState> {
+  if (state.kind !== 'done' || !breaksRules(state.verdict)) return state;
+  const instructorNotes = await selectNotes(accountId, id);
+  return instructorNotes?.length ? { ...state, instructorNotes } : state;
+}
+
+/** Answers GET /api/submissions/:id/notes. 401 if signed out; 404 unless the submission is the caller's own. */
+export async function answerInstructorNotes(session: Session | null, id: string): Promise<Response> {
+  const isAsked = session !== null && z.uuid().safeParse(id).success;
+  const notes = isAsked ? await selectNotes(session.accountId, id, sessionHolds(session)) : null;
+  return notes ? Response.json(notes, { headers: { 'Cache-Control': 'no-store' } }) : answerNothing(session);
+}

@@ -1,0 +1,31 @@
+'use client';
+/** Instructors' notes beside the rules of a verdict. */
+import { GraduationCap } from 'lucide-react';
+import { createContext, use } from 'react';
+import { visibleText } from '../../../content/words/visible-text.ts';
+import type { InstructorNote } from '../../../contract/announcements.ts';
+import { icon } from '../icon.ts';
+import { PlainText } from '../prose/plain-text.tsx';
+
+/** The notes for the verdict below it. */
+export const InstructorNotes = createContext<readonly InstructorNote[]>([]);
+
+/** One note per cohort. The region is live, because a note may arrive while the learner reads. */
+export function NotesOn({ rule }: { rule: string }) {
+  const notes = use(InstructorNotes).filter((note) => note.rule === rule);
+  return (
+    <div aria-live="polite">
+      {notes.map(({ cohort, text }, index) => (
+        <div key={index} className="notice instructor-note">
+          <GraduationCap {...icon} className="text-ai" />
+          <div className="min-w-0">
+            <p className="text-12 wrap-anywhere text-ink-2">
+              From your instructors in <bdi>{visibleText(cohort)}</bdi>
+            </p>
+            <PlainText text={text} />
+          </div>
+        </div>
+      ))}
+    </div>
+  );
+}
