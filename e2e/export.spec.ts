@@ -1,21 +1,73 @@
 import { readFile } from 'node:fs/promises';
-import { makeCohort, removeCohorts } from './harness/cohort.ts';
+import { readSheet } from 'read-excel-file/node';
+import { internalErrorVerdict } from '../contract/internal-error.ts';
+import { someAttempt } from '../prisma/testing/attempt.ts';
+import { makeCohort, removeCohorts, written } from './harness/cohort.ts';
+import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));
 
-test('an instructor saves the matrix for a spreadsheet', async ({ signedIn: page, account, other, database }) => {
-  const cohort = await makeCohort(database, account, other);
-  await page.goto(`/cohorts/${cohort}`);
+const kata = 'raft-election';
+
+test('an instructor excuses late work, is warned of a waiting review, and saves the gradebook and the matrix', async ({
+  signedIn: page,
+  account,
+  other,
+  database,
+}) => {
+  const cohortId = await makeCohort(database, account, other);
+  const due = '2020-10-25T23:59';
+  await database.assignment.createMany({
+    data: [
+      { cohortId, kata, points: 20, due },
+      { cohortId, kata: 'logical-clocks', points: 10, due },
+    ],
+  });
+  const listed = { cohortId, invitedAt: new Date(), section: 'Tuesday' };
+  await database.invitation.createMany({
+    data: [
+      { ...listed, code: other.id, studentId: '0012345', name: other.name, email: other.email, accountId: other.id },
+      { ...listed, code: account.id, studentId: '0012346', name: 'Never Came', email: 'never@example.test' },
+    ],
+  });
+  const clock = { limitSeconds: 7200, deadlineAt: new Date(Date.now() + 3_600_000), endedAt: new Date() };
+  const attempt = await someAttempt(database, other.id, { kata, mode: 'timed', end: 'handed_in', ...clock });
+  const passed = { kind: 'passed', bonus: [], bonusViolations: [], sample: { nodes: 1, events: [] } };
+  await database.submission.create({
+    data: {
+      ...{ accountId: other.id, kata, attemptId: attempt.id, language: 'typescript', source: Buffer.from(' ') },
+      state: 'done',
+      verdict: { ...internalErrorVerdict({ id: '', kata }), ...passed },
+    },
+  });
+  await written(database, other.id, 'explanation', 1);
+
+  await page.goto(`/cohorts/${cohortId}/learners/${other.id}`);
+  await expect(page.getByText('Student ID: 0012345. Section: Tuesday.')).toBeVisible();
+  const raft = page.getByRole('region', { name: 'Course' }).getByRole('listitem').filter({ hasText: 'Raft' });
+  await expect(raft).toContainText('In review Late');
+  await raft.getByRole('button', { name: 'Excuse lateness in Raft leader election' }).press('Enter');
+  await expect(raft.getByRole('button', { name: 'Withdraw excuse for Raft leader election' })).toBeFocused();
+  await takeScreenshots(page, 'learner-course', expectAccessible);
+
+  await page.goto(`/cohorts/${cohortId}`);
   await page.getByRole('button', { name: 'Export' }).click();
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('link', { name: 'Matrix as CSV' }).click(),
-  ]);
-  expect(download.suggestedFilename()).toBe('distributed-systems-autumn-matrix.csv');
-  const lines = (await readFile(await download.path(), 'utf8')).split('\r\n');
+  await expect(page.getByText('1 learner has 0 points for a kata until you review')).toBeVisible();
+  await takeScreenshots(page, 'export-menu', expectAccessible);
+  async function save(name: string, as: string): Promise<Buffer> {
+    const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name }).click()]);
+    expect(download.suggestedFilename()).toBe(`distributed-systems-autumn-${as}`);
+    return readFile(await download.path());
+  }
+  const [, ada, absent] = await readSheet(await save('Gradebook as Excel workbook', 'gradebook.xlsx'));
+  const who = ['0012345', 'Tuesday', other.name, other.email];
+  expect(ada!.slice(0, 12)).toEqual([...who, 0, 'awaiting review', 0, null, 'yes', 0, null, 'excused']);
+  expect(absent!.slice(4, 7)).toEqual([null, 'not joined', null]);
+
+  const lines = (await save('Matrix as CSV', 'matrix.csv')).toString().split('\r\n');
   expect(lines[0]).toMatch(/^\uFEFFaccount_id,name,email,work,requirements_met,/);
-  expect(lines[1]).toContain(`${other.id},${other.name},${other.email},shared,0,`);
-  const file = await page.request.get(`/cohorts/${cohort}/export/submissions.json`);
+  expect(lines[1]).toContain(`${other.id},${other.name},${other.email},shared,1,`);
+  const file = await page.request.get(`/cohorts/${cohortId}/export/submissions.json`);
   expect(file.headers()).toMatchObject({ 'cache-control': 'private, no-store', 'x-content-type-options': 'nosniff' });
 });
