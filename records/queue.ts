@@ -14,6 +14,12 @@ export async function tell(transaction: Prisma.TransactionClient, news: PieceOfN
   await transaction.$executeRaw`select pg_notify(${judgingChannel}, ${JSON.stringify(news)})`;
 }
 
+/** As `tell`, for any number of pieces in one statement. */
+export async function tellAll(transaction: Prisma.TransactionClient, news: readonly PieceOfNews[]): Promise<void> {
+  const pieces = news.map((piece) => JSON.stringify(piece));
+  await transaction.$executeRaw`select pg_notify(${judgingChannel}, piece) from unnest(${pieces}::text[]) as piece`;
+}
+
 /**
  * Part of a statement that queues `job` and wakes the workers, if the relation `given` has a row. It writes the same
  * row as pg-boss's `send`, which cannot be part of another statement. A test compares the two.

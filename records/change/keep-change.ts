@@ -12,18 +12,22 @@ export type NewChange = ChangeOf & {
   about?: string;
 };
 
+type Transaction = Pick<Prisma.TransactionClient, 'account' | 'change'>;
+
 /** Logs a change. Pass the transaction that makes it, if there is one, so that neither commits without the other. */
-export async function keepChange(
-  transaction: Pick<Prisma.TransactionClient, 'account' | 'change'>,
-  { kind, detail, by, cohort, about }: NewChange,
-): Promise<void> {
+export const keepChange = (transaction: Transaction, change: NewChange): Promise<void> =>
+  keepChanges(transaction, [change]);
+
+/** Logs any number of changes in two statements. */
+export async function keepChanges(transaction: Transaction, changes: readonly NewChange[]): Promise<void> {
   const people = await transaction.account.findMany({
-    where: { id: { in: [by, about].filter((id) => typeof id === 'string') } },
+    where: { id: { in: changes.flatMap(({ by, about }) => [by, about]).filter((id) => typeof id === 'string') } },
     select: { id: true, name: true },
   });
   const nameOf = (id: string | null | undefined) => people.find((person) => person.id === id)?.name ?? null;
-  const names = { byName: nameOf(by), aboutName: nameOf(about) };
-  await transaction.change.create({
-    data: { at: now(), byId: by, cohortId: cohort ?? null, aboutId: about ?? null, ...names, kind, detail },
+  const data = changes.map(({ kind, detail, by, cohort, about }) => {
+    const names = { byName: nameOf(by), aboutName: nameOf(about) };
+    return { at: now(), byId: by, cohortId: cohort ?? null, aboutId: about ?? null, ...names, kind, detail };
   });
+  await transaction.change.createMany({ data });
 }
