@@ -1,5 +1,6 @@
 /** Shows whether a quotation occurs in the publisher's text, with an icon and words. */
 import { CircleDashed, ExternalLink, Flag, Quote } from 'lucide-react';
+import type { ReactNode } from 'react';
 import type { Verbatim } from '../../../content/katas/outage-postmortem/findings.ts';
 import { smallIcon } from '../icon.ts';
 import { Status } from '../status.tsx';
@@ -40,12 +41,32 @@ export function QuotationFlag({ quotation, report }: { quotation: string; report
         <b>Not found in the stored report.</b> The stored text may be missing part of the page, or the quotation may
         omit or change words.{' '}
         {report !== null && (
-          <a href={quotationLink(report, quotation)} target="_blank" rel="noopener noreferrer">
-            Search for it on {new URL(report).host.replace(/^www\./, '')}{' '}
-            <ExternalLink {...smallIcon} className="inline" />
-          </a>
+          <ReportLink quotation={quotation} report={report}>
+            Search for it {placeOf(report)}
+          </ReportLink>
         )}
       </span>
     </p>
+  );
+}
+
+/** An incident that an instructor gave as text has an address on this site, without a host. */
+const placeOf = (report: string): string =>
+  report.startsWith('/') ? 'in the report' : `on ${new URL(report).host.replace(/^www\./, '')}`;
+
+/** Opens the report in another tab, scrolled to the quotation if the browser finds it there. */
+export function ReportLink({
+  quotation,
+  report,
+  children,
+}: {
+  quotation: string;
+  report: string;
+  children?: ReactNode;
+}) {
+  return (
+    <a href={quotationLink(report, quotation)} target="_blank" rel="noopener noreferrer">
+      {children ?? `Read it ${placeOf(report)}`} <ExternalLink {...smallIcon} className="inline" />
+    </a>
   );
 }

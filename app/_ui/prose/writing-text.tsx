@@ -8,7 +8,7 @@ import { wordsPerAnswer } from '../../../content/katas/outage-postmortem/structu
 import { visibleText } from '../../../content/words/visible-text.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import { ProseText } from './prose-text.tsx';
-import { QuotationFlag, QuotationState, type Quoted } from './quotation-state.tsx';
+import { QuotationFlag, QuotationState, ReportLink, type Quoted } from './quotation-state.tsx';
 import { RemarkNote, type Remark } from './remark-note.tsx';
 
 /** Matches the type in app/_server/review. */
@@ -72,7 +72,12 @@ function AnalysisText({ analysis, quoted, remarks = [], current, beside }: Writi
             )}
             <p className="answer-meta">
               {counted(words[index]!, 'word')}
-              {index === 0 && quoted && quoted.state !== 'not-found' && <QuotationState state={quoted.state} />}
+              {index === 0 && quoted && quoted.state !== 'not-found' && (
+                <>
+                  <QuotationState state={quoted.state} />
+                  {quoted.report !== null && <ReportLink quotation={analysis.quotation} report={quoted.report} />}
+                </>
+              )}
               <Cited answer={answer} />
             </p>
             <div className="margin">
