@@ -115,6 +115,7 @@ const subjects: [string, string][] = [
   ['/publications/', 'GitHub, 21 October 2018'],
   ['/writings/[id]/again', 'GitHub, 21 October 2018'],
   ['/writings/', 'Explanation, Raft leader election'],
+  ['/reviews/explanations/', clocks],
   ['/reviews/', `${ownerName} · Explanation, Raft leader election`],
   ['/join/', cohortName],
   ['/invited/', 'Invitation'],

@@ -97,6 +97,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
 
   // For those who teach: requireTeacher (review/teaching.ts) and mayManageCohort (cohort/policy.ts).
   '/reviews': page({ instructor: 'elsewhere', unagreed: 'elsewhere', stranger: 'opens', operator: 'opens' }),
+  '/reviews/explanations/[kata]': page(all([...managers, 'stranger'], 'opens')),
   '/cohorts': page(all([...managers, 'stranger'], 'opens')),
   '/cohorts/[id]': managersPage,
   '/cohorts/[id]/concepts': managersPage,

@@ -50,7 +50,12 @@ export const serverActions = {
 
   // Reviews: mayReview and maySelfAssess (review/policy.ts). Nobody in a cohort assesses themselves.
   'review/submitReview': doneBy(instructors),
+  'review/submitAcceptances': doneBy(instructors),
   'review/submitSelfAssessment': doneBy([]),
+
+  // Saved remarks are the caller's own, so an instructor of any cohort has them.
+  'review/saveRemark': doneBy([...instructors, 'stranger']),
+  'review/removeRemark': doneBy([...instructors, 'stranger']),
 
   // Extra time: mayGrant (attempt/policy.ts).
   'attempt/grantMinutes': doneBy(managers),

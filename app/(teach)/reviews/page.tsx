@@ -1,35 +1,51 @@
-/** Leads to the oldest entry in the queue, or says that the queue is empty. */
+/** Leads to the oldest text that matches the filter, or says that there is none. */
 import type { Metadata } from 'next';
-import { redirect } from 'next/navigation';
-import { listWaiting } from '../../_server/review/waiting.ts';
+import { notFound, redirect } from 'next/navigation';
+import { filterOf, reviewAddress, type Query } from '../../_server/review/queue-filter.ts';
 import { requireTeacher } from '../../_server/review/teaching.ts';
+import { listWaiting } from '../../_server/review/waiting.ts';
 import { buttonClass } from '../../_ui/button.tsx';
-import { EmptyRing } from '../../_ui/empty-ring.tsx';
 import { Link } from '../../_ui/link.tsx';
 import { TopBar } from '../../_ui/shell/top-bar.tsx';
+import { countOf, filterMenus } from './_review/filter-menus.ts';
+import { Choices } from './_review/filter.tsx';
+import { NothingWaits } from './_review/nothing-waits.tsx';
+import { selectQueueFacts } from './_review/select-queue-facts.ts';
 
 export const metadata: Metadata = { title: 'Reviews' };
 
-export default async function ReviewsPage() {
+export default async function ReviewsPage({ searchParams }: { searchParams: Promise<Query> }) {
   const actor = await requireTeacher();
-  const [oldest] = await listWaiting(actor);
-  if (oldest) redirect(`/reviews/${oldest.id}`);
+  const filter = filterOf(await searchParams) ?? notFound();
+  const [oldest] = await listWaiting(actor, filter, { take: 1 });
+  if (oldest) redirect(reviewAddress(oldest.id, filter));
+  const facts = await selectQueueFacts(actor);
+  const inCohort = { cohort: filter.cohort };
+  const cohortHasMore = countOf(facts.tallies, inCohort) > 0;
+  const rest = filterMenus(facts, cohortHasMore ? inCohort : {}).at(-1)!.choices;
   return (
     <>
       <TopBar person={actor} />
       <main id="main" tabIndex={-1} className="page outline-none">
-        <div className="mx-auto mt-[12vh] flex max-w-[30rem] items-start gap-5">
-          <EmptyRing />
-          <div>
-            <h1 className="text-20 tracking-normal">Nothing to review</h1>
+        {facts.tallies.length === 0 ? (
+          <NothingWaits title="Nothing to review">
             <p className="mt-1 mb-4 text-ink-2">
               Written work from your cohorts appears here when it’s submitted, oldest first.
             </p>
             <Link href="/cohorts" className={buttonClass({ look: 'primary' })}>
               Go to cohorts
             </Link>
-          </div>
-        </div>
+          </NothingWaits>
+        ) : (
+          <NothingWaits title={cohortHasMore ? 'Nothing of this kind is left' : 'Nothing to review in this cohort'}>
+            <p className="mt-1 mb-4 text-ink-2">
+              {cohortHasMore ? 'Other texts are still waiting.' : 'Texts from your other cohorts are still waiting.'}
+            </p>
+            <div className="panel overflow-hidden">
+              <Choices choices={rest.map((choice) => ({ ...choice, chosen: false }))} />
+            </div>
+          </NothingWaits>
+        )}
       </main>
     </>
   );

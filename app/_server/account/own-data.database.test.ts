@@ -53,6 +53,7 @@ it('gives a learner all their work exactly as they wrote it, and nothing of anyb
     drafts: Array.from({ length: 41 }, (_, index) => ({ revision: index + 1, source })),
     submissions: Array.from({ length: 41 }, () => ({ source })),
     writings: [{ text: { sentence: source }, reviews: [{ outcome: 'accepted' }] }],
+    savedRemarks: [],
     spottingAnswers: [],
   });
   expect(text).not.toMatch(/somebody else|passwordHash/);

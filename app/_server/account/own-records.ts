@@ -39,6 +39,12 @@ export const ownRecords: Readonly<Record<string, (accountId: string) => Rows>> =
       savedAt,
       prose: jsonOf(prose),
     })),
+  savedRemarks: (accountId) =>
+    database().savedRemark.findMany({
+      where: { accountId },
+      orderBy: { savedAt: 'asc' },
+      select: { text: true, savedAt: true },
+    }),
   spottingAnswers: (accountId) =>
     database().spotting.findMany({
       where: { accountId },

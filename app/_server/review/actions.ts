@@ -2,9 +2,11 @@
 /** The server actions for prose. Refusals are values, so that a redirect never loses a user's text. */
 import { currentActor } from '../account/session.ts';
 import type { WritingHandedIn } from '../../../records/writing/hand-in.ts';
+import { acceptExplanations, type PageAccepted } from './accept-explanations.ts';
 import { handInExplanation, handInRevision } from './hand-in-again.ts';
 import type { Reviewed } from './record-judgement.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
+import { dropRemark, keepRemark, type RemarksKept } from './saved-remarks.ts';
 
 /** Submits a one-sentence explanation of a kata. */
 export async function submitExplanation(given: unknown): Promise<WritingHandedIn> {
@@ -24,4 +26,19 @@ export async function submitReview(given: unknown): Promise<Reviewed> {
 /** Records the writer's own marks, if no instructor reviews their work. */
 export async function submitSelfAssessment(given: unknown): Promise<Reviewed> {
   return recordSelfAssessment(await currentActor(), given);
+}
+
+/** Accepts the ticked explanations of a page. */
+export async function submitAcceptances(given: unknown): Promise<PageAccepted> {
+  return acceptExplanations(await currentActor(), given);
+}
+
+/** Keeps a remark for the reviewer's further reviews. */
+export async function saveRemark(given: unknown): Promise<RemarksKept> {
+  return keepRemark(await currentActor(), given);
+}
+
+/** Removes one of the reviewer's saved remarks. */
+export async function removeRemark(given: unknown): Promise<RemarksKept> {
+  return dropRemark(await currentActor(), given);
 }

@@ -28,8 +28,12 @@ export async function nextReview(
     orderBy: [{ createdAt: 'desc' }, { id: 'desc' }],
     select: { id: true },
   });
-  return last === null ? { kind: 'review', writing } : { kind: 'review-again', review: last.id };
+  return reviewAfter(writing, last);
 }
+
+/** The same, for a caller that knows the reviewer's last review of the writing. */
+export const reviewAfter = (writing: string, last: { id: string } | null): Judgement =>
+  last === null ? { kind: 'review', writing } : { kind: 'review-again', review: last.id };
 
 /** Whether this actor may still write the review or self-assessment. A text that is not theirs to judge is unknown. */
 export async function selectJudgementState(

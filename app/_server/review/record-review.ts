@@ -17,6 +17,7 @@ import { remarksSchema } from './queries.ts';
 import { recordJudgement, type Reviewed } from './record-judgement.ts';
 import type { Conclusion, JudgedWriting } from './record-judgement.ts';
 import { cohortBetween } from './standpoint.ts';
+import { changeSince } from './state.ts';
 
 export const reviewSchema = z.object({
   writing: z.uuid(missing.writing),
@@ -52,13 +53,12 @@ const review = (actor: Actor, given: ReviewGiven): Promise<Reviewed> =>
   });
 
 /** An instructor may not overrule a review that they have not seen, or review an outdated version. */
-function stillAsSeen({ reviews, superseded }: JudgedWriting, seen: string | null): Decision {
-  const latest = reviews.at(-1);
-  if ((latest?.id ?? null) !== seen)
-    return denied(
-      `${latest?.by ?? 'Someone'} has reviewed this since you opened it. Reload the page before you decide.`,
-    );
-  return superseded ? denied('The learner has submitted a newer version. Review that one instead.') : allowed;
+function stillAsSeen(writing: JudgedWriting, seen: string | null): Decision {
+  const change = changeSince(writing, seen);
+  if (change === null) return allowed;
+  return change.why === 'replaced'
+    ? denied('The learner has submitted a newer version. Review that one instead.')
+    : denied(`${change.by} has reviewed this since you opened it. Reload the page before you decide.`);
 }
 
 function concludeReview(rubric: Rubric, given: ReviewGiven): Conclusion {

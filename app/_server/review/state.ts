@@ -34,3 +34,18 @@ export const selfAcceptance = (reviews: readonly ReviewRecord[]): ReviewRecord |
 /** Ids ascend in creation order, so they break ties within a millisecond. */
 const isLater = (one: ReviewRecord, other: ReviewRecord): boolean =>
   one.at.getTime() === other.at.getTime() ? one.id > other.id : one.at > other.at;
+
+/** What has happened to a text since a page showed it. */
+export type ChangeSince = { why: 'replaced' } | { why: 'reviewed'; by: string; outcome: 'accepted' | 'returned' };
+
+/** Null if it is still the newest version, and `seen` is still its latest review. `reviews` is oldest first. */
+export function changeSince(
+  { reviews, superseded }: { reviews: readonly ReviewRecord[]; superseded: boolean },
+  seen: string | null,
+): ChangeSince | null {
+  if (superseded) return { why: 'replaced' };
+  const latest = reviews.at(-1);
+  return latest === undefined || latest.id === seen
+    ? null
+    : { why: 'reviewed', by: latest.by, outcome: latest.outcome };
+}

@@ -36,8 +36,8 @@ export function useMarkKeys(marking: Marking | null): void {
   }, []);
 }
 
-/** Whether a key press goes to a text field. Radio buttons don't count, because they ignore letters. */
+/** Whether a key press goes to a text field. Radio buttons and checkboxes don't count, because they ignore letters. */
 export const isTyping = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement &&
-  (target.matches('textarea, select, [contenteditable], input:not([type=radio])') ||
+  (target.matches('textarea, select, [contenteditable], input:not([type=radio], [type=checkbox])') ||
     target.closest('.monaco-editor') !== null);

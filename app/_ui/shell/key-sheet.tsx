@@ -6,6 +6,7 @@ import {
   cohorts,
   diagram,
   everywhere,
+  explanations,
   type KeyHelp,
   learner,
   reviews,
@@ -35,7 +36,8 @@ export function KeySheet({ path, onClose }: { path: string; onClose: () => void 
         {inViewer && <Section title="Execution" keys={viewer} />}
         {path.includes('/learners/') && <Section title="Learner" keys={learner} />}
         {path.includes('/rules/') && <Section title="Rule" keys={rule} />}
-        {path.startsWith('/reviews/') && <Section title="Reviews" keys={reviews} />}
+        {/^\/reviews\/[^/]+$/.test(path) && <Section title="Reviews" keys={reviews} />}
+        {path.startsWith('/reviews/explanations/') && <Section title="Explanations" keys={explanations} />}
         {/^\/cohorts\/[^/]+$/.test(path) && <Section title="Cohort" keys={cohorts} />}
         <Button className="mt-5" onClick={onClose}>
           Close <kbd translate="no">Esc</kbd>

@@ -46,6 +46,15 @@ export const reviews: readonly KeyHelp[] = [
   { keys: ['N'], does: 'Add a remark to the line' },
   { keys: ['A'], does: 'Accept and continue' },
   { keys: ['R'], does: 'Return with reasons' },
+  { keys: ['Ctrl', 'S'], does: 'In a remark or reasons: save the text for other reviews' },
+  { keys: ['/'], does: 'In a remark or reasons: insert a saved remark' },
+];
+
+export const explanations: readonly KeyHelp[] = [
+  { keys: ['J', 'K'], does: 'Next and previous explanation' },
+  { keys: ['Space'], does: 'Leave it out, or tick it again' },
+  { keys: ['O'], does: 'Open it for a full review' },
+  { keys: ['Ctrl', '↵'], does: 'Accept the ticked ones and turn the page' },
 ];
 
 export const learner: readonly KeyHelp[] = [

@@ -1,43 +1,55 @@
 /** A learner's prose, for review. The reviewer's own prose is never found here. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { now } from '../../../../records/clock.ts';
+import { cache } from 'react';
+import { selectIncidentTitles } from '../../../_server/incident/titles.ts';
 import { quotedIn } from '../../../_server/publication/queries.ts';
+import { selectArgumentCode } from '../../../_server/review/argument-code.ts';
 import { listEarlierVersions } from '../../../_server/review/earlier.ts';
 import { selectUnsentReview } from '../../../_server/review/judgement-page.ts';
 import { selectOptionalWriting } from '../../../_server/review/queries.ts';
-import { listWaiting } from '../../../_server/review/waiting.ts';
+import { filterOf, type Query } from '../../../_server/review/queue-filter.ts';
+import { listSavedRemarks } from '../../../_server/review/saved-remarks.ts';
 import { requireTeacher } from '../../../_server/review/teaching.ts';
 import { proseDraft } from '../../../_ui/draft/prose-language.ts';
 import { writingName } from '../../../_ui/prose/writing-names.ts';
 import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
-import { ageText } from '../_review/age-text.ts';
 import { Changes } from '../_review/changes.tsx';
+import { selectQueueView } from '../_review/queue-view.ts';
+import { CodeLink, TogetherLink } from '../_review/related.tsx';
 import { ReviewDesk } from '../_review/review-desk.tsx';
 
 interface ReviewPageProps {
   params: Promise<{ id: string }>;
+  searchParams: Promise<Query>;
 }
+
+/** The title and the page share one reading. */
+const selectReviewed = cache(async (id: string) => {
+  const actor = await requireTeacher();
+  const [writing, titles] = await Promise.all([selectOptionalWriting(actor, id), selectIncidentTitles(actor)]);
+  if (writing === null || writing.own || writing.rubric === null) return null;
+  return { actor, writing, rubric: writing.rubric, name: writingName(writing, titles) };
+});
 
 export async function generateMetadata({ params }: ReviewPageProps): Promise<Metadata> {
-  const writing = await selectOptionalWriting(await requireTeacher(), (await params).id);
-  if (writing === null || writing.own || writing.rubric === null) return notFoundTitle;
-  return titled('Review', writing.writer, writingName(writing));
+  const found = await selectReviewed((await params).id);
+  return found === null ? notFoundTitle : titled('Review', found.writing.writer, found.name);
 }
 
-export default async function ReviewPage({ params }: ReviewPageProps) {
-  const actor = await requireTeacher();
-  const writing = await selectOptionalWriting(actor, (await params).id);
-  if (writing === null || writing.own || writing.rubric === null) notFound();
-  const [waiting, earlier, { text: unsent, draft }, quoted] = await Promise.all([
-    listWaiting(actor),
+export default async function ReviewPage({ params, searchParams }: ReviewPageProps) {
+  const { actor, writing, rubric, name } = (await selectReviewed((await params).id)) ?? notFound();
+  const query = await searchParams;
+  const [queue, earlier, { text: unsent, draft }, quoted, code, savedRemarks] = await Promise.all([
+    selectQueueView(actor, writing, filterOf(query) ?? notFound(), query['page']),
     listEarlierVersions(actor, writing),
     selectUnsentReview(actor, writing.id),
     quotedIn(writing),
+    selectArgumentCode(actor, writing),
+    listSavedRemarks(actor),
   ]);
   const before = earlier[0];
-  const time = now().getTime();
   return (
     <div className="app">
       <TopBar person={actor} />
@@ -45,18 +57,8 @@ export default async function ReviewPage({ params }: ReviewPageProps) {
         key={`${writing.id} ${writing.reviews.length}`}
         account={actor.id}
         unsent={{ text: unsent, draft: proseDraft(draft) }}
-        waiting={waiting.map((each) => ({
-          id: each.id,
-          writer: each.writer,
-          name: writingName(each),
-          age: ageText(time - each.createdAt.getTime()),
-          again: each.again,
-          selfAssessed: each.selfAssessed,
-        }))}
-        writing={writing}
-        rubric={writing.rubric}
-        name={writingName(writing)}
-        quoted={quoted}
+        {...{ queue, writing, rubric, name, quoted, savedRemarks }}
+        related={code ? <CodeLink code={code} /> : queue.together && <TogetherLink href={queue.together} />}
         reviews={[
           ...writing.reviews.map((review) => ({ ...review, of: 'this' as const })),
           ...earlier.flatMap(({ reviews }) => reviews.map((review) => ({ ...review, of: 'earlier' as const }))),

@@ -3,6 +3,7 @@
 import { useEffect, useRef } from 'react';
 import { Button } from '../../../_ui/button.tsx';
 import { isShortcut } from '../../../_ui/shell/shortcut.ts';
+import { RemarkBox } from '../_remarks/remark-box.tsx';
 
 interface RemarkFieldProps {
   /** A rubric line's id, or '' for the whole text. */
@@ -21,11 +22,11 @@ interface RemarkFieldProps {
 }
 
 export function RemarkField({ line, about, text, current, readOnly, onBegin, onChange, onDrop }: RemarkFieldProps) {
-  const field = useRef<HTMLTextAreaElement>(null);
+  const frame = useRef<HTMLDivElement>(null);
   const begun = useRef(text !== undefined);
   useEffect(() => {
     // Focus a new remark, but not one restored from a draft.
-    if (text === '' && !begun.current) field.current?.focus();
+    if (text === '' && !begun.current) frame.current?.querySelector('textarea')?.focus();
     begun.current = text !== undefined;
   }, [text]);
   if (text === undefined)
@@ -41,21 +42,22 @@ export function RemarkField({ line, about, text, current, readOnly, onBegin, onC
       </Button>
     );
   return (
-    <div className="remark remark-draft">
-      <textarea
-        ref={field}
+    <div
+      ref={frame}
+      className="remark remark-draft"
+      onBlur={({ currentTarget, relatedTarget }) =>
+        text.trim() === '' && !currentTarget.contains(relatedTarget) && onDrop()
+      }
+    >
+      <RemarkBox
         data-remark={line}
         value={text}
         readOnly={readOnly}
         rows={2}
-        dir="auto"
-        spellCheck
         aria-label={`Remark on ${about}`}
-        onChange={({ target }) => onChange(target.value)}
-        onBlur={() => text.trim() === '' && onDrop()}
+        onChange={onChange}
         onKeyDown={(event) => isShortcut(event.nativeEvent, 'Escape') && event.currentTarget.blur()}
       />
-      <span className="text-12 text-ink-3">You (draft)</span>
     </div>
   );
 }

@@ -6,6 +6,7 @@ import { RefusalNote } from '../../../_ui/attempt/refusal-text.tsx';
 import { Button } from '../../../_ui/button.tsx';
 import { Modal } from '../../../_ui/shell/modal.tsx';
 import { isShortcut } from '../../../_ui/shell/shortcut.ts';
+import { RemarkBox } from '../_remarks/remark-box.tsx';
 
 interface ReturnDialogProps {
   reasons: string;
@@ -33,16 +34,14 @@ export function ReturnDialog({ reasons, remarks, sending, refusal, onChange, onR
           The author will see these reasons{remarks > 0 && ` and your ${counted(remarks, 'remark')}`}, but not the key
           or your marks. They can then resubmit.
         </p>
-        <textarea
+        <RemarkBox
           data-first-focus
           className="plain-answer mt-3 max-h-[45dvh] text-16"
           aria-label="Reasons"
           aria-describedby={`${id}-told`}
-          dir="auto"
-          spellCheck
           value={reasons}
           readOnly={sending}
-          onChange={({ target }) => onChange(target.value)}
+          onChange={onChange}
           onKeyDown={onKeyDown}
         />
         <RefusalNote message={refusal} className="mt-3" />

@@ -3,17 +3,18 @@ import type { ReactNode } from 'react';
 import type { Rubric } from '../../../../content/prose/rubric.ts';
 import type { LeisureText } from '../../../../contract/draft.ts';
 import type { WritingDetail } from '../../../_server/review/queries.ts';
+import type { SavedRemark } from '../../../_server/review/saved-remarks.ts';
 import type { ServerDraft } from '../../../_ui/draft/draft-sync.ts';
 import type { Quoted } from '../../../_ui/prose/quotation-state.tsx';
 import type { EarlierReview } from './earlier-reviews.tsx';
-import type { QueueEntry } from './queue.tsx';
+import type { QueueView } from './queue-view.ts';
 
 export interface ReviewDeskProps {
   /** The reviewer's id. */
   account: string;
   /** Identifies this review, with the server's draft of it. */
   unsent: { text: LeisureText; draft: ServerDraft | null };
-  waiting: readonly QueueEntry[];
+  queue: QueueView;
   writing: WritingDetail;
   rubric: Rubric;
   name: string;
@@ -21,4 +22,7 @@ export interface ReviewDeskProps {
   reviews: readonly EarlierReview[];
   /** The changes since the previous version. Null for a first version. */
   changes: ReactNode;
+  /** A link to what belongs with the text, such as an argument's code. */
+  related: ReactNode;
+  savedRemarks: readonly SavedRemark[];
 }

@@ -16,11 +16,12 @@ interface TextPaneProps {
   name: string;
   quoted: Quoted | undefined;
   changes: ReactNode;
+  related: ReactNode;
   current: string | null;
   beside: ((line: string) => ReactNode) | undefined;
 }
 
-export function TextPane({ writing, name, quoted, changes, current, beside }: TextPaneProps) {
+export function TextPane({ writing, name, quoted, changes, related, current, beside }: TextPaneProps) {
   const [shown, setShown] = useState<'whole' | 'changes'>('whole');
   const remarks = writing.reviews.flatMap(({ remarks: each, by }) => each.map((remark) => ({ ...remark, by })));
   return (
@@ -33,6 +34,7 @@ export function TextPane({ writing, name, quoted, changes, current, beside }: Te
           {name}; {counted(writing.words, 'word')}
           {writing.used && `, ${usedText(writing.used)}`}, submitted <Moment ms={writing.createdAt.getTime()} />
         </span>
+        {related}
         {changes !== null && (
           <span className="segmented segmented-small" role="group" aria-label="View">
             <button type="button" aria-pressed={shown === 'whole'} onClick={() => setShown('whole')}>

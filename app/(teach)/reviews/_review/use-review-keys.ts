@@ -2,15 +2,16 @@
 /** J and K move through the queue, N writes a remark, A accepts and R returns. */
 import { useRouter } from 'next/navigation';
 import { useKeys } from '../../../_ui/shell/use-keys.ts';
+import type { QueueView } from './queue-view.ts';
 import type { ReviewState } from './use-review.ts';
 
 /** Calls `onRemark` before it opens a remark's field, so that the desk can show the right pane. */
-export function useReviewKeys(review: ReviewState, onRemark: () => void): void {
+export function useReviewKeys(review: ReviewState, queue: QueueView, onRemark: () => void): void {
   const router = useRouter();
-  const go = (id: string | null) => id !== null && router.push(`/reviews/${id}`);
+  const go = (href: string | null) => href !== null && router.push(href);
   useKeys({
-    j: () => go(review.neighbours.next),
-    k: () => go(review.neighbours.previous),
+    j: () => go(queue.next),
+    k: () => go(queue.previous),
     ...(review.work.open && {
       n: () => {
         onRemark();

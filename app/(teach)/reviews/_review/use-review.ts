@@ -5,12 +5,11 @@ import { useEffect, useState } from 'react';
 import { proseOfReview, reviewOf, type ReviewDraft } from '../../../_ui/prose/review-prose.ts';
 import { useLeisureDraft } from '../../../_ui/prose/use-leisure-draft.ts';
 import { useMarkKeys } from '../../../_ui/prose/use-mark-keys.ts';
-import { neighboursOf } from './neighbours.ts';
 import type { ReviewDeskProps } from './review-desk-props.ts';
 import { sendReview } from './send-review.ts';
 import { useRemarks } from './use-remarks.tsx';
 
-export function useReview({ account, unsent, waiting, writing, rubric }: ReviewDeskProps) {
+export function useReview({ account, unsent, queue, writing, rubric }: ReviewDeskProps) {
   const router = useRouter();
   const { text, draft: server } = unsent;
   const work = useLeisureDraft({ account, text, server, begin: {}, idle: !writing.may.review });
@@ -21,7 +20,6 @@ export function useReview({ account, unsent, waiting, writing, rubric }: ReviewD
   const [returning, setReturning] = useState(false);
   const reviewing = writing.may.review && work.ready;
   const current = reviewing ? line : null;
-  const neighbours = neighboursOf(waiting, writing.id);
   const remarks = useRemarks({ rubric, draft, write, readOnly: !work.open, current, onCurrent: setLine });
   useMarkKeys(
     work.open ? { rubric, marks: draft.marks, current: line, onMark: remarks.mark, onCurrent: setLine } : null,
@@ -38,14 +36,14 @@ export function useReview({ account, unsent, waiting, writing, rubric }: ReviewD
       sendReview({ writing: writing.id, outcome, draft: reviewOf(prose), seen, revision }),
     );
     if (!taken) return;
-    router.push(neighbours.next === null ? '/reviews' : `/reviews/${neighbours.next}`);
+    router.push(queue.afterwards);
     router.refresh();
   };
   const askReasons = (asked: boolean) => {
     work.dismiss();
     setReturning(asked);
   };
-  return { work, draft, write, remarks, reviewing, line, current, setLine, neighbours, returning, askReasons, send };
+  return { work, draft, write, remarks, reviewing, line, current, setLine, returning, askReasons, send };
 }
 
 export type ReviewState = ReturnType<typeof useReview>;

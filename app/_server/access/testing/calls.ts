@@ -86,6 +86,9 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   'review/submitRevision': ({ returned }) =>
     review.submitRevision({ writing: returned, prose: { sentence: `Today, ${sentence}` }, revision: 0 }),
   'review/submitReview': ({ waiting }) => review.submitReview({ writing: waiting, ...acceptance }),
+  'review/submitAcceptances': ({ waiting }) => review.submitAcceptances({ shown: [{ writing: waiting, seen: null }] }),
+  'review/saveRemark': () => review.saveRemark({ text: 'Well put.' }),
+  'review/removeRemark': () => review.removeRemark({ id: randomUUID() }),
   'review/submitSelfAssessment': ({ waiting }) =>
     review.submitSelfAssessment({ writing: waiting, marks: allMet, revision: 0 }),
   'spotting/submitSpotting': () => spotting.submitSpotting({ vignette: vignette!.id, picked: vignette!.concepts }),

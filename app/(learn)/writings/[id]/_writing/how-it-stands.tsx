@@ -85,6 +85,9 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
             <By writing={writing} />
           </p>
           <Reasons text={state.review.reasons} />
+          {rubric !== null && !bare && Object.keys(writing.reviews.at(-1)?.marks ?? {}).length === 0 && (
+            <p className="mt-2 text-13 text-ink-2">Your reviewer accepted it as a whole, without marking each line.</p>
+          )}
           {writing.acceptedByWriterOnly && (
             <p className="mt-2 text-13 text-ink-2">
               It’s awaiting review in your cohort, which counts it once an instructor accepts it.

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { neighboursOf } from './neighbours.ts';
 
-const queue = ['a', 'b', 'c'].map((id) => ({ id }));
+const queue = ['a', 'b', 'c'];
 
 test('next and previous wrap around the queue', () => {
   expect(neighboursOf(queue, 'b')).toEqual({ next: 'c', previous: 'a' });
@@ -13,6 +13,6 @@ test('a writing outside the queue leads to the oldest entry', () => {
 });
 
 test('the only entry has no neighbours', () => {
-  expect(neighboursOf([{ id: 'a' }], 'a')).toEqual({ next: null, previous: null });
+  expect(neighboursOf(['a'], 'a')).toEqual({ next: null, previous: null });
   expect(neighboursOf([], 'a')).toEqual({ next: null, previous: null });
 });

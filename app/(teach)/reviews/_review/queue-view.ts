@@ -1,0 +1,49 @@
+/** The queue as a review's desk shows it. Every address in it keeps the filter. */
+import { z } from 'zod';
+import { now } from '../../../../records/clock.ts';
+import type { Actor } from '../../../_server/account/actor.ts';
+import type { WritingRow } from '../../../_server/review/queries.ts';
+import { explanationsAddress, queueAddress, reviewAddress } from '../../../_server/review/queue-filter.ts';
+import type { Query, QueueFilter } from '../../../_server/review/queue-filter.ts';
+import { selectQueueAround } from '../../../_server/review/queue-page.ts';
+import { writingName } from '../../../_ui/prose/writing-names.ts';
+import { ageText } from './age-text.ts';
+import { countOf, filterMenus } from './filter-menus.ts';
+import { selectQueueFacts } from './select-queue-facts.ts';
+
+export type QueueView = Awaited<ReturnType<typeof selectQueueView>>;
+export type QueueEntry = QueueView['entries'][number];
+
+/** `page` is set if the reviewer came from a page of explanations: to the text that precedes it, or to `first`. */
+export async function selectQueueView(actor: Actor, writing: WritingRow, filter: QueueFilter, page: Query[string]) {
+  const [around, facts] = await Promise.all([selectQueueAround(actor, filter, writing.id), selectQueueFacts(actor)]);
+  const addressOf = (id: string | null) => (id === null ? null : reviewAddress(id, filter));
+  const time = now().getTime();
+  const { kind, kata } = writing;
+  const together = explanationsAddress(kata, filter, z.uuid().safeParse(page).data);
+  const alike = kind === 'explanation' ? countOf(facts.tallies, { cohort: filter.cohort, kind, kata }) : 0;
+  const cameFromPage = kind === 'explanation' && page !== undefined;
+  return {
+    menus: filterMenus(facts, filter),
+    total: around.total,
+    start: around.start,
+    entries: around.rows.map((row) => ({
+      id: row.id,
+      href: reviewAddress(row.id, filter),
+      writer: row.writer,
+      name: writingName(row, facts.titles),
+      age: ageText(time - row.createdAt.getTime()),
+      again: row.again,
+      selfAssessed: row.selfAssessed,
+    })),
+    older: addressOf(around.older),
+    newer: addressOf(around.newer),
+    next: addressOf(around.next),
+    previous: addressOf(around.previous),
+    /** Where a decision leads. */
+    afterwards: cameFromPage ? together : (addressOf(around.next) ?? queueAddress(filter)),
+    here: reviewAddress(writing.id, filter),
+    /** The page that holds this kata's explanations, if it is worth opening. */
+    together: alike > 1 || cameFromPage ? together : null,
+  };
+}

@@ -1,0 +1,49 @@
+/** A page of one kata's waiting explanations beside their key, to accept at once. */
+import type { Metadata } from 'next';
+import { notFound } from 'next/navigation';
+import { z } from 'zod';
+import { findKata } from '../../../../../content/catalogue.ts';
+import { findExplanationTask } from '../../../../../content/prose/explanations.ts';
+import { listOwnMemberships } from '../../../../_server/cohort/own-memberships.ts';
+import { explanationsAddress, filterOf, queueAddress, reviewAddress } from '../../../../_server/review/queue-filter.ts';
+import type { Query } from '../../../../_server/review/queue-filter.ts';
+import { requireTeacher } from '../../../../_server/review/teaching.ts';
+import { selectExplanationsPage } from '../../../../_server/review/waiting-explanations.ts';
+import { notFoundTitle, titled } from '../../../../_ui/shell/titled.ts';
+import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
+import { Explanations } from './_explanations/explanations.tsx';
+
+interface ExplanationsPageProps {
+  params: Promise<{ kata: string }>;
+  searchParams: Promise<Query>;
+}
+
+const titleOf = (kata: string) => findExplanationTask(kata) && findKata(kata)?.title;
+
+export async function generateMetadata({ params }: ExplanationsPageProps): Promise<Metadata> {
+  await requireTeacher();
+  const title = titleOf((await params).kata);
+  return title === undefined ? notFoundTitle : titled('Review explanations', title);
+}
+
+export default async function ExplanationsPage({ params, searchParams }: ExplanationsPageProps) {
+  const actor = await requireTeacher();
+  const [{ kata }, query] = await Promise.all([params, searchParams]);
+  const title = titleOf(kata) ?? notFound();
+  const filter = filterOf({ cohort: query['cohort'], kata }) ?? notFound();
+  const after = query['after'] === undefined ? undefined : (z.uuid().safeParse(query['after']).data ?? notFound());
+  const { total, shown } = await selectExplanationsPage(actor, { kata, cohort: filter.cohort, after });
+  const cohort = (await listOwnMemberships(actor.id)).find(({ id }) => id === filter.cohort)?.name ?? null;
+  const page = shown && {
+    rubric: shown.rubric,
+    rows: shown.explanations.map((each) => ({ ...each, href: reviewAddress(each.id, filter, after ?? 'first') })),
+    next: explanationsAddress(kata, filter, shown.explanations.at(-1)!.id),
+  };
+  const addresses = { oneByOne: queueAddress(filter), rest: queueAddress({ cohort: filter.cohort }) };
+  return (
+    <div className="app">
+      <TopBar person={actor} />
+      <Explanations {...{ title, cohort, total, page, ...addresses }} />
+    </div>
+  );
+}

@@ -1,0 +1,99 @@
+/** Accepts a page of explanations in one transaction, with the same number of statements for one as for a full page. */
+import { z } from 'zod';
+import { explanationsPerPage } from '../../../contract/review-limits.ts';
+import type { Prisma } from '../../../prisma/generated/client.ts';
+import { keepChanges } from '../../../records/change/keep-change.ts';
+import { now } from '../../../records/clock.ts';
+import { tellAll } from '../../../records/queue.ts';
+import type { Actor } from '../account/actor.ts';
+import { database } from '../database.ts';
+import { answerJson } from '../json-action.ts';
+import { missing, refused, type Refused } from '../refusal.ts';
+import { readExplanations, type Explanation } from './explanation-versions.ts';
+import { isOfCohort, mayReview } from './policy.ts';
+import { changeSince, type ChangeSince } from './state.ts';
+
+type Transaction = Prisma.TransactionClient;
+
+const schema = z.object({
+  /** Each version that the page showed, with its latest review at the time. */
+  shown: z
+    .array(z.object({ writing: z.uuid(missing.writing).toLowerCase(), seen: z.uuid().nullable() }))
+    .min(1, 'Tick at least one explanation.')
+    .max(explanationsPerPage, `You can accept up to ${explanationsPerPage} explanations at once.`),
+});
+export type AcceptanceGiven = z.input<typeof schema>;
+
+/** A text that the reviewer ticked, but which stays as it was. `open` is the version to look at. */
+export type PassedOver = { writer: string; open: string } & (ChangeSince | { why: 'begun' });
+
+export type PageAccepted =
+  /** `unavailable` counts the texts that the actor may not review, and so learns nothing about. */
+  { kind: 'done'; accepted: number; passedOver: PassedOver[]; unavailable: number } | Refused;
+
+/** The reviews have no marks, because the reviewer judged each sentence as a whole and gave none. */
+export const acceptExplanations = (actor: Actor | null, given: unknown): Promise<PageAccepted> =>
+  answerJson({ schema, signedOutFirst: true, act: accept }, actor, given);
+
+const accept = (actor: Actor, { shown }: z.infer<typeof schema>): Promise<PageAccepted> =>
+  database().$transaction(async (transaction) => {
+    const seen = new Map(shown.map((each) => [each.writing, each.seen]));
+    const reviewable = await lockReviewable(transaction, actor, [...seen.keys()]);
+    if (reviewable.length === 0) return refused(missing.writing);
+    const obstacles = reviewable.map((text) => obstacleTo(text, seen.get(text.id) ?? null));
+    const accepted = reviewable.filter((_text, index) => obstacles[index] === null);
+    await record(transaction, actor, accepted);
+    const passedOver = obstacles.filter((obstacle) => obstacle !== null);
+    return { kind: 'done', accepted: accepted.length, passedOver, unavailable: seen.size - reviewable.length };
+  });
+
+/** `cohort`: the one whose change log gets the review. */
+type Reviewable = Explanation & { cohort: string };
+
+/** Takes the same locks as a single review. Their order keeps two overlapping pages from waiting for each other. */
+async function lockReviewable(transaction: Transaction, actor: Actor, ids: string[]): Promise<Reviewable[]> {
+  await transaction.$queryRaw`select id from "Account" where id = ${actor.id}::uuid for no key update`;
+  await transaction.$queryRaw`select id from "Writing" where id = any(${ids}::uuid[]) order by id for update`;
+  const texts = await readExplanations(transaction, actor, ids);
+  const memberships = await transaction.membership.findMany({
+    where: {
+      accountId: { in: texts.map(({ accountId }) => accountId) },
+      role: 'learner',
+      cohort: { archivedAt: null, memberships: { some: { accountId: actor.id, role: 'instructor', leftAt: null } } },
+    },
+    orderBy: [{ leftAt: { sort: 'desc', nulls: 'first' } }, { joinedAt: 'desc' }],
+  });
+  return texts.flatMap((text) => {
+    const taught = memberships.find((each) => each.accountId === text.accountId && isOfCohort(each, text));
+    const decision = mayReview(actor, text, { instructs: taught !== undefined });
+    return taught && decision.kind === 'allowed' ? { ...text, cohort: taught.cohortId } : [];
+  });
+}
+
+function obstacleTo(text: Explanation, seen: string | null): PassedOver | null {
+  const about = { writer: text.account.name, open: text.newest };
+  const change = changeSince(text, seen);
+  if (change !== null) return { ...about, ...change };
+  // Accepting would discard marks and remarks that this page did not show.
+  return text.begun ? { ...about, why: 'begun' } : null;
+}
+
+async function record(transaction: Transaction, actor: Actor, texts: readonly Reviewable[]): Promise<void> {
+  const outcome = 'accepted';
+  const review = { reviewerId: actor.id, selfAssessed: false, marks: {}, remarks: [], reasons: '', createdAt: now() };
+  await transaction.review.createMany({ data: texts.map(({ id }) => ({ ...review, outcome, writingId: id })) });
+  await keepChanges(
+    transaction,
+    texts.map(({ id, kata, accountId, cohort }) => ({
+      kind: 'text-reviewed',
+      detail: { kata, writing: id, outcome },
+      by: actor.id,
+      about: accountId,
+      cohort,
+    })),
+  );
+  await tellAll(
+    transaction,
+    texts.map(({ id }) => ({ kind: 'writing', id })),
+  );
+}

@@ -1,0 +1,31 @@
+/** Finds the code that an argument argues about. */
+import type { Actor } from '../account/actor.ts';
+import { seesWorkOf } from '../cohort/sharing.ts';
+import { database } from '../database.ts';
+import type { WritingRow } from './queries.ts';
+
+export type ArgumentCode =
+  | { kind: 'passed' | 'latest'; submission: string }
+  /** The attempt has no submission. */
+  | { kind: 'none' }
+  /** A reviewer can read an argument without seeing any other work of its writer. */
+  | { kind: 'not-shared' };
+
+/** The last pass in the argument's attempt, or else its last submission. Null for another kind of text. */
+export async function selectArgumentCode(
+  actor: Actor,
+  { kind, attemptId }: Pick<WritingRow, 'kind' | 'attemptId'>,
+): Promise<ArgumentCode | null> {
+  if (kind !== 'argument' || attemptId === null) return null;
+  const { accountId, submissions } = await database().attempt.findUniqueOrThrow({
+    where: { id: attemptId },
+    select: {
+      accountId: true,
+      submissions: { select: { id: true, outcome: true }, orderBy: [{ createdAt: 'desc' }, { id: 'desc' }] },
+    },
+  });
+  if (!(await seesWorkOf(actor, accountId))) return { kind: 'not-shared' };
+  const pass = submissions.find(({ outcome }) => outcome === 'passed');
+  if (pass) return { kind: 'passed', submission: pass.id };
+  return submissions[0] ? { kind: 'latest', submission: submissions[0].id } : { kind: 'none' };
+}

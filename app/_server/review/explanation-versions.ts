@@ -1,0 +1,40 @@
+/** Reads a page of explanations with their other versions, in a fixed number of statements. */
+import { leisureName } from '../../../contract/draft.ts';
+import type { Prisma } from '../../../prisma/generated/client.ts';
+import type { Actor } from '../account/actor.ts';
+import { reviewAfter } from './judgement.ts';
+import { detailsOf, withReviews } from './queries.ts';
+import { writingState } from './state.ts';
+
+export type Explanation = Awaited<ReturnType<typeof readExplanations>>[number];
+
+/** In the order of `ids`, without those that name no explanation. It checks no access: its callers do. */
+export async function readExplanations(from: Prisma.TransactionClient, actor: Actor, ids: readonly string[]) {
+  const wanted = { id: { in: [...ids] }, kind: 'explanation' as const };
+  const subjects = await from.writing.findMany({ where: wanted, select: { accountId: true, kata: true } });
+  const rows = await from.writing.findMany({
+    where: { kind: 'explanation', OR: subjects },
+    orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
+    include: { ...withReviews, account: { select: { name: true } } },
+  });
+  const drafts = await from.leisureDraft.findMany({ where: { accountId: actor.id }, select: { text: true } });
+  return ids.flatMap((id) => {
+    const row = rows.find((each) => each.id === id);
+    if (row === undefined) return [];
+    const versions = rows.filter(({ accountId, kata }) => accountId === row.accountId && kata === row.kata);
+    const reviews = detailsOf(row);
+    const lastOwnReview = row.reviews.findLast(({ reviewerId }) => reviewerId === actor.id);
+    const unsent = leisureName(reviewAfter(id, lastOwnReview ?? null));
+    const newest = versions.at(-1)!.id;
+    return {
+      ...row,
+      reviews,
+      state: writingState(row.complete, reviews),
+      earlierReviews: versions.slice(0, versions.indexOf(row)).flatMap(detailsOf),
+      newest,
+      superseded: newest !== id,
+      /** The actor has an unsent review of it. */
+      begun: drafts.some(({ text }) => text === unsent),
+    };
+  });
+}

@@ -1,0 +1,24 @@
+/** What a review's page shows of the queue: the stretch around one text, and its neighbours. */
+import type { Actor } from '../account/actor.ts';
+import { neighboursOf } from './neighbours.ts';
+import type { QueueFilter } from './queue-filter.ts';
+import { listWaiting, listWaitingIds } from './waiting.ts';
+
+/** A page that listed thousands of texts would take a second to render. */
+const stretchLength = 50;
+
+/** A text that is not in the filtered queue gets the first stretch. */
+export async function selectQueueAround(actor: Actor, filter: QueueFilter, id: string) {
+  const ids = await listWaitingIds(actor, filter);
+  const start = Math.floor(Math.max(ids.indexOf(id), 0) / stretchLength) * stretchLength;
+  return {
+    total: ids.length,
+    /** How many texts come before `rows`. */
+    start,
+    rows: await listWaiting(actor, filter, { after: ids[start - 1], take: stretchLength }),
+    /** The first texts of the stretches before and after this one. */
+    older: ids[start - stretchLength] ?? null,
+    newer: ids[start + stretchLength] ?? null,
+    ...neighboursOf(ids, id),
+  };
+}

@@ -1,0 +1,9 @@
+/** Limits that a reviewer's pages state and the server enforces. */
+
+/** In UTF-16 units. A saved remark has the same limit, so that it always fits a remark's field. */
+export const remarkLengthMax = 2000;
+
+export const savedRemarksMax = 100;
+
+/** As many sentences as a reviewer can read with the key still in mind. */
+export const explanationsPerPage = 25;
