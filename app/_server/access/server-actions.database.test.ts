@@ -103,6 +103,9 @@ const acts = names.filter((name) => {
 const changesNobodyElse: readonly string[] = [
   'cohort/findAppointeeByEmail',
   'cohort/joinCohortByForm',
+  'gradebook/checkGradebook',
+  'review/saveRemark',
+  'review/removeRemark',
   'roster/readRoster',
   'roster/joinByLink',
 ];
