@@ -127,7 +127,7 @@ export default {
     packages('^app/_server/account/', 'bowser'),
     packages('^app/_server/assignment/', 'temporal-polyfill'),
     packages('^app/_server/installation/', 'prom-client'),
-    packages('^app/_server/roster/reading/', 'iconv-lite'),
+    packages('^app/_server/roster/reading/', 'iconv-lite', 'parse5', 'read-excel-file', 'fflate'),
     core(server),
     may(ui, contract, publicContent),
     may(pages, contract, publicContent, records, server, ui),

@@ -24,8 +24,8 @@ export const draftLimit = { ...usualLimit, bytes: 4 * mebibyte } as const satisf
 /** The same from one of our pages, whose prose is no larger in a request than in a draft. */
 export const workLimit = { ...usualLimit, bytes: 2 * mebibyte } as const satisfies BodyLimit;
 
-/** A list of 1 MB, or 2,000 rows of five values and the invitations that they replace. */
-export const rosterLimit = { ...workLimit, values: 15_000 } as const satisfies BodyLimit;
+/** A list of 1 MB, or 2,000 rows of seven values and the invitations that they replace. */
+export const rosterLimit = { ...workLimit, values: 20_000 } as const satisfies BodyLimit;
 
 export const reportLimit = { kind: 'file', bytes: 50 * mebibyte } as const satisfies BodyLimit;
 

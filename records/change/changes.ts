@@ -34,6 +34,8 @@ export const changeDetails = {
   /** `unlisted`: people of an earlier roster that this one lacks. */
   'roster-imported': z.object({ added: z.int(), updated: z.int(), unlisted: z.int() }),
   'invitation-corrected': z.object({ from: z.string(), to: z.string() }),
+  /** The change is about the learner, who had joined by the join code. */
+  'invitation-matched': z.object({ email: z.string() }),
   'invitation-replaced': z.object({ email: z.string() }),
   'invitation-removed': z.object({ email: z.string() }),
 

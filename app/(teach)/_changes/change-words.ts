@@ -50,8 +50,10 @@ export function changeWords({ kind, detail }: ChangeOf): string {
       return `Imported a roster: ${detail.added} added, ${detail.updated} updated, ${detail.unlisted} no longer listed`;
     case 'invitation-corrected':
       return detail.from === detail.to
-        ? `Corrected the name for ${detail.to} on the roster`
+        ? `Corrected the details for ${detail.to} on the roster`
         : `Corrected an email address on the roster from ${detail.from} to ${detail.to}`;
+    case 'invitation-matched':
+      return `Matched a learner to ${detail.email} on the roster`;
     case 'invitation-replaced':
       return `Replaced the personal link for ${detail.email}`;
     case 'invitation-removed':
