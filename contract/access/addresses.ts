@@ -90,6 +90,9 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /api/drafts/leisure/[kind]/[of]': api(['owner']),
   'PUT /api/drafts/leisure/[kind]/[of]': api(['owner']),
 
+  // Only the learner gets the notes on the rules that they broke: announcement/instructor-notes.ts.
+  'GET /api/submissions/[id]/notes': api(['owner']),
+
   // Instructors always see prose, and the operator sees it if work is shared: maySeeWriting (review/policy.ts).
   '/writings/[id]': page({ owner: 'opens', ...all(managers, 'elsewhere') }),
   '/writings/[id]/again': page({ owner: 'opens' }),

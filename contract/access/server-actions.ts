@@ -88,6 +88,10 @@ export const serverActions = {
   'gradebook/setExcuseByForm': formOf(managers),
   'gradebook/checkGradebook': doneBy(managers),
 
+  // What instructors tell a whole cohort: mayManageCohort (cohort/policy.ts).
+  'announcement/setNotice': doneBy(managers),
+  'announcement/setRuleNote': doneBy(managers),
+
   // The installation: account/policy.ts and mayManagePublications (publication/policy.ts).
   'account/makePasswordLinkByForm': formOf(['operator']),
   'account/removeAccount': formOf(['operator']),

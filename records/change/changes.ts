@@ -39,6 +39,12 @@ export const changeDetails = {
   'invitation-replaced': z.object({ email: z.string() }),
   'invitation-removed': z.object({ email: z.string() }),
 
+  // What instructors tell a whole cohort.
+  'notice-posted': z.object({ text: z.string() }),
+  'notice-removed': nothing,
+  'rule-note-saved': z.object({ kata: z.string(), rule: z.string(), text: z.string() }),
+  'rule-note-removed': z.object({ kata: z.string(), rule: z.string() }),
+
   // Work and time.
   'zone-set': z.object({ from: z.string(), to: z.string() }),
   'dates-set': z.object({ kata: z.string(), opens: date, due: date }),

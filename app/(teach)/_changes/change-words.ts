@@ -58,6 +58,14 @@ export function changeWords({ kind, detail }: ChangeOf): string {
       return `Replaced the personal link for ${detail.email}`;
     case 'invitation-removed':
       return `Removed the invitation for ${detail.email}`;
+    case 'notice-posted':
+      return `Posted the notice “${detail.text}”`;
+    case 'notice-removed':
+      return 'Removed the notice';
+    case 'rule-note-saved':
+      return `Saved a note on the rule ${detail.rule} of ${kataTitle(detail.kata)}: “${detail.text}”`;
+    case 'rule-note-removed':
+      return `Removed the note on the rule ${detail.rule} of ${kataTitle(detail.kata)}`;
     case 'zone-set':
       return `Changed the time zone from ${detail.from} to ${detail.to}`;
     case 'dates-set':

@@ -2,12 +2,14 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { now } from '../../../../records/clock.ts';
+import { selectOptionalNotice } from '../../../_server/announcement/queries.ts';
 import { listAtWork } from '../../../_server/cohort/at-work.ts';
 import { selectFirstSteps } from '../../../_server/cohort/first-steps.ts';
 import { selectOptionalPulse } from '../../../_server/cohort/pulse.ts';
 import { selectOptionalCohort } from '../../../_server/cohort/queries.ts';
 import { selectOptionalBoard } from '../../../_server/cohort/select-board.ts';
 import { requireTeacher, selectTeaching } from '../../../_server/review/teaching.ts';
+import { NoticeLine } from '../../../_ui/announcement/notice-line.tsx';
 import { Checklist } from '../../../_ui/checklist.tsx';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
 import { Board } from '../_cohort/board.tsx';
@@ -33,10 +35,11 @@ export default async function CohortPage({ params }: CohortPageProps) {
   const pulse = await selectOptionalPulse(actor, id);
   const cohort = await selectOptionalCohort(actor, id);
   if (cohort === null || pulse === null) notFound();
-  const [board, atWork, { waiting }] = await Promise.all([
+  const [board, atWork, { waiting }, notice] = await Promise.all([
     selectOptionalBoard(actor, id),
     listAtWork(actor, id),
     selectTeaching(actor),
+    cohort.archived ? null : selectOptionalNotice(cohort),
   ]);
   const nowMs = now().getTime();
   const works = board !== null && !cohort.archived && cohort.learners > 0;
@@ -48,7 +51,12 @@ export default async function CohortPage({ params }: CohortPageProps) {
     <>
       <TopBar person={actor} />
       <main id="main" tabIndex={-1} className="page outline-none">
-        <CohortHead cohort={cohort} waiting={waiting} />
+        <CohortHead cohort={cohort} notice={notice} waiting={waiting} />
+        {notice && (
+          <div className="mb-5">
+            <NoticeLine from={cohort.name} notice={notice} />
+          </div>
+        )}
         <div className="cohort">
           <div className="grid min-w-0 gap-8">
             {steps && <Checklist title="Before the first day" steps={listFirstSteps(id, steps, cohort.learners)} />}

@@ -1,14 +1,22 @@
 /** A cohort's name, its number of learners, and the instructor's next actions. */
 import { visibleText } from '../../../../content/words/visible-text.ts';
+import type { Notice } from '../../../../contract/announcements.ts';
 import { counted } from '../../../../contract/text/counted.ts';
 import { showJoinCode } from '../../../../records/cohort/join-code.ts';
 import type { CohortDetail } from '../../../_server/cohort/queries.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { Link } from '../../../_ui/link.tsx';
+import { NoticeButton } from '../_announce/notice-button.tsx';
 import { ExportMenu } from './export-menu.tsx';
 
-/** `waiting`: how many texts await this instructor's review. */
-export function CohortHead({ cohort, waiting }: { cohort: CohortDetail; waiting: number }) {
+interface CohortHeadProps {
+  cohort: CohortDetail;
+  notice: Notice | null;
+  /** How many texts await this instructor's review. */
+  waiting: number;
+}
+
+export function CohortHead({ cohort, notice, waiting }: CohortHeadProps) {
   const { id, name, learners, archived, joinCode } = cohort;
   return (
     <header className="cohort-head">
@@ -33,6 +41,7 @@ export function CohortHead({ cohort, waiting }: { cohort: CohortDetail; waiting:
       </div>
       {!archived && (
         <>
+          <NoticeButton cohort={id} saved={notice?.text ?? ''} />
           <Link href={`/cohorts/${id}/dates`} className={buttonClass()}>
             Dates
           </Link>

@@ -10,6 +10,7 @@ import * as lostPassword from '../../account/password-actions.ts';
 import * as people from '../../account/people-actions.ts';
 import { endSessionByForm } from '../../account/session-actions.ts';
 import { openToken } from '../../account/session-token.ts';
+import * as announcement from '../../announcement/actions.ts';
 import * as assignment from '../../assignment/actions.ts';
 import * as attempt from '../../attempt/actions.ts';
 import * as cohort from '../../cohort/actions.ts';
@@ -134,6 +135,9 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   'roster/joinByLink': ({ code }) => post(invited.joinByLink, { token: code }),
   'assignment/setDatesByForm': ({ cohort: id }) =>
     post(assignment.setDatesByForm, { cohort: id, seen: emptyPlan, zone: 'Asia/Taipei' }),
+  'announcement/setNotice': ({ cohort: id }) => announcement.setNotice({ cohort: id, text: 'Ten minutes left.' }),
+  'announcement/setRuleNote': ({ cohort: id }) =>
+    announcement.setRuleNote({ cohort: id, kata: 'logical-clocks', rule: 'merge-takes-maximum', text: 'See slide 4.' }),
   'extra-time/setExtraTimeByForm': ({ cohort: id, owner }) =>
     post(extraTime.setExtraTimeByForm, { cohort: id, account: owner, percent: '25', minutes: '' }),
   'gradebook/setExcuseByForm': ({ cohort: id, owner }) =>

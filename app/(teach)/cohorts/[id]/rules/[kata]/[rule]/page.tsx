@@ -18,6 +18,7 @@ import { Example } from './_rule/example.tsx';
 import { NobodyBrokeIt } from './_rule/nobody-broke-it.tsx';
 import { RuleFigures } from './_rule/rule-figures.tsx';
 import { RuleHead } from './_rule/rule-head.tsx';
+import { RuleNote } from './_rule/rule-note.tsx';
 import { type RulePageProps, selectOptionalAsked } from './_rule/select-asked.ts';
 import { TriesChart } from './_rule/tries-chart.tsx';
 
@@ -43,7 +44,10 @@ export default async function RulePage(props: RulePageProps) {
           <ClassLink href={`/cohorts/${cohort.id}/rules/${kata.slug}/${rule.id}/class`} />
         </RuleHead>
         {breakers.length === 0 ? (
-          <NobodyBrokeIt {...asked} learners={learners} />
+          <>
+            <RuleNote {...asked} />
+            <NobodyBrokeIt {...asked} learners={learners} />
+          </>
         ) : (
           <>
             <RuleFigures broke={breakers.length} of={learners} mended={mended.length} median={median} />
@@ -61,6 +65,7 @@ export default async function RulePage(props: RulePageProps) {
               </div>
             </section>
             <div className="flex flex-col gap-8">
+              <RuleNote {...asked} />
               <section>
                 <h2 className="side-head">Still breaking this rule</h2>
                 <Breakers breakers={breakers} cohort={cohort.id} />

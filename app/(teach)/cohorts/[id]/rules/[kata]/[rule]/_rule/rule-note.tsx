@@ -1,0 +1,39 @@
+/** The cohort's note on this rule, and the way to its notes on the kata's other rules. */
+import { listRuleNotes } from '../../../../../../../_server/announcement/queries.ts';
+import type { CohortRule } from '../../../../../../../_server/cohort/rule.ts';
+import { readRuleTitles } from '../../../../../../../_server/submission/rule-titles.ts';
+import { Link } from '../../../../../../../_ui/link.tsx';
+import { WithCode } from '../../../../../../../_ui/prose/with-code.tsx';
+import { NoteForm } from './note-form.tsx';
+
+const heading = 'rule-note';
+
+export async function RuleNote({ cohort, kata, rule }: CohortRule) {
+  if (cohort.archived) return null;
+  const [notes, titleOf] = await Promise.all([listRuleNotes(cohort, kata.slug), readRuleTitles()]);
+  const saved = notes.find((note) => note.rule === rule.id)?.text ?? '';
+  const others = notes.filter((note) => note.rule !== rule.id);
+  return (
+    <section>
+      <div className="side-head">
+        <h2 id={heading}>Note to learners</h2>
+        <span className="text-13 text-ink-3">{saved ? 'they see it now' : 'none yet'}</span>
+      </div>
+      <NoteForm key={rule.id} cohort={cohort.id} kata={kata.slug} rule={rule.id} saved={saved} labelledBy={heading} />
+      {others.length > 0 && (
+        <>
+          <h3 className="quiet-h">Other rules with a note</h3>
+          <ul className="lines">
+            {others.map(({ rule: other }) => (
+              <li key={other}>
+                <Link href={`/cohorts/${cohort.id}/rules/${kata.slug}/${other}`}>
+                  <WithCode>{titleOf(kata.slug, other)}</WithCode>
+                </Link>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,42 @@
+'use client';
+/** Posts, changes and removes a cohort's notice. Closing the dialog keeps what was typed. */
+import { useId, useState } from 'react';
+import { noticeLengthMax, noticeTextSchema } from '../../../../contract/announcements.ts';
+import { setNotice } from '../../../_server/announcement/actions.ts';
+import { Button } from '../../../_ui/button.tsx';
+import { Modal } from '../../../_ui/shell/modal.tsx';
+import { AnnounceForm } from './announce-form.tsx';
+import { useAnnouncing } from './use-announcing.ts';
+
+/** `saved`: the notice's text, or ''. */
+export function NoticeButton({ cohort, saved }: { cohort: string; saved: string }) {
+  const id = useId();
+  const [open, setOpen] = useState(false);
+  const close = () => setOpen(false);
+  const announcing = useAnnouncing(saved, (text) => setNotice({ cohort, text }), close);
+  return (
+    <>
+      <Button onClick={() => setOpen(true)}>{saved ? 'Edit notice' : 'Post notice'}</Button>
+      {open && (
+        <Modal label={{ id }} onClose={close} className="w-[34rem]">
+          <div className="p-5">
+            <h2 id={id}>Notice for all learners</h2>
+            <AnnounceForm
+              announcing={announcing}
+              labelledBy={id}
+              hint="It shows on their home page, and at once in open attempts, even those from memory."
+              schema={noticeTextSchema}
+              lengthMax={noticeLengthMax}
+              words={{ save: 'Post', remove: 'Remove notice', empty: 'Write a notice first.' }}
+              look="primary"
+            >
+              <Button look="ghost" className="ml-auto" onClick={close}>
+                Close
+              </Button>
+            </AnnounceForm>
+          </div>
+        </Modal>
+      )}
+    </>
+  );
+}

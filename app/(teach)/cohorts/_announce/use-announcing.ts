@@ -1,0 +1,42 @@
+'use client';
+/** The state of a form in which an instructor writes one text for a whole cohort. */
+import { useRouter } from 'next/navigation';
+import { useState, useTransition } from 'react';
+import type { CohortDone } from '../../../_server/cohort/cohorts.ts';
+
+const unreachable = {
+  kind: 'refused',
+  message: 'Couldn’t reach the server. Your text is still here. Try again.',
+} as const;
+
+/** `saved` is the server's text, or ''. `send` stores another, and `onDone` hears whether that removed it. */
+export function useAnnouncing(
+  saved: string,
+  send: (text: string) => Promise<CohortDone>,
+  onDone: (removed: boolean) => void,
+) {
+  const router = useRouter();
+  /** Null until the instructor types, so that the field follows a colleague's change but never loses their own. */
+  const [typed, setTyped] = useState<string | null>(null);
+  const [refusal, setRefusal] = useState<string | null>(null);
+  const [sending, startSending] = useTransition();
+  const text = typed ?? saved;
+  const store = (next: string) => {
+    if (sending) return;
+    setRefusal(null);
+    startSending(async () => {
+      const answer = await send(next).catch(() => unreachable);
+      if (answer.kind === 'refused') return setRefusal(answer.message);
+      startSending(() => {
+        router.refresh();
+        // A removed text stays in the field, so that a slip is easy to undo. So do keys pressed since it was sent.
+        setTyped((latest) => (next === '' ? (latest ?? text) : latest === next ? null : latest));
+        onDone(next.trim() === '');
+      });
+    });
+  };
+  const type = (next: string) => setTyped(next);
+  return { text, type, refusal, refuse: setRefusal, sending, store, isSaved: saved !== '' };
+}
+
+export type Announcing = ReturnType<typeof useAnnouncing>;
