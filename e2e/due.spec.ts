@@ -17,11 +17,11 @@ test('a learner in Taipei reads what a cohort in New York has due by their own c
 }) => {
   const cohort = await makeCohort(database, account, other);
   await page.goto(`/cohorts/${cohort}`);
-  const step = page.getByRole('listitem').filter({ hasText: 'Choose katas and dates' });
+  const step = page.getByRole('listitem').filter({ hasText: 'Set the course' });
   await expect(step).toContainText('To do:');
-  await step.getByRole('link', { name: 'Set dates' }).click();
+  await step.getByRole('link', { name: 'Edit course' }).click();
   await page.getByLabel('Time zone').fill('EST');
-  await page.getByRole('button', { name: 'Save dates' }).click();
+  await page.getByRole('button', { name: 'Save course' }).click();
   await expect(page.getByText('Did you mean America/New York?')).toBeVisible();
   await takeScreenshots(page, 'dates-refused');
   await page.getByLabel('Time zone').fill('New York');
@@ -30,7 +30,7 @@ test('a learner in Taipei reads what a cohort in New York has due by their own c
   await page.getByLabel('Raft leader election: Due', { exact: true }).fill('2098-03-09');
   await page.getByLabel('Idempotent payments API: Due', { exact: true }).fill('2098-11-01');
   await page.getByLabel('Outage postmortem: Opens', { exact: true }).fill('2098-11-02');
-  await page.getByRole('button', { name: 'Save dates' }).click();
+  await page.getByRole('button', { name: 'Save course' }).click();
   await expect(page.getByText('Saved. All dates keep the same day and time, now in New York.')).toBeVisible();
   await takeScreenshots(page, 'dates', expectAccessible, { thorough: true });
 

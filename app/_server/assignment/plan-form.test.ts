@@ -13,14 +13,25 @@ it('reads days and times as they were typed, with the usual time if none is give
     'opens-time:raft-election': '08:00',
   });
   expect(data?.mine.zone).toBe('America/New_York');
-  expect(data?.mine.katas['raft-election']).toEqual({ opens: null, due: '2027-02-12T23:59' });
+  expect(data?.mine.katas['raft-election']).toMatchObject({ opens: null, due: '2027-02-12T23:59' });
+});
+
+it('reads ticks and points, and a tick outweighs a new date', () => {
+  const { data } = read({
+    ...{ 'set:election-on-etcd': 'off', 'due-day:election-on-etcd': '2027-02-12' },
+    ...{ 'points:raft-election': ' 25 ', 'locked:raft-election': 'on' },
+    ...{ 'language:typescript': 'off', 'language:python': 'on' },
+  });
+  expect(data?.mine).toMatchObject({
+    languages: ['python'],
+    katas: { 'election-on-etcd': { isSet: false }, 'raft-election': { points: 25, locked: true } },
+  });
 });
 
 it.each([
   [{ 'due-day:raft-election': '2027-02-30' }, 'due-day:raft-election'],
   [{ 'due-day:raft-election': '0027-02-12' }, 'due-day:raft-election'],
   [{ 'opens-day:raft-election': '2027-02-12', 'opens-time:raft-election': '25:00' }, 'opens-day:raft-election'],
-  [{ 'opens-day:raft-election': '2027-02-12', 'due-day:raft-election': '2027-02-11' }, 'due-day:raft-election'],
   [{ zone: 'Atlantis' }, 'zone'],
   [{ seen: 'nothing' }, 'cohort'],
 ] as [Record<string, string>, string][])('refuses %j, and names the field', (fields, field) => {

@@ -1,8 +1,11 @@
-/** The form for a cohort's dates: its field names and how to parse them. */
+/** The form for a cohort's course: its field names and how to parse them. plan-faults.ts checks what they mean. */
 import { z } from 'zod';
 import { catalogue } from '../../../content/catalogue.ts';
-import { dateRoles, isOutOfOrder, noDates, usualTimes } from './plan.ts';
-import type { KataDates, Plan } from './plan.ts';
+import type { Kata } from '../../../content/kata.ts';
+import { languages, languageSchema } from '../../../contract/languages.ts';
+import { readPoints } from './plan-faults.ts';
+import { dateRoles, usualTimes } from './plan.ts';
+import type { KataDates, KataTerms, PartialPlan } from './plan.ts';
 import { timeZoneSchema } from './time-zone.ts';
 
 export const plannedKatas = catalogue.filter(({ status }) => status === 'open');
@@ -16,41 +19,81 @@ const isDay = (text: string): boolean =>
 const isWall = (text: string): boolean => isDay(text.slice(0, 10)) && text[10] === 'T' && time.test(text.slice(11));
 
 const wallSchema = z.string().refine(isWall);
-const datesSchema = z.object({ opens: wallSchema.nullable(), due: wallSchema.nullable() });
+const termsSchema = z.object({
+  opens: wallSchema.nullable(),
+  due: wallSchema.nullable(),
+  isSet: z.boolean().optional(),
+  points: z.int().optional(),
+  locked: z.boolean().optional(),
+});
 /** The plan that the form was filled from. */
-const seenSchema = z.object({ zone: z.string(), katas: z.record(z.string(), datesSchema) });
+const seenSchema = z.object({
+  zone: z.string(),
+  languages: z.array(languageSchema).optional(),
+  katas: z.record(z.string(), termsSchema),
+});
 
 export interface PlanChange {
   cohort: string;
-  seen: Plan;
-  mine: Plan;
+  seen: PartialPlan;
+  mine: PartialPlan;
 }
+
+type Fields = Readonly<Record<string, string>>;
+type Refuse = (field: string, message: string) => void;
 
 /**
  * Fields `cohort`, `seen` (JSON), `zone` as it was typed, and for each kata `opens-day:SLUG`, `opens-time:SLUG`,
- * `due-day:SLUG`, `due-time:SLUG`.
+ * `due-day:SLUG`, `due-time:SLUG`. Older forms lack `points:SLUG` and the ticks `set:SLUG`, `locked:SLUG` and
+ * `language:ID`, so a tick is sent as `on` or `off`, and a missing one changes nothing.
  */
 export const planFormSchema = z.record(z.string(), z.string()).transform((fields, context): PlanChange => {
-  const refuse = (field: string, message: string): void => context.addIssue({ code: 'custom', path: [field], message });
+  const refuse: Refuse = (field, message) => context.addIssue({ code: 'custom', path: [field], message });
   const cohort = z.uuid().safeParse(fields['cohort']);
   const seen = seenSchema.safeParse(readJson(fields['seen']));
   if (!cohort.success || !seen.success) refuse('cohort', 'This page is out of date. Reload it, then try again.');
   const named = timeZoneSchema.safeParse(fields['zone'] ?? '');
   if (!named.success) refuse('zone', named.error.issues[0]!.message);
-  const katas: Record<string, KataDates> = {};
-  for (const { slug, title } of plannedKatas) {
-    const dates = { ...noDates };
-    for (const role of dateRoles) {
-      const [onDay, atTime] = [fields[`${role}-day:${slug}`] ?? '', fields[`${role}-time:${slug}`] || usualTimes[role]];
-      if (onDay === '') continue;
-      if (isDay(onDay) && time.test(atTime)) dates[role] = `${onDay}T${atTime}`;
-      else refuse(`${role}-day:${slug}`, `${title}: enter a date between 2000 and 2099, and a time such as 23:59.`);
-    }
-    if (isOutOfOrder(dates)) refuse(`due-day:${slug}`, `${title} is due before it opens. Change one of the two dates.`);
-    katas[slug] = dates;
-  }
-  return { cohort: cohort.data!, seen: seen.data!, mine: { zone: named.data!, katas } };
+  const katas = plannedKatas.map((kata) => {
+    const dates = readDates(fields, kata, refuse);
+    const implied = impliedByDates(kata, dates, seen.data?.katas[kata.slug]);
+    return [kata.slug, { ...dates, ...implied, ...readTerms(fields, kata) }] as const;
+  });
+  const mine = { zone: named.data!, ...readLanguages(fields), katas: Object.fromEntries(katas) };
+  return { cohort: cohort.data!, seen: seen.data!, mine };
 });
+
+function readDates(fields: Fields, { slug, title }: Kata, refuse: Refuse): KataDates {
+  const dates: KataDates = { opens: null, due: null };
+  for (const role of dateRoles) {
+    const [onDay, atTime] = [fields[`${role}-day:${slug}`] ?? '', fields[`${role}-time:${slug}`] || usualTimes[role]];
+    if (onDay === '') continue;
+    if (isDay(onDay) && time.test(atTime)) dates[role] = `${onDay}T${atTime}`;
+    else refuse(`${role}-day:${slug}`, `${title}: enter a date between 2000 and 2099, and a time such as 23:59.`);
+  }
+  return dates;
+}
+
+/** In a form without ticks, a new date sets a kata, and a variant is set only while it has one. */
+function impliedByDates({ required }: Kata, dates: KataDates, seen?: KataDates): Partial<KataTerms> {
+  if (dateRoles.every((role) => dates[role] === (seen?.[role] ?? null))) return {};
+  if (dateRoles.some((role) => dates[role] !== null)) return { isSet: true };
+  return required ? {} : { isSet: false };
+}
+
+function readTerms(fields: Fields, { slug }: Kata): Partial<KataTerms> {
+  const [set, points, locked] = ['set', 'points', 'locked'].map((name) => fields[`${name}:${slug}`]);
+  return {
+    ...(set !== undefined && { isSet: set === 'on' }),
+    ...(points !== undefined && { points: readPoints(points) }),
+    ...(locked !== undefined && { locked: locked === 'on' }),
+  };
+}
+
+const readLanguages = (fields: Fields): Pick<PartialPlan, 'languages'> =>
+  languages.some((one) => `language:${one}` in fields)
+    ? { languages: languages.filter((one) => fields[`language:${one}`] === 'on') }
+    : {};
 
 function readJson(text = ''): unknown {
   try {

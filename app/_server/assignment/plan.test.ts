@@ -1,14 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { isOutOfOrder, mergePlans, noDates } from './plan.ts';
-import type { KataDates, Plan } from './plan.ts';
+import { languages } from '../../../contract/languages.ts';
+import { firstTermsOf, mergePlans } from './plan.ts';
+import type { KataTerms, Plan } from './plan.ts';
 
-const plan = (clocks: Partial<KataDates>, raft: Partial<KataDates> = {}, zone = 'UTC'): Plan => ({
+const usual = firstTermsOf({ required: true });
+const plan = (clocks: Partial<KataTerms>, raft: Partial<KataTerms> = {}, zone = 'UTC'): Plan => ({
   zone,
-  katas: { clocks: { ...noDates, ...clocks }, raft: { ...noDates, ...raft } },
+  languages,
+  katas: { clocks: { ...usual, ...clocks }, raft: { ...usual, ...raft } },
 });
 const [friday, monday, tuesday] = ['2027-02-12T23:59', '2027-02-15T23:59', '2027-02-16T23:59'];
 
-describe('two instructors who change dates at once', () => {
+describe('two instructors who change the course at once', () => {
   const seen = plan({ due: friday });
 
   it('both keep what only one of them changed', () => {
@@ -17,7 +20,7 @@ describe('two instructors who change dates at once', () => {
   });
 
   it('are told if both changed the same date, unless they agree', () => {
-    const conflict = { plan: plan({ due: tuesday }), conflicts: [{ kata: 'clocks', role: 'due' }] };
+    const conflict = { plan: plan({ due: tuesday }), conflicts: [{ kata: 'clocks', term: 'due' }] };
     expect(mergePlans(seen, plan({ due: monday }), plan({ due: tuesday }))).toEqual(conflict);
     expect(mergePlans(seen, plan({}), plan({ due: tuesday }))).toEqual(conflict);
     expect(mergePlans(seen, plan({ due: monday }), plan({ due: monday })).conflicts).toEqual([]);
@@ -27,11 +30,16 @@ describe('two instructors who change dates at once', () => {
     const [mine, theirs] = [plan({ due: friday }, {}, 'Asia/Taipei'), plan({ due: friday }, {}, 'Europe/Paris')];
     expect(mergePlans(seen, mine, theirs)).toEqual({ plan: theirs, conflicts: ['zone'] });
   });
-});
 
-it('a kata is due after it opens', () => {
-  expect(isOutOfOrder({ opens: monday, due: friday })).toBe(true);
-  expect(isOutOfOrder({ opens: friday, due: friday })).toBe(true);
-  expect(isOutOfOrder({ opens: friday, due: monday })).toBe(false);
-  expect(isOutOfOrder({ opens: null, due: friday })).toBe(false);
+  it('both keep their ticks, and are told only if both changed the same points', () => {
+    const mine: Plan = { ...plan({ due: friday, points: 10 }, { isSet: false }), languages: ['javascript', 'python'] };
+    const theirs: Plan = {
+      ...plan({ due: friday, points: 20 }, { locked: true }),
+      languages: ['typescript', 'python'],
+    };
+    expect(mergePlans(seen, mine, theirs)).toEqual({
+      plan: { ...plan({ due: friday, points: 20 }, { isSet: false, locked: true }), languages: ['python'] },
+      conflicts: [{ kata: 'clocks', term: 'points' }],
+    });
+  });
 });

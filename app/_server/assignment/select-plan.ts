@@ -1,4 +1,7 @@
-/** Reads a cohort's dates for its managers, with the effects of clock changes. */
+/** Reads a cohort's plan for its managers, with the effects of clock changes. */
+import { courseOf } from '../../../content/course/course.ts';
+import type { Kata } from '../../../content/kata.ts';
+import { languages } from '../../../contract/languages.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
@@ -7,27 +10,29 @@ import type { ManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
 import { nextClockChange, oddHourOf, wallAt } from './moment-of.ts';
 import type { ClockChange } from './moment-of.ts';
-import { dateRoles, noDates } from './plan.ts';
-import type { KataDates, Plan } from './plan.ts';
+import { dateRoles, firstTermsOf } from './plan.ts';
+import type { KataDates, KataTerms, Plan } from './plan.ts';
 import { plannedKatas } from './plan-form.ts';
 import { storedZone } from './time-zone.ts';
 
 /**
- * Reads a cohort's zone and dates, with an entry for every planned kata. Checks no policy, and throws if the cohort
- * does not exist.
+ * Reads a cohort's plan, with an entry for every planned kata. Checks no policy, and throws if the cohort does not
+ * exist.
  */
 export async function readPlan(reading: Pick<Prisma.TransactionClient, 'cohort'>, cohortId: string): Promise<Plan> {
-  const { timeZone, assignments } = await reading.cohort.findUniqueOrThrow({
+  const stored = await reading.cohort.findUniqueOrThrow({
     where: { id: cohortId },
-    select: { timeZone: true, assignments: true },
+    select: { timeZone: true, languages: true, incidents: true, assignments: true },
   });
-  const datesOf = (slug: string): KataDates => {
-    const found = assignments.find(({ kata }) => kata === slug);
-    return found ? { opens: found.opens, due: found.due } : noDates;
+  const termsOf = (kata: Kata): KataTerms => {
+    const { isSet, points, opens, due, locked } =
+      stored.assignments.find((row) => row.kata === kata.slug) ?? firstTermsOf(kata);
+    return { isSet, points, opens, due, locked };
   };
   return {
-    zone: storedZone(timeZone),
-    katas: Object.fromEntries(plannedKatas.map(({ slug }) => [slug, datesOf(slug)])),
+    zone: storedZone(stored.timeZone),
+    languages: courseOf(stored).languages ?? languages,
+    katas: Object.fromEntries(plannedKatas.map((kata) => [kata.slug, termsOf(kata)])),
   };
 }
 
@@ -37,6 +42,8 @@ export type OddDate = { kata: string; role: keyof KataDates } & NonNullable<Retu
 export interface PlannedCohort {
   cohort: ManagedCohort;
   plan: Plan;
+  /** How many incidents are set. Null if every incident earns points. */
+  incidents: number | null;
   odd: readonly OddDate[];
 }
 
@@ -44,7 +51,10 @@ export interface PlannedCohort {
 export async function selectOptionalPlan(actor: Actor, id: string): Promise<PlannedCohort | null> {
   const cohort = await selectManagedCohort(actor, id);
   if (cohort === null) return null;
-  const plan = await readPlan(database(), id);
+  const [plan, { incidents }] = await Promise.all([
+    readPlan(database(), id),
+    database().cohort.findUniqueOrThrow({ where: { id }, select: { incidents: true } }),
+  ]);
   const odd = Object.entries(plan.katas).flatMap(([kata, dates]) =>
     dateRoles.flatMap((role): OddDate[] => {
       const wall = dates[role];
@@ -52,7 +62,7 @@ export async function selectOptionalPlan(actor: Actor, id: string): Promise<Plan
       return odd ? [{ kata, role, ...odd }] : [];
     }),
   );
-  return { cohort, plan, odd };
+  return { cohort, plan, incidents: incidents.length || null, odd };
 }
 
 /** A zone's current time and its next clock change. */

@@ -1,9 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
+import { fieldsOf } from '../../(teach)/cohorts/[id]/dates/_dates/fields.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import type { KataDates, Plan } from './plan.ts';
+import type { KataTerms, Plan } from './plan.ts';
+import { planFormSchema } from './plan-form.ts';
 import { selectOptionalPlan } from './select-plan.ts';
 import { setPlan } from './set-plan.ts';
 
@@ -18,9 +20,9 @@ async function someCohort(): Promise<{ instructor: Actor; id: string; saved: () 
   return { instructor, id, saved: async () => (await selectOptionalPlan(instructor, id))!.plan };
 }
 
-const withDates = (plan: Plan, kata: string, dates: Partial<KataDates>): Plan => ({
+const withTerms = (plan: Plan, kata: string, terms: Partial<KataTerms>): Plan => ({
   ...plan,
-  katas: { ...plan.katas, [kata]: { ...plan.katas[kata]!, ...dates } },
+  katas: { ...plan.katas, [kata]: { ...plan.katas[kata]!, ...terms } },
 });
 
 const changesOf = (cohortId: string) =>
@@ -34,7 +36,7 @@ describe('an instructor who plans a cohort’s work', () => {
   it('finds the dates as they set them, clears them again, and every change is in the log', async () => {
     const { instructor, id, saved } = await someCohort();
     const empty = await saved();
-    const mine = { ...withDates(empty, 'raft-election', { due: friday }), zone: 'America/New_York' };
+    const mine = { ...withTerms(empty, 'raft-election', { due: friday }), zone: 'America/New_York' };
     expect(await setPlan(instructor, { cohort: id, seen: empty, mine })).toEqual({
       kind: 'done',
       message: 'Saved. All dates keep the same day and time, now in New York.',
@@ -54,7 +56,7 @@ describe('an instructor who plans a cohort’s work', () => {
   it('replaces what somebody else has just saved only when they save again', async () => {
     const { instructor, id, saved } = await someCohort();
     const seen = await saved();
-    const [theirs, mine] = [friday, monday].map((due) => withDates(seen, 'logical-clocks', { due }));
+    const [theirs, mine] = [friday, monday].map((due) => withTerms(seen, 'logical-clocks', { due }));
     await setPlan(instructor, { cohort: id, seen, mine: theirs! });
     expect(await setPlan(instructor, { cohort: id, seen, mine: mine! })).toMatchObject({
       kind: 'refused',
@@ -70,11 +72,86 @@ describe('an instructor who plans a cohort’s work', () => {
     const seen = await saved();
     const katas = ['logical-clocks', 'raft-election', 'idempotent-payments'];
     const saving = katas.map((kata) =>
-      setPlan(instructor, { cohort: id, seen, mine: withDates(seen, kata, { due: friday }) }),
+      setPlan(instructor, { cohort: id, seen, mine: withTerms(seen, kata, { due: friday }) }),
     );
     expect(await Promise.all(saving)).toEqual(katas.map(() => ({ kind: 'done', message: 'Saved.' })));
     expect(katas.map((kata) => [kata, friday])).toEqual(
       Object.entries((await saved()).katas).flatMap(([kata, { due }]) => (due === null ? [] : [[kata, due]])),
     );
+  });
+});
+
+describe('the form', () => {
+  const [raft, etcd] = ['raft-election', 'election-on-etcd'];
+  const unticked = (prefix: string, ...names: string[]) =>
+    Object.fromEntries(names.map((name) => [`${prefix}:${name}`, 'off']));
+
+  async function someForm() {
+    const cohort = await someCohort();
+    const post = (seen: object, fields: Record<string, string>) =>
+      setPlan(cohort.instructor, planFormSchema.parse({ cohort: cohort.id, seen: JSON.stringify(seen), ...fields }));
+    const save = async (edits: Record<string, string>, seen?: Plan) => {
+      const shown = seen ?? (await cohort.saved());
+      return (await post(shown, { ...fieldsOf(shown), ...edits })).message;
+    };
+    const stored = () =>
+      database().cohort.findUniqueOrThrow({ where: { id: cohort.id }, select: { languages: true, assignments: true } });
+    return { ...cohort, post, save, stored };
+  }
+
+  it('saves and logs each term, keeps those of an unticked kata, and changes nothing if it is unchanged', async () => {
+    const { id, save, saved, stored } = await someForm();
+    expect([await save({}), await stored()]).toEqual(['No changes to save.', { languages: [], assignments: [] }]);
+    const terms = { [`points:${raft}`]: '25', [`opens-day:${raft}`]: '2027-02-01', [`locked:${raft}`]: 'on' };
+    await save({ ...terms, ...unticked('language', 'javascript') });
+    expect((await stored()).languages).toEqual(['typescript', 'python']);
+    await save({ ...unticked('set', raft), 'language:javascript': 'on' });
+    expect(await save({})).toBe('No changes to save.');
+    const opens = '2027-02-01T09:00';
+    expect((await saved()).katas[raft]).toEqual({ isSet: false, points: 25, opens, due: null, locked: true });
+    expect((await stored()).languages).toEqual([]);
+    expect((await changesOf(id)).map(({ kind, detail }) => [kind, detail])).toEqual([
+      ['languages-set', { languages: ['typescript', 'python'] }],
+      ['points-set', { kata: raft, from: 1, to: 25 }],
+      ['dates-set', { kata: raft, opens, due: null }],
+      ['kata-locked', { kata: raft }],
+      ['languages-set', { languages: [] }],
+      ['kata-unset', { kata: raft }],
+    ]);
+  });
+
+  it('refuses a course that makes no sense, and saves none of it', async () => {
+    const { save, stored } = await someForm();
+    const refusals: [Record<string, string>, string][] = [
+      [unticked('set', 'logical-clocks', raft, 'idempotent-payments', 'outage-postmortem'), 'No kata is set.'],
+      [unticked('language', 'typescript', 'javascript', 'python'), 'No language earns points.'],
+      [{ [`locked:${raft}`]: 'on' }, 'Raft leader election is locked, but has no opening date.'],
+      [{ [`opens-day:${raft}`]: '2027-02-12', [`due-day:${raft}`]: '2027-02-11' }, 'is due before it opens.'],
+      [{ [`set:${etcd}`]: 'on', ...unticked('language', 'typescript', 'javascript') }, 'TypeScript or JavaScript.'],
+      ...['', '-1', '2.5', '1001', '1e2', 'ten'].map((text): [Record<string, string>, string] => [
+        { [`points:${raft}`]: text },
+        'a whole number from 0 to 1,000.',
+      ]),
+    ];
+    for (const [edits, words] of refusals) expect(await save(edits)).toContain(words);
+    expect(await stored()).toEqual({ languages: [], assignments: [] });
+    expect(await save({ [`points:${raft}`]: '1,000', [`points:${etcd}`]: '0' })).toBe('Saved.');
+  });
+
+  it('refuses changes that make sense only without those of a colleague', async () => {
+    const { save, saved } = await someForm();
+    const seen = await saved();
+    await save({ [`set:${etcd}`]: 'on' });
+    expect(await save(unticked('language', 'typescript', 'javascript'), seen)).toMatch(/^Someone else.*etcd needs/);
+  });
+
+  it('works as it was released: a date sets a variant, and nothing else moves', async () => {
+    const { post, save, saved } = await someForm();
+    await save({ [`points:${raft}`]: '25', ...unticked('set', 'logical-clocks'), ...unticked('language', 'python') });
+    const before = await saved();
+    await post({ zone: 'UTC', katas: {} }, { zone: 'UTC', [`due-day:${etcd}`]: '2027-02-12' });
+    expect(await saved()).toEqual(withTerms(before, etcd, { isSet: true, due: friday }));
+    await post({ zone: 'UTC', katas: { [etcd]: { opens: null, due: friday } } }, { zone: 'UTC' });
+    expect(await saved()).toEqual(before);
   });
 });

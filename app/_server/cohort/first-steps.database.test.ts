@@ -21,7 +21,7 @@ it('leads an operator from the first cohort to the first learner, and a cohort t
   expect(await steps()).toMatchObject({ cohort: id, hasInstructors: false });
   expect(await selectFirstSteps(id)).toEqual({
     timeZone: 'America/New_York',
-    ...{ dated: 0, invited: 0, joined: 0, tried: false },
+    ...{ course: null, invited: 0, joined: 0, tried: false },
   });
 
   await database().publisherText.create({
@@ -33,7 +33,7 @@ it('leads an operator from the first cohort to the first learner, and a cohort t
   expect(await steps()).toMatchObject({ hasInstructors: true });
   await database().assignment.create({ data: { cohortId: id, kata: 'raft-election', due: '2027-02-12T23:59' } });
   await someAttempt(database(), colleague.id);
-  expect(await selectFirstSteps(id)).toMatchObject({ dated: 1, tried: true });
+  expect(await selectFirstSteps(id)).toMatchObject({ course: { katas: 4, dated: 1 }, tried: true });
 
   const { joinCode } = await database().cohort.findUniqueOrThrow({ where: { id } });
   await joinCohort(learner, joinCode);

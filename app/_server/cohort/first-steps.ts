@@ -1,14 +1,15 @@
 /**
  * What a new cohort still needs before its first day. It is computed from the records, so nobody ticks anything off.
  */
+import { courseOf } from '../../../content/course/course.ts';
 import { storedZone } from '../assignment/time-zone.ts';
 import { database } from '../database.ts';
 import { countInvitations } from '../roster/queries.ts';
 
 export interface FirstSteps {
   timeZone: string;
-  /** How many katas have an opening or a due date. */
-  dated: number;
+  /** How many katas are set, and how many of them have a date. Null until an instructor changes the course. */
+  course: { katas: number; dated: number } | null;
   /** How many people have a personal link, and how many of them have joined. */
   invited: number;
   joined: number;
@@ -18,10 +19,10 @@ export interface FirstSteps {
 
 /** The caller must have checked that the actor manages the cohort. */
 export async function selectFirstSteps(cohortId: string): Promise<FirstSteps> {
-  const [{ timeZone, _count }, invitations, attempt] = await Promise.all([
+  const [{ timeZone, ...stored }, invitations, attempt] = await Promise.all([
     database().cohort.findUniqueOrThrow({
       where: { id: cohortId },
-      select: { timeZone: true, _count: { select: { assignments: true } } },
+      select: { timeZone: true, languages: true, incidents: true, assignments: true },
     }),
     countInvitations(cohortId),
     database().attempt.findFirst({
@@ -29,5 +30,8 @@ export async function selectFirstSteps(cohortId: string): Promise<FirstSteps> {
       select: { id: true },
     }),
   ]);
-  return { timeZone: storedZone(timeZone), dated: _count.assignments, ...invitations, tried: attempt !== null };
+  const { katas } = courseOf(stored);
+  const dated = katas.filter(({ opens, due }) => opens !== null || due !== null).length;
+  const course = Object.values(stored).some(({ length }) => length > 0) ? { katas: katas.length, dated } : null;
+  return { timeZone: storedZone(timeZone), course, ...invitations, tried: attempt !== null };
 }

@@ -43,7 +43,7 @@ export function CohortHead({ cohort, notice, waiting }: CohortHeadProps) {
         <>
           <NoticeButton cohort={id} saved={notice?.text ?? ''} />
           <Link href={`/cohorts/${id}/dates`} className={buttonClass()}>
-            Dates
+            Course
           </Link>
           <Link href={`/cohorts/${id}/people`} className={buttonClass()}>
             Invite people

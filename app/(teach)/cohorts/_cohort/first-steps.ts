@@ -7,7 +7,7 @@ import type { Step } from '../../../_ui/checklist.tsx';
 
 /** `learners`: how many have joined, by their own link or by the code. */
 export function listFirstSteps(cohort: string, steps: FirstSteps, learners: number): Step[] {
-  const { timeZone, dated, invited, joined, tried } = steps;
+  const { timeZone, course, invited, joined, tried } = steps;
   const page = `/cohorts/${cohort}`;
   return [
     {
@@ -17,10 +17,13 @@ export function listFirstSteps(cohort: string, steps: FirstSteps, learners: numb
       action: null,
     },
     {
-      done: dated > 0,
-      title: 'Choose katas and dates',
-      note: dated > 0 ? `${counted(dated, 'kata')} with dates.` : 'Learners see due dates on their home page.',
-      action: { label: 'Set dates', href: `${page}/dates` },
+      done: course !== null,
+      title: 'Set the course',
+      note:
+        course === null
+          ? 'Choose katas, points, dates and languages.'
+          : `${counted(course.katas, 'kata')} set, ${course.dated || 'none'} with dates.`,
+      action: { label: 'Edit course', href: `${page}/dates` },
     },
     {
       done: tried,

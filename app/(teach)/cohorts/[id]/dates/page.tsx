@@ -1,4 +1,4 @@
-/** When a cohort works on each kata, in its own time zone. */
+/** A cohort's course: its katas with their points and dates, and its languages. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { visibleText } from '../../../../../content/words/visible-text.ts';
@@ -9,23 +9,23 @@ import { requireTeacher } from '../../../../_server/review/teaching.ts';
 import { Link } from '../../../../_ui/link.tsx';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
-import { DatesForm } from './_dates/dates-form.tsx';
+import { CourseForm } from './_dates/course-form.tsx';
 
-interface DatesPageProps {
+interface CoursePageProps {
   params: Promise<{ id: string }>;
   /** `zone`: a chosen but unsaved zone, whose clock changes the page describes. */
   searchParams: Promise<{ zone?: string | string[] }>;
 }
 
-export async function generateMetadata({ params }: DatesPageProps): Promise<Metadata> {
-  return cohortTitle((await params).id, 'Dates');
+export async function generateMetadata({ params }: CoursePageProps): Promise<Metadata> {
+  return cohortTitle((await params).id, 'Course');
 }
 
-export default async function DatesPage({ params, searchParams }: DatesPageProps) {
+export default async function CoursePage({ params, searchParams }: CoursePageProps) {
   const actor = await requireTeacher();
   const planned = await selectOptionalPlan(actor, (await params).id);
   if (planned === null) notFound();
-  const { cohort, plan, odd } = planned;
+  const { cohort, plan, incidents, odd } = planned;
   const chosen = findZone(String((await searchParams).zone ?? ''));
   const zones = new Set([plan.zone, ...(chosen === null ? [] : [chosen])]);
   return (
@@ -37,16 +37,17 @@ export default async function DatesPage({ params, searchParams }: DatesPageProps
             <bdi>{visibleText(cohort.name)}</bdi>
           </Link>
         </p>
-        <h1 className="mt-1">Dates</h1>
+        <h1 className="mt-1">Course</h1>
         <p className="mt-1 max-w-[68ch] text-ink-2">
           {cohort.archived
-            ? 'This cohort is archived. Learners won’t see these dates until you restore it.'
-            : 'Learners see these dates next to each kata. Dates aren’t enforced: learners can start early and submit late.'}
+            ? 'This cohort is archived. Until you restore it, learners don’t see this course, and it locks nothing.'
+            : 'A kata earns all its points or none, and needs its one-sentence explanation too. Learners can submit late, and start early unless you lock a kata. They can always read its prompt.'}
         </p>
-        <DatesForm
+        <CourseForm
           cohort={cohort.id}
-          katas={plannedKatas.map(({ slug, title }) => ({ slug, title }))}
+          katas={plannedKatas.map(({ slug, title, languages, variantOf }) => ({ slug, title, languages, variantOf }))}
           saved={plan}
+          incidents={incidents}
           odd={odd}
           clocks={[...zones].map(clockOf)}
         />

@@ -1,23 +1,46 @@
 /** A plan as the values of its form's fields. Pure. */
+import { languages } from '../../../../../../contract/languages.ts';
+import { readPoints } from '../../../../../_server/assignment/plan-faults.ts';
 import { dateRoles, usualTimes } from '../../../../../_server/assignment/plan.ts';
-import type { KataDates, Plan } from '../../../../../_server/assignment/plan.ts';
+import type { KataDates, KataTerms, Plan } from '../../../../../_server/assignment/plan.ts';
 import { timeOf } from '../../../../../../records/cohort/wall-time.ts';
 import { findZone, zoneWords } from '../../../../../_server/assignment/zones.ts';
 
 /** Keyed by field name, as `planFormSchema` reads them. */
 export type Fields = Readonly<Record<string, string>>;
 
-export function fieldsOf({ zone, katas }: Plan): Fields {
-  const dates = Object.entries(katas).flatMap(([kata, own]) =>
-    dateRoles.flatMap((role): [string, string][] => {
+export const tickOf = (ticked: boolean): string => (ticked ? 'on' : 'off');
+
+export function fieldsOf({ zone, katas, languages: earning }: Plan): Fields {
+  const terms = Object.entries(katas).flatMap(([kata, own]): [string, string][] => [
+    [`set:${kata}`, tickOf(own.isSet)],
+    [`points:${kata}`, String(own.points)],
+    [`locked:${kata}`, tickOf(own.locked)],
+    ...dateRoles.flatMap((role): [string, string][] => {
       const wall = own[role];
       return [
         [`${role}-day:${kata}`, wall?.slice(0, 10) ?? ''],
         [`${role}-time:${kata}`, wall === null ? usualTimes[role] : timeOf(wall)],
       ];
     }),
-  );
-  return { zone: zoneWords(zone), ...Object.fromEntries(dates) };
+  ]);
+  const ticks = languages.map((one) => [`language:${one}`, tickOf(earning.includes(one))] as const);
+  return { zone: zoneWords(zone), ...Object.fromEntries([...terms, ...ticks]) };
+}
+
+/** The plan as it is typed. Invalid points are NaN. */
+export function planOf(fields: Fields, katas: readonly { slug: string }[]): Omit<Plan, 'zone'> {
+  const termsOf = (kata: string): KataTerms => ({
+    isSet: fields[`set:${kata}`] === 'on',
+    points: readPoints(fields[`points:${kata}`]!),
+    opens: wallOf(fields, 'opens', kata),
+    due: wallOf(fields, 'due', kata),
+    locked: fields[`locked:${kata}`] === 'on',
+  });
+  return {
+    languages: languages.filter((one) => fields[`language:${one}`] === 'on'),
+    katas: Object.fromEntries(katas.map(({ slug }) => [slug, termsOf(slug)])),
+  };
 }
 
 /** Combines a day field and a time field. Null if the day is empty. */
@@ -28,4 +51,6 @@ export function wallOf(fields: Fields, role: keyof KataDates, kata: string): str
 
 /** Whether two values of a field mean the same: "New York" is America/New York. */
 export const isSame = (field: string, one: string, other: string): boolean =>
-  one === other || (field === 'zone' && findZone(one) !== null && findZone(one) === findZone(other));
+  one === other ||
+  (field.startsWith('points:') && readPoints(one) === readPoints(other)) ||
+  (field === 'zone' && findZone(one) !== null && findZone(one) === findZone(other));

@@ -1,0 +1,97 @@
+'use client';
+/** One kata's row: whether it is set, its points, its dates and its lock, with notes on them. */
+import { X } from 'lucide-react';
+import { type MouseEvent, type ReactNode, useId } from 'react';
+import type { Fault, PlannedKata } from '../../../../../_server/assignment/plan-faults.ts';
+import { dateRoles } from '../../../../../_server/assignment/plan.ts';
+import { Button } from '../../../../../_ui/button.tsx';
+import { smallIcon } from '../../../../../_ui/icon.ts';
+import { DateField } from './date-field.tsx';
+import type { Fields } from './fields.ts';
+import { notesOn, type Surroundings } from './kata-notes.ts';
+import { Tick } from './tick.tsx';
+
+interface KataTermsProps extends Surroundings {
+  kata: PlannedKata;
+  faults: readonly Fault[];
+  /** The field that the server refused. */
+  refused: string | undefined;
+  /** Stands below the title. */
+  children: ReactNode;
+}
+
+export function KataTerms({ kata, faults, refused, children, ...surroundings }: KataTermsProps) {
+  const describedBy = useId();
+  const { slug, title } = kata;
+  const { values, change } = surroundings.edits;
+  const [set, points, locked] = [`set:${slug}`, `points:${slug}`, `locked:${slug}`];
+  const isInvalid = (field: string) => refused === field || faults.some((fault) => fault.field === field);
+  /** An instructor who gives a kata a date means to set it. */
+  const changeDate = (given: Fields) =>
+    change(dateRoles.some((role) => given[`${role}-day:${slug}`]) ? { ...given, [set]: 'on' } : given);
+  const clear = ({ currentTarget }: MouseEvent<HTMLButtonElement>) => {
+    change({ [`opens-day:${slug}`]: '', [`due-day:${slug}`]: '', [locked]: 'off' });
+    // The button disappears with the dates, so move the focus.
+    currentTarget.closest('li')?.querySelector<HTMLElement>('[type=date]')?.focus();
+  };
+  return (
+    <li className="course-row" data-kata={slug} data-set={values[set]}>
+      <div className={`course-kata ${kata.variantOf === undefined ? '' : 'wide:pl-6'}`}>
+        <Tick name={set} {...{ values, describedBy }} invalid={isInvalid(set)} onChange={change}>
+          {title}
+        </Tick>
+        {children}
+      </div>
+      <label className="course-points">
+        <span className="text-13 text-ink-2 wide:sr-only">
+          <span className="sr-only">{title}: </span>Points
+        </span>
+        <input
+          name={points}
+          className="input"
+          inputMode="numeric"
+          autoComplete="off"
+          maxLength={8}
+          value={values[points]}
+          onChange={({ target }) => change({ [points]: target.value })}
+          aria-invalid={isInvalid(points) || undefined}
+          aria-describedby={describedBy}
+        />
+      </label>
+      {dateRoles.map((role) => (
+        <DateField
+          key={role}
+          {...{ kata, role, values, describedBy }}
+          invalid={isInvalid(`${role}-day:${slug}`)}
+          onChange={changeDate}
+        />
+      ))}
+      <Tick name={locked} {...{ values, describedBy }} className="course-lock" onChange={change}>
+        <span className="wide:sr-only">
+          <span className="sr-only">{title}: </span>Locked until it opens
+        </span>
+      </Tick>
+      <Button
+        look="ghost"
+        size="square"
+        aria-label={`Clear dates for ${title}`}
+        title="Clear dates"
+        className="course-clear"
+        disabled={dateRoles.every((role) => values[`${role}-day:${slug}`] === '')}
+        onClick={clear}
+      >
+        <X {...smallIcon} />
+      </Button>
+      <div id={describedBy} className="course-notes" role="status">
+        {faults.map(({ field, message }) => (
+          <p key={field} className="text-shu">
+            {message}
+          </p>
+        ))}
+        {notesOn(slug, surroundings).map((note) => (
+          <p key={note}>{note}</p>
+        ))}
+      </div>
+    </li>
+  );
+}

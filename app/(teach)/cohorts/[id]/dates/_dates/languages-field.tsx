@@ -1,0 +1,37 @@
+'use client';
+/** The languages that earn a cohort's points. */
+import { useId } from 'react';
+import { languageRecords, languages } from '../../../../../../contract/languages.ts';
+import type { Fault } from '../../../../../_server/assignment/plan-faults.ts';
+import { Tick } from './tick.tsx';
+import type { Edits } from './use-edits.ts';
+
+export function LanguagesField({ edits, fault }: { edits: Edits; fault: Fault | undefined }) {
+  const hint = useId();
+  return (
+    <fieldset className="min-w-0">
+      <legend className="field-label">Languages that earn points</legend>
+      <div className="flex min-h-10 flex-wrap items-center gap-x-5">
+        {languages.map((language) => (
+          <Tick
+            key={language}
+            name={`language:${language}`}
+            values={edits.values}
+            invalid={fault !== undefined}
+            describedBy={hint}
+            onChange={edits.change}
+          >
+            {languageRecords[language].name}
+          </Tick>
+        ))}
+      </div>
+      <p id={hint} className="hint" aria-live="polite">
+        {fault ? (
+          <span className="text-shu">{fault.message}</span>
+        ) : (
+          'A pass in another language still counts towards a learner’s own standing.'
+        )}
+      </p>
+    </fieldset>
+  );
+}

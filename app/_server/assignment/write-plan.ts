@@ -1,0 +1,55 @@
+/** Stores the differences between two plans, and logs each one. */
+import { isDeepStrictEqual } from 'node:util';
+import { languages } from '../../../contract/languages.ts';
+import type { Prisma } from '../../../prisma/generated/client.ts';
+import type { ChangeOf } from '../../../records/change/changes.ts';
+import { keepChange } from '../../../records/change/keep-change.ts';
+import { firstTermsOf, type KataTerms, type Plan } from './plan.ts';
+import { plannedKatas } from './plan-form.ts';
+
+/** `by` is the instructor's id, and `cohort` the cohort's. Returns whether anything changed. */
+export async function writePlan(
+  transaction: Prisma.TransactionClient,
+  author: { by: string; cohort: string },
+  current: Plan,
+  plan: Plan,
+): Promise<boolean> {
+  const id = author.cohort;
+  const changes: ChangeOf[] = [];
+  if (plan.zone !== current.zone) {
+    await transaction.cohort.update({ where: { id }, data: { timeZone: plan.zone } });
+    changes.push({ kind: 'zone-set', detail: { from: current.zone, to: plan.zone } });
+  }
+  if (!isDeepStrictEqual(plan.languages, current.languages)) {
+    // The empty list also admits the languages of later versions.
+    const stored = plan.languages.length === languages.length ? [] : [...plan.languages];
+    await transaction.cohort.update({ where: { id }, data: { languages: stored } });
+    changes.push({ kind: 'languages-set', detail: { languages: stored } });
+  }
+  for (const planned of plannedKatas) {
+    const kata = planned.slug;
+    const terms = plan.katas[kata]!;
+    const own = changesOf(kata, current.katas[kata]!, terms);
+    if (own.length === 0) continue;
+    const where = { cohortId_kata: { cohortId: id, kata } };
+    if (isDeepStrictEqual(terms, firstTermsOf(planned))) await transaction.assignment.delete({ where });
+    else await transaction.assignment.upsert({ where, create: { cohortId: id, kata, ...terms }, update: terms });
+    changes.push(...own);
+  }
+  for (const change of changes) await keepChange(transaction, { ...change, ...author });
+  return changes.length > 0;
+}
+
+function changesOf(kata: string, before: KataTerms, { isSet, points, opens, due, locked }: KataTerms): ChangeOf[] {
+  const changes: ChangeOf[] = [];
+  if (isSet !== before.isSet) changes.push({ kind: isSet ? 'kata-set' : 'kata-unset', detail: { kata } });
+  if (points !== before.points) changes.push({ kind: 'points-set', detail: { kata, from: before.points, to: points } });
+  if (opens !== before.opens || due !== before.due)
+    changes.push(
+      opens === null && due === null
+        ? { kind: 'dates-removed', detail: { kata } }
+        : { kind: 'dates-set', detail: { kata, opens, due } },
+    );
+  if (locked !== before.locked) changes.push({ kind: locked ? 'kata-locked' : 'kata-unlocked', detail: { kata } });
+  return changes;
+}
