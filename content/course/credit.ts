@@ -1,7 +1,7 @@
 /** What a learner has earned in a course, and whether they were late. Pure. */
 import { findKata } from '../catalogue.ts';
 import type { StandingRecord } from '../standing/standing-record.ts';
-import { inCourse, type Course } from './course.ts';
+import { hasPoints, inCourse, type Course } from './course.ts';
 import { sentenceOf, workOf, type HandedIn } from './handed-in.ts';
 
 export interface Credit {
@@ -31,6 +31,10 @@ export function creditsOf(records: readonly StandingRecord[], course: Course): C
 
 export const partsOf = ({ work, sentence }: Pick<Credit, 'work' | 'sentence'>): HandedIn[] =>
   sentence === null ? [work] : [work, sentence];
+
+/** The parts that a due date covers. Learners hear of no date for the sentence until their course has points. */
+export const duePartsOf = (credit: Credit, course: Course): HandedIn[] =>
+  hasPoints(course) ? partsOf(credit) : [credit.work];
 
 /** `overdue`: some work is still missing. `late`: all of it was submitted, but some after the due date. */
 export type Lateness = 'not-late' | 'overdue' | 'late' | 'excused';

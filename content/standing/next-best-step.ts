@@ -45,7 +45,8 @@ export function stepForKata(
 /**
  * Every step that brings the standard closer, best first. Nearly finished work comes first: an argument to add to a
  * running attempt, a self-assessment, a returned text, a kata's explanation while it is fresh. Untouched requirements
- * follow, then partly met ones, because from memory means little on the day of the first pass.
+ * follow, then partly met ones, because from memory means little on the day of the first pass. A course may leave a
+ * kata out, so that `katas` no longer requires it. Its steps then come last, unless its clock is running.
  */
 function neededSteps(
   requirements: readonly RequirementStanding[],
@@ -59,13 +60,18 @@ function neededSteps(
     ...unmet.filter(({ state }) => state === 'partly'),
     ...unmet.filter(({ state }) => state === 'in-review'),
   ];
-  return [
-    ...stepsOf(unmet, (one) => resume(one, katas)),
+  const steps = [
     ...stepsOf(unmet, assess),
     ...stepsOf(unmet, revise),
     ...stepsOf(unmet, (one) => explain(one, katas, (kata) => kata === justPassed)),
     ...stepsOf(unmet, (one) => explain(one, katas, (kata) => fresh.includes(kata))),
     ...stepsOf(inOrder, (one) => begin(one, katas)),
+  ];
+  const isRequired = ({ step }: RequirementStep) => katas.some(({ slug, required }) => required && slug === step.kata);
+  return [
+    ...stepsOf(unmet, (one) => resume(one, katas)),
+    ...steps.filter(isRequired),
+    ...steps.filter((one) => !isRequired(one)),
   ];
 }
 
@@ -212,7 +218,7 @@ function nothingToBegin(requirements: readonly RequirementStanding[]): NextBestS
   return {
     kind: 'wait',
     kata: null,
-    title: inReview ? 'Your part is done' : 'The remaining katas aren’t open yet',
+    title: unmet.some(isOwed) ? 'The remaining katas aren’t open yet' : 'Your part is done',
     text: `${inReview ? 'Your remaining work is awaiting review. ' : ''}In the meantime, spot concepts in short stories.`,
     act: 'Try spotting',
     href: '/spotting',

@@ -33,17 +33,23 @@ export const standard: readonly Requirement[] = [...kataRequirements, everyExpla
   (a, b) => a.number - b.number,
 );
 
-/** A learner's standing on each requirement. `records` may be in any order, and need only each attempt's first pass. */
+/** A learner's standing on one requirement. `records` may be in any order, and need only each attempt's first pass. */
+export function standingOn(
+  requirement: Requirement,
+  records: readonly StandingRecord[],
+  katas: readonly Kata[],
+): RequirementStanding {
+  const { have, need, evidence, missing } = progressTowards(requirement, records, katas);
+  const waits = evidence.some(({ counting }) => counting.kind === 'waits');
+  const state = have >= need ? 'met' : waits ? 'in-review' : have > 0 ? 'partly' : 'open';
+  return { requirement, state, have, need, evidence, missing: state === 'met' ? null : missing() };
+}
+
+/** A learner's standing on each requirement of the standard. */
 export const requirementsOf = (
   records: readonly StandingRecord[],
   katas: readonly Kata[] = catalogue,
-): RequirementStanding[] =>
-  standard.map((requirement) => {
-    const { have, need, evidence, missing } = progressTowards(requirement, records, katas);
-    const waits = evidence.some(({ counting }) => counting.kind === 'waits');
-    const state = have >= need ? 'met' : waits ? 'in-review' : have > 0 ? 'partly' : 'open';
-    return { requirement, state, have, need, evidence, missing: state === 'met' ? null : missing() };
-  });
+): RequirementStanding[] => standard.map((requirement) => standingOn(requirement, records, katas));
 
 /** A learner's whole standing. `katas` says which katas they can start today. */
 export function standingOf(records: readonly StandingRecord[], katas: readonly Kata[] = catalogue): Standing {

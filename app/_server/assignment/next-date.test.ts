@@ -3,7 +3,7 @@ import { isOwed } from '../../../content/standing/next-best-step.ts';
 import { requirementsOf } from '../../../content/standing/standard.ts';
 import { attempt, submission } from '../../../content/testing/standing-records.ts';
 import { inOrderOfDates, nextDateOf } from './next-date.ts';
-import type { DateAt, NextDate } from './next-date.ts';
+import type { CohortDates, DateAt, DatedWork, NextDate } from './next-date.ts';
 
 const at = (atMs: number | null, cohort = 'Spring'): DateAt | null =>
   atMs === null ? null : { atMs, wall: '', zone: 'UTC', cohort };
@@ -11,8 +11,17 @@ const dates = (opens: number | null, due: number | null, cohort?: string) => ({
   opens: at(opens, cohort),
   due: at(due, cohort),
 });
-const told = (now: number, ...all: ReturnType<typeof dates>[]) => {
-  const next = nextDateOf(all, now);
+const owing = (now: number, one: CohortDates): DatedWork => ({
+  ...one,
+  owed: true,
+  lateness: one.due !== null && one.due.atMs <= now ? 'overdue' : 'not-late',
+});
+const told = (now: number, ...all: (CohortDates & Partial<DatedWork>)[]) => {
+  const next = nextDateOf(
+    all.map((one) => ({ ...owing(now, one), ...one })),
+    null,
+    now,
+  );
   return next && `${next.kind} ${next.atMs} ${next.cohort}`;
 };
 
@@ -24,7 +33,10 @@ describe('of a kata’s dates a learner is told', () => {
   });
 
   it('before it opens, when it is due, too', () => {
-    expect([5, 15].map((now) => nextDateOf([dates(10, 20)], now)?.due?.atMs)).toEqual([20, undefined]);
+    expect([5, 15].map((now) => nextDateOf([owing(now, dates(10, 20))], null, now)?.due?.atMs)).toEqual([
+      20,
+      undefined,
+    ]);
   });
 
   it('nothing if no date is ahead', () => {
@@ -36,6 +48,14 @@ describe('of a kata’s dates a learner is told', () => {
     const [spring, evening] = [dates(10, 40), dates(20, 30, 'Evening')];
     const answers = [5, 15, 35].map((now) => told(now, spring, evening));
     expect(answers).toEqual(['opens 10 Spring', 'due 30 Evening', 'late 30 Evening']);
+  });
+
+  it('of work that another cohort still expects, before any lateness that is past', () => {
+    const done = { ...dates(null, 10), owed: false, lateness: 'late' } as const;
+    const excused = { ...dates(null, 5, 'Evening'), lateness: 'excused' } as const;
+    expect(told(20, done, dates(null, 30, 'Evening'))).toBe('due 30 Evening');
+    expect(told(20, done, excused)).toBe('submitted-late 10 Spring');
+    expect(told(20, excused)).toBe('excused 5 Evening');
   });
 });
 

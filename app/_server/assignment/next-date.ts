@@ -1,4 +1,5 @@
 /** Picks the date of a kata that matters to a learner now. Pure. */
+import type { Lateness } from '../../../content/course/credit.ts';
 import type { RequirementStanding } from '../../../content/standing/standing.ts';
 import type { KataDates } from './plan.ts';
 
@@ -16,25 +17,44 @@ export interface DateAt {
 /** One cohort's dates for a kata. */
 export type CohortDates = Readonly<Record<keyof KataDates, DateAt | null>>;
 
+/** How a learner stands with those dates. `owed`: some of the work is not submitted yet. */
+export interface DatedWork extends CohortDates {
+  owed: boolean;
+  lateness: Lateness;
+}
+
 export type NextDate = {
-  kind: 'opens' | 'due' | 'late';
+  /** `late`: work is still missing. `opens` and `locked` hold the opening date, and the others the due date. */
+  kind: 'opens' | 'locked' | 'due' | 'late' | 'submitted-late' | 'excused';
   /** The due date of a kata that has not opened yet. */
   due: DateAt | null;
 } & DateAt;
 
-const earliest = (dates: readonly (DateAt | null)[]): DateAt | null =>
+export const earliest = (dates: readonly (DateAt | null)[]): DateAt | null =>
   dates.filter((one) => one !== null).toSorted((one, other) => one.atMs - other.atMs)[0] ?? null;
 
+/** Whether any of these cohorts has opened the kata. */
+export const hasOpened = (dates: readonly CohortDates[], nowMs: number): boolean =>
+  dates.some(({ opens }) => opens === null || opens.atMs <= nowMs);
+
 /**
- * The earliest date that still concerns a learner in these cohorts. The kata opens at the earliest opening date. It is
- * then due at the earliest due date, and late after that.
+ * The earliest date that still concerns a learner in these cohorts: missing work first, then work ahead, then lateness
+ * that is past mending. `lock` is the end of the kata's lock, if it has one.
  */
-export function nextDateOf(dates: readonly CohortDates[], nowMs: number): NextDate | null {
-  const isOpen = dates.some(({ opens }) => opens === null || opens.atMs <= nowMs);
-  const next = earliest(dates.map((one) => one[isOpen ? 'due' : 'opens']));
-  if (next === null) return null;
-  if (!isOpen) return { kind: 'opens', due: earliest(dates.map(({ due }) => due)), ...next };
-  return { kind: next.atMs <= nowMs ? 'late' : 'due', due: null, ...next };
+export function nextDateOf(all: readonly DatedWork[], lock: DateAt | null, nowMs: number): NextDate | null {
+  const ahead = all.filter(({ owed, lateness }) => owed && lateness === 'not-late');
+  const dueOf = (some: readonly DatedWork[]) => earliest(some.map(({ due }) => due));
+  const dueIf = (wanted: Lateness) => dueOf(all.filter(({ lateness }) => lateness === wanted));
+  if (lock !== null) return { kind: 'locked', due: dueOf(ahead), ...lock };
+  const opens = hasOpened(all, nowMs) ? null : earliest(ahead.map((one) => one.opens));
+  if (opens !== null) return { kind: 'opens', due: dueOf(ahead), ...opens };
+  const dates = [
+    ['late', dueIf('overdue')],
+    ['due', dueOf(ahead)],
+    ['submitted-late', dueIf('late')],
+    ['excused', dueIf('excused')],
+  ] as const;
+  return dates.flatMap(([kind, date]) => (date === null ? [] : { kind, due: null, ...date }))[0] ?? null;
 }
 
 /** Sorts requirements by their katas' due dates. Katas without a date follow, and those that open later come last. */
@@ -44,7 +64,7 @@ export function inOrderOfDates(
 ): RequirementStanding[] {
   const rank = ({ requirement: { katas } }: RequirementStanding): [number, number] => {
     const date = katas.length === 1 ? dates[katas[0]!] : undefined;
-    return date === undefined ? [1, 0] : [date.kind === 'opens' ? 2 : 0, date.atMs];
+    return date === undefined ? [1, 0] : [date.kind === 'opens' || date.kind === 'locked' ? 2 : 0, date.atMs];
   };
   return requirements.toSorted((one, other) => {
     const [[group, atMs], [otherGroup, otherAtMs]] = [rank(one), rank(other)];

@@ -4,7 +4,11 @@ import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
 import { closesAt, settleMs, type Mode } from '../../../contract/attempt.ts';
 import type { Attempt, Prisma } from '../../../prisma/generated/client.ts';
 import { tell } from '../../../records/queue.ts';
+import { mayOpenAttempt } from '../assignment/lock.ts';
+import { ownCoursesOf } from '../assignment/own-course.ts';
+import { readMemberships } from '../cohort/own-memberships.ts';
 import { findExtraMinutes } from '../extra-time/find-extra-minutes.ts';
+import { refused, type Refused } from '../refusal.ts';
 import { enqueueDeadline } from '../submission/queue.ts';
 import { contentHash } from '../../../records/attempt/content-hash.ts';
 import { lockNewest } from './current.ts';
@@ -20,17 +24,28 @@ export interface Opening {
   at: Date;
 }
 
+/** Refused if the learner's cohorts have locked the kata. Nothing has changed then. */
+export type Opened = { kind: 'open'; attempt: Attempt } | Refused;
+
 /**
- * Creates attempt `number` and, if it has a deadline, the job that ends it, in one transaction. Also grants any extra
- * time that the learner was given in advance. Call it under `lockNewest`.
+ * Creates the attempt after `newest`, which it abandons if that is still open, and the job that ends it at its
+ * deadline. Also grants any extra time that the learner was given in advance. Call it under `lockNewest`.
  */
 export async function openAttempt(
   transaction: Prisma.TransactionClient,
   { accountId, kata, mode, incident, at }: Opening,
-  number: number,
-): Promise<Attempt> {
+  newest: Attempt | null,
+): Promise<Opened> {
+  const memberships = await readMemberships(transaction, accountId);
+  const decision = mayOpenAttempt(ownCoursesOf(memberships), kata, at.getTime());
+  if (decision.kind === 'denied') return refused(decision.message);
+  if (newest !== null && newest.endedAt === null) {
+    await transaction.attempt.update({ where: { id: newest.id }, data: { endedAt: at, end: 'abandoned' } });
+    await tell(transaction, { kind: 'attempt', id: newest.id });
+  }
   const limitSeconds = mode === 'practice' ? null : kata.limitMinutes * 60;
-  const extra = limitSeconds === null ? null : await findExtraMinutes(transaction, accountId, kata.limitMinutes);
+  const extra =
+    limitSeconds === null ? null : await findExtraMinutes(transaction, accountId, memberships, kata.limitMinutes);
   const deadlineAt = deadlineOf(at, limitSeconds, extra === null ? [] : [extra.minutes]);
   const attempt = await transaction.attempt.create({
     data: {
@@ -38,7 +53,7 @@ export async function openAttempt(
       kata: kata.slug,
       incident,
       mode: storedMode(mode),
-      number,
+      number: (newest?.number ?? 0) + 1,
       startedAt: at,
       limitSeconds,
       deadlineAt,
@@ -50,7 +65,7 @@ export async function openAttempt(
   const closes = closesAt(deadlineAt);
   if (closes !== null)
     await enqueueDeadline(transaction, { attempt: attempt.id }, new Date(closes.getTime() + settleMs));
-  return attempt;
+  return { kind: 'open', attempt };
 }
 
 /**
@@ -62,9 +77,9 @@ export async function attemptForWork(
   accountId: string,
   kata: Kata,
   at: Date,
-): Promise<Attempt> {
+): Promise<Opened> {
   const newest = await lockNewest(transaction, accountId, kata.slug);
-  if (newest !== null && takesWork(newest)) return newest;
+  if (newest !== null && takesWork(newest)) return { kind: 'open', attempt: newest };
   const opening = { accountId, kata, mode: 'practice', incident: null, at } as const;
-  return openAttempt(transaction, opening, (newest?.number ?? 0) + 1);
+  return openAttempt(transaction, opening, newest);
 }

@@ -6,7 +6,6 @@ import { findIncident } from '../../../content/katas/outage-postmortem/incidents
 import { modes } from '../../../contract/attempt.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import { allowed, denied, type Decision } from '../../../records/decision.ts';
-import { tell } from '../../../records/queue.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
@@ -61,15 +60,12 @@ async function startOrResume(actor: Actor, { mode, incident }: Start, kata: Kata
     const newest = await lockNewest(transaction, actor.id, kata.slug);
     // The clock starts once we hold the lock, so waiting for another start costs the learner no time.
     const at = now();
-    if (newest !== null && newest.endedAt === null) {
-      if (newest.mode !== 'practice' || mode === 'practice') return { kind: 'already-open' as const, attempt: newest };
-      await transaction.attempt.update({ where: { id: newest.id }, data: { endedAt: at, end: 'abandoned' } });
-      await tell(transaction, { kind: 'attempt', id: newest.id });
-    }
+    if (newest !== null && newest.endedAt === null && (newest.mode !== 'practice' || mode === 'practice'))
+      return { kind: 'already-open' as const, attempt: newest };
     const opening = { accountId: actor.id, kata, mode, incident: incident ?? null, at };
-    const attempt = await openAttempt(transaction, opening, (newest?.number ?? 0) + 1);
-    return { kind: 'started' as const, attempt };
+    const opened = await openAttempt(transaction, opening, newest);
+    return opened.kind === 'refused' ? opened : { kind: 'started' as const, attempt: opened.attempt };
   };
-  const { kind, attempt } = await database().$transaction(open, { timeout: 10_000 });
-  return { kind, attempt: await attemptDetail(attempt) };
+  const outcome = await database().$transaction(open, { timeout: 10_000 });
+  return outcome.kind === 'refused' ? outcome : { kind: outcome.kind, attempt: await attemptDetail(outcome.attempt) };
 }

@@ -17,6 +17,8 @@ export interface OwnMembership extends StoredCourse, StoredNotice {
   extraPercent: number;
   extraMinutes: number;
   extraById: string | null;
+  /** The katas for which an instructor has excused the user's lateness. */
+  excused: readonly string[];
 }
 
 /** In the order of the cohorts' names, and without those that the user has left. */
@@ -27,6 +29,7 @@ export const readMemberships = (
   select c.id, c.name, c."timeZone", c."closedAt" is not null as archived, m.role::text,
     (m."sharesSince" is not null or m."declinedAt" is not null) as "answeredSharing",
     m."extraPercent", m."extraMinutes", m."extraById", c.languages, c.incidents, c.notice, c."noticeAt",
+    array(select kata from "Excuse" e where e."cohortId" = c.id and e."accountId" = m."accountId") as excused,
     (select coalesce(json_agg(a order by kata), '[]') from "Assignment" a where "cohortId" = c.id) as assignments
   from "Membership" m join "Cohort" c on c.id = m."cohortId"
   where m."accountId" = ${accountId}::uuid and m."leftAt" is null

@@ -41,7 +41,8 @@ function lockPractice(accountId: string, slug: string): Lock {
       return { kind: 'ended', end: null, endedAt: null, current: newest.id };
     if (newest !== null && takesWork(newest)) return readDraft(transaction, newest);
     const opening = { accountId, kata, mode: 'practice', incident: null, at: savedAt } as const;
-    return readDraft(transaction, await openAttempt(transaction, opening, (newest?.number ?? 0) + 1));
+    const opened = await openAttempt(transaction, opening, newest);
+    return opened.kind === 'refused' ? refused('locked', opened.message) : readDraft(transaction, opened.attempt);
   };
 }
 

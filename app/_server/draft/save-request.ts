@@ -14,6 +14,7 @@ const statuses = {
   malformed: 400,
   unknown: 404,
   'not-open': 404,
+  locked: 403,
   hidden: 403,
   'too-large': 413,
   'too-often': 429,

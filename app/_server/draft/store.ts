@@ -32,7 +32,7 @@ export interface LockedDraft {
   write(next: NewDraft & { revision: number }, newestAlone: boolean): Promise<void>;
 }
 
-type Reason = 'malformed' | 'unknown' | 'not-open' | 'hidden' | 'too-large' | 'too-often' | 'over-quota';
+type Reason = 'malformed' | 'unknown' | 'not-open' | 'locked' | 'hidden' | 'too-large' | 'too-often' | 'over-quota';
 export type Refused = { kind: 'refused'; because: Reason; message: string };
 export type Ended = Extract<DraftAnswer, { kind: 'ended' }>;
 /** The deadline sets the pace of the next save, and is not sent. */

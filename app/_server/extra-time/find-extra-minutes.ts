@@ -1,6 +1,6 @@
 /** Finds the extra time for a learner's next attempt at a kata. */
 import type { Prisma } from '../../../prisma/generated/client.ts';
-import { learnsIn, readMemberships, type OwnMembership } from '../cohort/own-memberships.ts';
+import { learnsIn, type OwnMembership } from '../cohort/own-memberships.ts';
 import { extraMinutesOf } from './extra-time.ts';
 import type { ExtraTime } from './extra-time.ts';
 
@@ -15,11 +15,12 @@ export const extraTimesOf = (memberships: readonly OwnMembership[]): (ExtraTime 
  * account that set it.
  */
 export async function findExtraMinutes(
-  reading: Pick<Prisma.TransactionClient, '$queryRaw' | 'account'>,
+  reading: Pick<Prisma.TransactionClient, 'account'>,
   accountId: string,
+  memberships: readonly OwnMembership[],
   limitMinutes: number,
 ): Promise<{ minutes: number; by: string } | null> {
-  const [most] = extraTimesOf(await readMemberships(reading, accountId))
+  const [most] = extraTimesOf(memberships)
     .map((extra) => ({ minutes: extraMinutesOf(extra, limitMinutes), by: extra.by }))
     .toSorted((one, other) => other.minutes - one.minutes);
   if (most === undefined) return null;

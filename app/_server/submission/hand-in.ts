@@ -132,7 +132,9 @@ async function createJob(
   const refusal = await handInRefusal(database(), actor.id, createdAt);
   if (refusal !== null) return refused(refusal);
   const write = async (transaction: Prisma.TransactionClient): Promise<HandedIn> => {
-    const attempt = await attemptForWork(transaction, actor.id, kata, createdAt);
+    const opened = await attemptForWork(transaction, actor.id, kata, createdAt);
+    if (opened.kind === 'refused') return refused(`${opened.message} Your code is still in the editor.`);
+    const { attempt } = opened;
     // Work from a page that does not know about the timed attempt must not count for it, least of all from memory.
     if (believed !== undefined && believed !== attempt.id && attempt.deadlineAt !== null)
       return refused(

@@ -1,6 +1,4 @@
 /** The home page: the next step, a row per kata, and the learner's standing. */
-import type { Kata } from '../../../../content/kata.ts';
-import { isVariant, numberOf, variantsOf } from '../../../../content/variants.ts';
 import { requireActor } from '../../../_server/account/session.ts';
 import { selectOptionalQuestion } from '../../../_server/cohort/agreement.ts';
 import { Checklist } from '../../../_ui/checklist.tsx';
@@ -8,8 +6,7 @@ import { DiskNotice } from '../../../_ui/disk/disk-notice.tsx';
 import { HideSteps } from './hide-steps.tsx';
 import { HomeFrame } from './home-frame.tsx';
 import { listInstallationSteps } from './installation-steps.ts';
-import { KataDate } from './kata-date.tsx';
-import { KataRow } from './kata-row.tsx';
+import { KataLists } from './kata-lists.tsx';
 import { loadHome } from './load-home.ts';
 import { NextPanel } from './next-panel.tsx';
 import { Notices } from './notices.tsx';
@@ -26,13 +23,7 @@ export async function Home() {
     selectOptionalQuestion(actor),
     selectChores(actor),
   ]);
-  const { katas, summaries, standing, next, violation, recent, dates, mixed, repetition, now } = home;
-  const rowOf = (kata: Kata) => ({
-    kata,
-    summary: summaries[kata.slug]!,
-    needed: home.steps[kata.slug] ?? null,
-    date: dates[kata.slug] && <KataDate date={dates[kata.slug]!} mixed={mixed} />,
-  });
+  const { standing, next, violation, recent, repetition, now } = home;
   return (
     <HomeFrame
       cohorts={home.cohorts}
@@ -53,18 +44,7 @@ export async function Home() {
         </div>
       )}
       {(steps === null || recent.length > 0) && <NextPanel next={next} violation={violation} />}
-      <ol>
-        {katas
-          .filter((kata) => !isVariant(kata))
-          .map((kata) => (
-            <KataRow
-              key={kata.slug}
-              {...rowOf(kata)}
-              number={numberOf(kata, katas)}
-              variants={variantsOf(kata, katas).map(rowOf)}
-            />
-          ))}
-      </ol>
+      <KataLists home={home} />
       {repetition && <RepetitionLine {...repetition} now={now} />}
     </HomeFrame>
   );

@@ -16,16 +16,19 @@ const columns =
   'grid grid-cols-[2rem_minmax(0,1fr)_auto_9.5rem_10.5rem] items-center gap-x-5 ' +
   'max-wide:grid-cols-[1.5rem_minmax(0,1fr)_auto] max-wide:gap-x-3 max-wide:gap-y-2';
 
-interface Row {
+export interface Row {
   kata: Kata;
   summary: KataSummary;
-  /** The step that the standard still needs for this kata. */
+  /** The step that the course or the standard still needs for this kata. */
   needed: RequirementStep | null;
-  /** A cohort's date, shown below the row. */
-  date: ReactNode;
+  /** Neither the standard nor a course asks for it. */
+  optional: boolean;
+  /** A cohort's points and date, shown below the row. */
+  terms: ReactNode;
 }
 
-export function KataRow({ number, variants, ...row }: Row & { number: number; variants: readonly Row[] }) {
+/** `number` is null for a variant that stands apart from its kata. */
+export function KataRow({ number, variants, ...row }: Row & { number: number | null; variants: readonly Row[] }) {
   const { kata } = row;
   return (
     <li className="border-b border-line py-4">
@@ -76,10 +79,10 @@ const Title = ({ kata }: Pick<Row, 'kata'>) =>
     <span className="text-ink-2">{kata.title}</span>
   );
 
-const About = ({ kata, summary }: Row) => (
+const About = ({ kata, summary, optional }: Row) => (
   <p className="mt-0.5 text-12 text-ink-3">
     {kata.languages.length > 0 ? kata.languages.map((one) => languageRecords[one].name).join(', ') : 'Prose'}
-    {!kata.required && ' · Optional'}
+    {optional && ' · Optional'}
     {kata.languages.length > 0 && summary.solved && !summary.running && (
       <>
         {' · '}
@@ -92,7 +95,7 @@ const About = ({ kata, summary }: Row) => (
 );
 
 /** The cells after the title. */
-function Progress({ kata, summary, needed, date }: Row) {
+function Progress({ kata, summary, needed, terms }: Row) {
   const open = kata.status === 'open';
   return (
     <>
@@ -101,7 +104,7 @@ function Progress({ kata, summary, needed, date }: Row) {
         {open ? <ProgressCell summary={summary} needed={needed} /> : <span className="text-ink-3">Coming</span>}
       </div>
       {open && <Way kata={kata} summary={summary} needed={needed} />}
-      {date && <div className="col-[2/-1] mt-1.5 max-wide:mt-0">{date}</div>}
+      {terms && <div className="col-[2/-1] mt-1.5 flex flex-wrap gap-x-5 gap-y-1 max-wide:mt-0">{terms}</div>}
     </>
   );
 }

@@ -8,7 +8,7 @@ import type { Standing } from '../../../../content/standing/standing.ts';
 import { ofKata } from '../../../../content/words/lookup.ts';
 import type { Violation } from '../../../../contract/verdict.ts';
 import type { Actor } from '../../../_server/account/actor.ts';
-import type { NextDate } from '../../../_server/assignment/next-date.ts';
+import type { CourseProgress } from '../../../_server/assignment/course-progress.ts';
 import { now } from '../../../../records/clock.ts';
 import { selectOwnRecord } from '../../../_server/record/queries.ts';
 import { selectProgress, type CohortStanding } from '../../../_server/standing/progress.ts';
@@ -21,7 +21,7 @@ export interface Home {
   katas: readonly Kata[];
   /** By slug, for every kata in the catalogue. */
   summaries: Readonly<Record<string, KataSummary>>;
-  /** By slug: the step that the standard still needs for each kata, if any. */
+  /** By slug: the step that the course or the standard still needs for each kata, if any. */
   steps: Readonly<Record<string, RequirementStep | null>>;
   standing: Standing;
   /** The names of the learner's cohorts. */
@@ -37,28 +37,27 @@ export interface Home {
   violation: Violation | null;
   /** Newest first. */
   recent: readonly StandingRecord[];
-  /** By slug: a cohort's opening or due date for each kata on which the learner still owes work. */
-  dates: Readonly<Record<string, NextDate>>;
-  /** Whether `dates` come from several cohorts. */
-  mixed: boolean;
+  course: CourseProgress;
   now: Date;
 }
 
 export async function loadHome(actor: Actor): Promise<Home> {
   const at = now();
-  const [{ read, katas, standing, cohort, byDate, dates, mixed }, own] = await Promise.all([
+  const [{ read, katas, standing, cohort, course, agenda }, own] = await Promise.all([
     selectProgress(actor, at),
     selectOwnRecord(actor),
   ]);
   const record = own?.token ?? null;
   const summaries = Object.fromEntries(katas.map((kata) => [kata.slug, summariseKata(kata, read, at)]));
-  const next = nextStep({ katas, summaries, records: read.records, step: nextBestStep(byDate, katas), record });
+  const step = nextBestStep(agenda.requirements, agenda.katas);
+  const next = nextStep({ katas, summaries, records: read.records, step, record });
   const mend = next.kind === 'advance' ? next.mend : null;
-  const due = standing.next.kind === 'complete' ? nextRepetition({ katas, summaries }) : null;
+  const unlocked = katas.filter(({ slug }) => course.dates[slug]?.kind !== 'locked');
+  const due = standing.next.kind === 'complete' ? nextRepetition({ katas: unlocked, summaries }) : null;
   return {
-    ...{ katas, summaries, standing, next, record, dates, mixed },
-    steps: Object.fromEntries(katas.map(({ slug }) => [slug, stepForKata(byDate, katas, slug)])),
-    repetition: due && { ...due, second: secondWayFor(read.records, due.kata, katas) },
+    ...{ katas, summaries, standing, next, record, course },
+    steps: Object.fromEntries(katas.map(({ slug }) => [slug, stepForKata(agenda.requirements, agenda.katas, slug)])),
+    repetition: due && { ...due, second: secondWayFor(read.records, due.kata, agenda.katas) },
     cohorts: cohort?.names ?? [],
     cohort: cohort && countsLess(cohort.standing, standing) ? cohort : null,
     violation: mend?.outcome === 'failed' && !mend.unfinished ? await firstViolation(actor, mend.id) : null,

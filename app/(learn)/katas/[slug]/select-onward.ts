@@ -23,9 +23,9 @@ export interface Onward {
 /** Null before the first attempt, and while the newest one is open without a pass: most refreshes need none of this. */
 export async function selectOnward(actor: Actor, newest: AttemptRow | undefined): Promise<Onward | null> {
   if (newest === undefined || (newest.state.kind !== 'ended' && newest.passed === null)) return null;
-  const { read, katas, standing, byDate } = await selectProgress(actor);
+  const { read, standing, agenda } = await selectProgress(actor);
   const solutions = accessToSolutions(newest.kata, read).kind === 'shown';
-  const step = nextBestStep(byDate, katas, solutions ? newest.kata : undefined);
+  const step = nextBestStep(agenda.requirements, agenda.katas, solutions ? newest.kata : undefined);
   return {
     states: standing.requirements.map(({ state }) => state),
     achieved: requirementSentence(standing.requirements, newest.id),

@@ -49,7 +49,7 @@ export function wallOf(fields: Fields, role: keyof KataDates, kata: string): str
   return day ? `${day}T${fields[`${role}-time:${kata}`] || usualTimes[role]}` : null;
 }
 
-/** Whether two values of a field mean the same: "New York" is America/New York. */
+/** Whether two values of a field mean the same: "New York" is America/New York, and 05 points are 5. */
 export const isSame = (field: string, one: string, other: string): boolean =>
   one === other ||
   (field.startsWith('points:') && readPoints(one) === readPoints(other)) ||

@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { selectOptionalBoard } from '../cohort/select-board.ts';
 import { database } from '../database.ts';
+import { selectProgress } from '../standing/progress.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { selectNextDates } from './select-next-dates.ts';
 import { clockOf, selectOptionalPlan } from './select-plan.ts';
 
 withServerDatabase();
@@ -24,14 +24,28 @@ it('tells a learner what their open cohorts have due, at the moment that each co
   const now = new Date('2027-03-01T00:00Z');
   const atMs = Date.parse('2027-03-15T03:59Z');
   const due = { kind: 'due', due: null, atMs, wall: '2027-03-14T23:59', zone: 'America/New_York', cohort: 'New York' };
-  expect(await selectNextDates(learner, now)).toEqual({ next: { [kata]: due }, mixed: false });
+  expect((await selectProgress(learner, now)).course).toMatchObject({ dates: { [kata]: due }, mixed: false });
 
   // A later wall-clock time, but an earlier instant.
   await place('Taipei', 'Asia/Taipei', '2027-03-15T09:00');
   await place('Archived', 'UTC', '2027-03-02T09:00', {}, now);
   await place('Left', 'UTC', '2027-03-02T09:00', { leftAt: now });
   await place('Instructed', 'UTC', '2027-03-02T09:00', { role: 'instructor' });
-  expect(await selectNextDates(learner, now)).toMatchObject({ next: { [kata]: { cohort: 'Taipei' } }, mixed: true });
+  const { course } = await selectProgress(learner, now);
+  expect(course).toMatchObject({ dates: { [kata]: { cohort: 'Taipei' } }, mixed: true });
+});
+
+it('tells a learner of their own excuse, and of nobody else’s', async () => {
+  const learners = [await someActor(), await someActor()];
+  await database().cohort.create({
+    data: {
+      ...{ name: 'Spring', joinCode: randomUUID(), assignments: { create: { kata, due: '2020-01-01T12:00' } } },
+      memberships: { create: learners.map(({ id }) => ({ accountId: id, role: 'learner' as const })) },
+      excuses: { create: { accountId: learners[0]!.id, kata, excusedAt: new Date() } },
+    },
+  });
+  const kinds = learners.map(async (learner) => (await selectProgress(learner)).course.dates[kata]?.kind);
+  expect(await Promise.all(kinds)).toEqual(['excused', 'late']);
 });
 
 it.each([
@@ -54,7 +68,10 @@ it.each([
     },
   });
   const atMs = Date.parse(instant);
-  expect((await selectNextDates(learner, new Date('2027-06-01T00:00Z'))).next[kata]).toMatchObject({ atMs, zone });
+  expect((await selectProgress(learner, new Date('2027-06-01T00:00Z'))).course.dates[kata]).toMatchObject({
+    atMs,
+    zone,
+  });
   expect((await selectOptionalBoard(instructor, id))!.dues).toContainEqual(expect.objectContaining({ atMs }));
   expect(clockOf((await selectOptionalPlan(instructor, id))!.plan.zone).zone).toBe(zone);
 });

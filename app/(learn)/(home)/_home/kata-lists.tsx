@@ -1,0 +1,71 @@
+/** The katas' rows: in one list, or the course's first if the learner's cohorts have one of their own. */
+import type { Kata } from '../../../../content/kata.ts';
+import { isVariant, numberOf, variantsOf } from '../../../../content/variants.ts';
+import { KataDate } from './kata-date.tsx';
+import { Points, Total } from './kata-points.tsx';
+import { KataRow, type Row } from './kata-row.tsx';
+import type { Home } from './load-home.ts';
+
+export function KataLists({ home }: { home: Home }) {
+  const { katas, course, cohorts } = home;
+  if (!course.tailored) return <List home={home} katas={katas} />;
+  const set = katas.filter(({ slug }) => course.set.includes(slug));
+  const others = katas.filter((kata) => !set.includes(kata));
+  const yours = cohorts.length > 1 ? 'courses' : 'course';
+  return (
+    <>
+      <section aria-labelledby="course" className="mt-6">
+        <div className="side-head flex-wrap gap-x-6">
+          <h2 id="course">Your {yours}</h2>
+          <div className="min-w-0 wide:text-right">
+            {course.scores.map((score, index) => (
+              <Total key={index} score={score} named={cohorts.length > 1} />
+            ))}
+          </div>
+        </div>
+        <List home={home} katas={set} />
+      </section>
+      {others.length > 0 && (
+        <section aria-labelledby="others" className="mt-10">
+          <div className="side-head flex-wrap gap-x-6">
+            <h2 id="others">Not part of your {yours}</h2>
+            <p className="text-13 text-ink-3">You can start these at any time.</p>
+          </div>
+          <List home={home} katas={others} />
+        </section>
+      )}
+    </>
+  );
+}
+
+/** A variant stands under its kata if the list holds both. */
+function List({ home, katas }: { home: Home; katas: readonly Kata[] }) {
+  return (
+    <ol>
+      {katas
+        .filter(({ variantOf }) => !katas.some(({ slug }) => slug === variantOf))
+        .map((kata) => (
+          <KataRow
+            key={kata.slug}
+            {...rowOf(home, kata)}
+            number={isVariant(kata) ? null : numberOf(kata, home.katas)}
+            variants={variantsOf(kata, katas).map((variant) => rowOf(home, variant))}
+          />
+        ))}
+    </ol>
+  );
+}
+
+function rowOf({ summaries, steps, course, cohorts }: Home, kata: Kata): Row {
+  const { slug } = kata;
+  const [date, isSet] = [course.dates[slug], course.set.includes(slug)];
+  const terms = (date !== undefined || (isSet && course.scores.length > 0)) && (
+    <>
+      {course.scores.map((score, index) => (
+        <Points key={index} score={score} kata={slug} named={cohorts.length > 1} />
+      ))}
+      {date && <KataDate date={date} mixed={course.mixed} />}
+    </>
+  );
+  return { kata, summary: summaries[slug]!, needed: steps[slug] ?? null, optional: !kata.required && !isSet, terms };
+}

@@ -1,0 +1,40 @@
+'use client';
+/** Replaces the start form while a kata is locked, and brings the form back when it opens. */
+import { Lock as Padlock } from 'lucide-react';
+import { useEffect } from 'react';
+import type { Lock } from '../../_server/assignment/start-terms.ts';
+import { icon } from '../../_ui/icon.ts';
+import { listedNames } from '../../_ui/listed-names.ts';
+import { useRefresh } from '../../_ui/use-refresh.ts';
+import { useDateWords } from './use-date-words.ts';
+
+/** A much longer timer would overflow, and fire at once. */
+const waitMsMax = 86_400_000;
+
+export function LockedStart({ lock: { until, leftMs } }: { lock: Lock }) {
+  const { when, there } = useDateWords()(until);
+  const { refresh } = useRefresh();
+  useEffect(() => {
+    const timer = setTimeout(refresh, Math.min(leftMs, waitMsMax));
+    return () => clearTimeout(timer);
+  }, [leftMs, refresh]);
+  return (
+    <>
+      <p className="mt-2 text-13 wrap-anywhere text-ink-2">
+        This kata is locked until {listedNames([until.cohort])} opens it. You can read it now, but you can’t start an
+        attempt.
+      </p>
+      <div className="start-actions">
+        <p className="note w-full text-14" data-date="locked">
+          <Padlock {...icon} />
+          <span>
+            <b>
+              Opens <time dateTime={new Date(until.atMs).toISOString()}>{when}</time>
+            </b>{' '}
+            {there && <span className="text-12 whitespace-nowrap text-ink-2">{there}</span>}
+          </span>
+        </p>
+      </div>
+    </>
+  );
+}

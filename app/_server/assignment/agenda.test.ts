@@ -1,0 +1,114 @@
+import { describe, expect, test } from 'vitest';
+import { catalogue, findKata } from '../../../content/catalogue.ts';
+import { nextBestStep, stepForKata } from '../../../content/standing/next-best-step.ts';
+import { requirementsOf } from '../../../content/standing/standard.ts';
+import type { StandingRecord } from '../../../content/standing/standing-record.ts';
+import { accepted, attempt, explanation, submission, waiting } from '../../../content/testing/standing-records.ts';
+import { agendaOf } from './agenda.ts';
+import { courseProgressOf } from './course-progress.ts';
+import { bestLanguages, languageWarnings } from './earning-languages.ts';
+import { wallAt } from './moment-of.ts';
+import type { OwnCourse } from './own-course.ts';
+import { someCourse } from './testing/some-course.ts';
+
+const [clocks, raft, etcd] = ['logical-clocks', 'raft-election', 'election-on-etcd'];
+const [payments, outage] = ['idempotent-payments', 'outage-postmortem'];
+const unset = { isSet: false };
+const others = { [clocks]: unset, [payments]: unset, [outage]: unset };
+
+const pass = submission(attempt(raft, 'timed'));
+const sentence = explanation(raft, { at: pass.at, review: waiting });
+const done = [pass, { ...sentence, review: accepted }];
+const daysOn = (days: number) => pass.at.getTime() + days * 86_400_000;
+const wall = (days: number) => wallAt(daysOn(days), 'UTC');
+
+function see(courses: OwnCourse[], records: StandingRecord[] = [], nowMs = daysOn(0)) {
+  const course = courseProgressOf(courses, records, nowMs);
+  const { requirements, katas } = agendaOf(courses, course, records, catalogue);
+  return { ...course, requirements, katas, step: nextBestStep(requirements, katas), date: course.dates[raft]?.kind };
+}
+
+test('a cohort whose instructor changed nothing asks what the standard asks', () => {
+  for (const records of [[], [pass], done])
+    expect(see([someCourse()], records)).toMatchObject({
+      ...{ tailored: false, scores: [], date: undefined },
+      ...{ requirements: requirementsOf(records), katas: catalogue },
+    });
+});
+
+describe('the next step', () => {
+  test('leads through the set katas, their sentences and the set variants before the rest of the standard', () => {
+    const course = someCourse({ ...others, [raft]: { points: 20 }, [etcd]: {} });
+    const journey = [[], [pass], [pass, sentence], [pass, sentence, submission(attempt(etcd, 'timed'))]];
+    expect(journey.map((records) => see([course], records).step).map(({ kind, kata }) => [kind, kata])).toEqual([
+      ['begin', raft],
+      ['explain', raft],
+      ['begin', etcd],
+      ['begin', clocks],
+    ]);
+  });
+
+  test('asks again for a pass in a language that earns points, and says why', () => {
+    const python = someCourse(others, { languages: ['python'] });
+    for (const courses of [[python], [someCourse(others), python]])
+      expect(see(courses, done).step).toMatchObject({ kata: raft, text: expect.stringContaining('Only Python earns') });
+  });
+
+  test('is never a locked kata, and the learner waits once nothing else is left', () => {
+    const lock = { opens: wall(7), locked: true };
+    const one = see([someCourse({ [clocks]: lock })]);
+    expect([one.step.kata, stepForKata(one.requirements, one.katas, clocks)]).toEqual([raft, null]);
+    const all = someCourse({ [clocks]: lock, [payments]: lock, [outage]: lock });
+    expect(see([all], [pass, sentence]).step.title).toBe('The remaining katas aren’t open yet');
+    expect(see([all], [], daysOn(7)).step.kind).toBe('begin');
+  });
+});
+
+describe('a due date', () => {
+  test('stays until the sentence is in, but only in a course with points', () => {
+    const [plain, scored] = [1, 20].map((points) => [someCourse({ [raft]: { due: wall(1), points } })]);
+    expect([see(plain!).date, see(plain!, [pass]).date]).toEqual(['due', undefined]);
+    expect([see(scored!, [pass]).date, see(scored!, [pass, sentence]).date]).toEqual(['due', undefined]);
+  });
+
+  test('makes a learner late only after its minute', () => {
+    const course = someCourse({ [raft]: { due: '2027-02-12T23:59' } });
+    const dates = ['2027-02-12T23:59:59Z', '2027-02-13T00:00Z'].map((at) => see([course], [], Date.parse(at)).date);
+    expect(dates).toEqual(['due', 'late']);
+  });
+
+  test('stays late after the work is done, until it is excused', () => {
+    const terms = { [raft]: { due: wall(-1) } };
+    expect(see([someCourse(terms)], done).date).toBe('submitted-late');
+    expect(see([someCourse(terms, { excused: [raft] })], done).date).toBe('excused');
+  });
+
+  test('has no effect on a kata that is not set', () => {
+    expect(see([someCourse({ [raft]: { due: wall(-1), isSet: false } })]).dates).toEqual({});
+  });
+});
+
+test('a learner sees what their points still need, per cohort', () => {
+  const spring = someCourse({ ...others, [raft]: { points: 20 }, [etcd]: { points: 5 } });
+  const evening = someCourse({ [raft]: { points: 7 } }, { name: 'Evening', languages: ['python'] });
+  const states = [[], [pass], [pass, sentence], done].map(
+    (records) => see([spring], records).scores[0]!.katas[0]!.state,
+  );
+  expect(states).toEqual(['open', 'unexplained', 'unaccepted', 'earned']);
+  expect(see([spring, evening, someCourse()], done).scores).toMatchObject([
+    { cohort: 'Spring', earned: 20, possible: 25 },
+    { cohort: 'Evening', earned: 0, possible: 10 },
+  ]);
+});
+
+test('a kata opens in a language that earns points in every cohort, if there is one, and warns of the others', () => {
+  const kata = findKata(raft)!;
+  const spring = someCourse({}, { languages: ['typescript', 'python'] });
+  const evening = someCourse({}, { name: 'Evening', languages: ['python'] });
+  expect([bestLanguages([], kata), bestLanguages([spring, evening], kata)]).toEqual([kata.languages, ['python']]);
+  expect(languageWarnings([spring], kata)).toEqual({
+    javascript: 'JavaScript earns no points in your course. Use TypeScript or Python.',
+  });
+  expect(languageWarnings([spring, evening], kata).typescript).toContain('Evening');
+  expect(languageWarnings([evening], findKata(etcd)!)).toEqual({});
+});

@@ -1,0 +1,81 @@
+import { randomUUID } from 'node:crypto';
+import { expect, test } from 'vitest';
+import { withClock } from '../../../records/clock.ts';
+import type { Actor } from '../account/actor.ts';
+import { start } from '../attempt/start.ts';
+import { startByForm } from '../attempt/start-form.ts';
+import { database } from '../database.ts';
+import { saveDraft } from '../draft/save.ts';
+import { handIn } from '../submission/hand-in.ts';
+import { after, deadlineAt, kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
+
+withServerDatabase();
+
+const outage = 'outage-postmortem';
+const opens = '2026-03-02T09:00';
+const locked = { kind: 'refused', message: expect.stringContaining('until Mon 2 Mar, 09:00') };
+
+const lockFor = ({ id: accountId }: Actor, membership: object = {}, cohort: object = {}) =>
+  database().cohort.create({
+    data: {
+      ...{ name: 'Spring', joinCode: randomUUID(), ...cohort },
+      assignments: { create: [kata, outage].map((slug) => ({ kata: slug, opens, locked: true })) },
+      memberships: { create: { accountId, role: 'learner', ...membership } },
+    },
+  });
+
+const attemptsOf = ({ id }: Actor) => database().attempt.findMany({ where: { accountId: id } });
+
+test('a lock refuses every way into a new attempt until the kata opens', async () => {
+  const learner = await someActor();
+  await lockFor(learner);
+  const form = new FormData();
+  form.set('kata', kata);
+  form.set('mode', 'timed');
+  const code = { language: 'typescript', source: 'export class Process {}' };
+  const kept = { ...locked, message: expect.stringMatching(/locked.*still in the editor/) };
+  await withClock(startedAt, async () => {
+    for (const mode of ['practice', 'timed', 'from-memory'])
+      expect(await start(learner, { kata, mode })).toEqual(locked);
+    expect(await start(learner, { kata: outage, mode: 'timed', incident: 'github-2018-10-21' })).toEqual(locked);
+    expect(await startByForm(learner, form)).toEqual(locked);
+    expect(await handIn('submission', learner, { kata, ...code })).toEqual(kept);
+    expect(await handIn('run', learner, { kata, ...code })).toEqual(kept);
+    expect(await saveDraft(learner, { kata }, { tab: randomUUID(), base: 0, ...code })).toMatchObject(locked);
+  });
+  expect(await attemptsOf(learner)).toEqual([]);
+  expect(await started(learner, 'timed', new Date(`${opens}Z`))).toMatchObject({ number: 1 });
+});
+
+test('practice that was open goes on, and a refused start of the clock does not end it', async () => {
+  const learner = await someActor();
+  const { id } = await started(learner, 'practice');
+  await lockFor(learner);
+  const later = after(startedAt, 1000);
+  expect(await withClock(later, () => start(learner, { kata, mode: 'timed' }))).toEqual(locked);
+  expect((await started(learner, 'practice', later)).id).toBe(id);
+  expect(await saved(learner, id, later)).toBe(1);
+  expect((await submitted(learner, later)).attempt).toBe(id);
+  expect(await attemptsOf(learner)).toMatchObject([{ endedAt: null }]);
+});
+
+test('a timed attempt that was open keeps its overtime', async () => {
+  const learner = await someActor();
+  const { id } = await started(learner, 'timed');
+  await lockFor(learner);
+  await database().attempt.update({ where: { id }, data: { endedAt: deadlineAt, end: 'expired' } });
+  const later = after(deadlineAt, 600_000);
+  expect(await saved(learner, id, later)).toBe(1);
+  expect((await submitted(learner, later)).attempt).toBe(id);
+});
+
+test.each([
+  ['its instructor', { role: 'instructor' }, {}],
+  ['a former member', { leftAt: startedAt }, {}],
+  ['anyone, once it is archived', {}, { archivedAt: startedAt }],
+])('a cohort does not lock out %s', async (_who, membership, cohort) => {
+  const actor = await someActor();
+  await lockFor(actor, membership, cohort);
+  expect(await started(actor, 'timed')).toMatchObject({ number: 1 });
+});

@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import { findKata } from '../../../content/catalogue.ts';
+import { lockedUntil, mayOpenAttempt } from './lock.ts';
+import type { OwnCourse } from './own-course.ts';
+import { someCourse } from './testing/some-course.ts';
+
+const raft = 'raft-election';
+const terms = { opens: '2027-02-15T09:00', locked: true };
+const locking = someCourse({ [raft]: terms });
+const opensMs = Date.parse('2027-02-15T09:00Z');
+const earlyMs = Date.parse('2027-02-01T09:00Z');
+const until = (...courses: OwnCourse[]) => lockedUntil(courses, raft, earlyMs)?.wall ?? null;
+
+test('a lock holds until the moment that its kata opens, and for that kata alone', () => {
+  expect(lockedUntil([locking], raft, opensMs - 1)?.atMs).toBe(opensMs);
+  expect(lockedUntil([locking], raft, opensMs)).toBeNull();
+  expect(lockedUntil([locking], 'election-on-etcd', earlyMs)).toBeNull();
+});
+
+test('an opening date alone locks nothing, and neither does the lock of a kata that is not set', () => {
+  expect(until(someCourse({ [raft]: { ...terms, locked: false } }))).toBeNull();
+  expect(until(someCourse({ [raft]: { ...terms, isSet: false } }))).toBeNull();
+  expect(until()).toBeNull();
+});
+
+test('another cohort lifts a lock once it has opened the kata, but not if it leaves the kata out', () => {
+  expect(until(locking, someCourse())).toBeNull();
+  expect(until(locking, someCourse({ [raft]: { opens: '2027-01-01T09:00', locked: true } }))).toBeNull();
+  expect(until(locking, someCourse({ [raft]: { opens: '2027-02-08T09:00' } }))).toBe('2027-02-08T09:00');
+  expect(until(locking, someCourse({ [raft]: { isSet: false } }))).toBe(terms.opens);
+});
+
+test('a refusal says when the kata opens, and by which clock', () => {
+  const course = someCourse({ [raft]: terms }, { timeZone: 'America/New_York' });
+  expect(mayOpenAttempt([course], findKata(raft)!, earlyMs)).toEqual({
+    kind: 'denied',
+    message: 'Your cohort has locked “Raft leader election” until Mon 15 Feb, 09:00 in New York.',
+  });
+});

@@ -1,0 +1,36 @@
+/** What a learner's courses mean for starting one kata. */
+import type { Kata } from '../../../content/kata.ts';
+import type { Language } from '../../../contract/languages.ts';
+import { now } from '../../../records/clock.ts';
+import { listOwnMemberships } from '../cohort/own-memberships.ts';
+import { bestLanguages, languageWarnings } from './earning-languages.ts';
+import { lockedUntil } from './lock.ts';
+import type { DateAt } from './next-date.ts';
+import { ownCoursesOf } from './own-course.ts';
+
+export interface Lock {
+  until: DateAt;
+  /** By the server's clock. */
+  leftMs: number;
+}
+
+export interface StartTerms {
+  /** Null unless the kata is locked. */
+  lock: Lock | null;
+  /** The languages to offer first. */
+  best: readonly Language[];
+  /** For each language that earns no points. */
+  warnings: Partial<Record<Language, string>>;
+}
+
+/** Costs no query on a page that has read the learner's memberships. */
+export async function selectStartTerms(learner: { id: string }, kata: Kata): Promise<StartTerms> {
+  const courses = ownCoursesOf(await listOwnMemberships(learner.id));
+  const nowMs = now().getTime();
+  const until = lockedUntil(courses, kata.slug, nowMs);
+  return {
+    lock: until && { until, leftMs: until.atMs - nowMs },
+    best: bestLanguages(courses, kata),
+    warnings: languageWarnings(courses, kata),
+  };
+}

@@ -1,0 +1,15 @@
+/** A learner's course for tests that need no database. */
+import { usualTerms } from '../../../../content/course/course.ts';
+import type { OwnMembership } from '../../cohort/own-memberships.ts';
+import { ownCoursesOf, type OwnCourse } from '../own-course.ts';
+import type { KataTerms } from '../plan.ts';
+
+/** `katas` holds the terms that an instructor has changed, by slug. Dates are in UTC. */
+export function someCourse(
+  katas: Record<string, Partial<KataTerms>> = {},
+  more: Partial<OwnMembership> = {},
+): OwnCourse {
+  const assignments = Object.entries(katas).map(([kata, terms]) => ({ kata, ...usualTerms, isSet: true, ...terms }));
+  const cohort = { name: 'Spring', timeZone: 'UTC', archived: false, languages: [], incidents: [], assignments };
+  return ownCoursesOf([{ ...cohort, role: 'learner', excused: [], ...more } as OwnMembership])[0]!;
+}
