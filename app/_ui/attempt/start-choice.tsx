@@ -3,7 +3,7 @@
  * The form that starts an attempt. The browser can post it before the page's scripts have loaded, so its fields
  * keep their own state, and CSS shows the words that go with the chosen mode (`data-if`).
  */
-import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
+import { useCallback, useEffect, useId, useRef, useState, type ReactNode } from 'react';
 import type { Kata } from '../../../content/kata.ts';
 import { modes, type Mode } from '../../../contract/attempt.ts';
 import { languageRecords, type Language } from '../../../contract/languages.ts';
@@ -34,6 +34,8 @@ interface StartChoiceProps extends StartProps {
   first: Mode;
   /** The language that is chosen at first. Without one, the form does not ask. */
   language?: Language;
+  /** For each language that earns no points. */
+  warnings?: Partial<Record<Language, string>>;
   /** Reports the chosen language, so that the page's texts can follow it. */
   onLanguage?(language: Language): void;
   /** Needed if the form can appear before the page's scripts have loaded. */
@@ -73,7 +75,14 @@ export function StartChoice(props: StartChoiceProps) {
         {Object.entries(post?.fields ?? {}).map(([name, value]) => (
           <input key={name} type="hidden" name={name} value={value} />
         ))}
-        {language && <LanguageField languages={kata.languages} first={language} onChoose={props.onLanguage} />}
+        {language && (
+          <LanguageField
+            languages={kata.languages}
+            first={language}
+            warnings={props.warnings}
+            onChoose={props.onLanguage}
+          />
+        )}
         <ModeField {...props} />
         <div className="start-actions">
           {props.beside}
@@ -119,10 +128,12 @@ export function StartChoice(props: StartChoiceProps) {
 interface LanguageFieldProps {
   languages: readonly Language[];
   first: Language;
+  warnings: StartChoiceProps['warnings'];
   onChoose: StartChoiceProps['onLanguage'];
 }
 
-function LanguageField({ languages, first, onChoose }: LanguageFieldProps) {
+function LanguageField({ languages, first, warnings = {}, onChoose }: LanguageFieldProps) {
+  const id = useId();
   const field = useRef<HTMLFieldSetElement>(null);
   const report = useCallback(() => {
     const checked = field.current?.querySelector<HTMLInputElement>(':checked')?.value;
@@ -136,11 +147,22 @@ function LanguageField({ languages, first, onChoose }: LanguageFieldProps) {
       <div className="segmented">
         {languages.map((language) => (
           <label key={language}>
-            <input type="radio" name="language" value={language} defaultChecked={language === first} />
+            <input
+              type="radio"
+              name="language"
+              value={language}
+              defaultChecked={language === first}
+              aria-describedby={warnings[language] && `${id}-${language}`}
+            />
             {languageRecords[language].name}
           </label>
         ))}
       </div>
+      {Object.entries(warnings).map(([language, warning]) => (
+        <span key={language} id={`${id}-${language}`} data-if={language}>
+          <span className="mt-2 block text-13 wrap-anywhere text-ochre">{warning}</span>
+        </span>
+      ))}
     </fieldset>
   );
 }

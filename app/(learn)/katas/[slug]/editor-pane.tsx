@@ -1,6 +1,6 @@
 'use client';
 /** The editor, with its language choice, reset button, menu, argument and status line. */
-import { ChevronDown, RotateCcw } from 'lucide-react';
+import { ChevronDown, Info, RotateCcw } from 'lucide-react';
 import { useState, type Ref } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import { languageSchema, type Language, fileNameIn, languageRecords } from '../../../../contract/languages.ts';
@@ -27,6 +27,8 @@ export interface EditorTabs {
 interface EditorPaneProps {
   solution: Solution;
   kata: Kata;
+  /** Set if the chosen language earns no points. */
+  warning: string | undefined;
   /** Whether the language's texts wait for the server. */
   unreachable: boolean;
   tabs: EditorTabs;
@@ -34,7 +36,7 @@ interface EditorPaneProps {
   covered: boolean;
 }
 
-export function EditorPane({ solution, kata, unreachable, tabs, covered }: EditorPaneProps) {
+export function EditorPane({ solution, kata, warning, unreachable, tabs, covered }: EditorPaneProps) {
   const { language, editor, ready, starter, awaited } = solution;
   const [asking, setAsking] = useState(false);
   const [wasReset, setWasReset] = useState<Language | null>(null);
@@ -83,6 +85,14 @@ export function EditorPane({ solution, kata, unreachable, tabs, covered }: Edito
       </div>
       {/* Never unmounted, so Monaco keeps its position, undo history and language service. */}
       <div className={inCode ? 'flex min-h-0 flex-1 flex-col' : 'hidden'}>
+        <div role="status">
+          {warning && (
+            <p className="note note-ochre gap-2 rounded-none py-1.5 wrap-anywhere">
+              <Info {...smallIcon} />
+              {warning}
+            </p>
+          )}
+        </div>
         <CodeEditor
           language={solution.first}
           options={() => solution.editorOptions(settings)}

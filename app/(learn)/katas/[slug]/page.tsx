@@ -6,6 +6,7 @@ import { findKata } from '../../../../content/catalogue.ts';
 import { guidedRules } from '../../../../content/kata-files/markers.ts';
 import { now } from '../../../../records/clock.ts';
 import { requireActor } from '../../../_server/account/session.ts';
+import { selectStartTerms } from '../../../_server/assignment/start-terms.ts';
 import { compareCopy, endAttempt, openHint, postStart, startAttempt } from '../../../_server/attempt/actions.ts';
 import { listAttempts } from '../../../_server/attempt/history.ts';
 import { selectLastLanguage } from '../../../_server/attempt/last-language.ts';
@@ -22,7 +23,7 @@ import { attemptsMax } from './result.ts';
 import { selectOnward } from './select-onward.ts';
 import { selectShown } from './select-shown.ts';
 import { pageAttemptOf, workOf } from './page-attempt-of.ts';
-import { hasFreshVerdict } from './start-defaults.ts';
+import { hasFreshVerdict, usualLanguage } from './start-defaults.ts';
 import { textsCookie } from './texts-cookie.ts';
 import { Workbench } from './workbench.tsx';
 
@@ -50,18 +51,21 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   const kata = findKata((await params).slug);
   if (kata?.status !== 'open' || kata.languages.length === 0) notFound();
   const actor = await requireActor();
-  const [texts, attempt, answer, attempts, extraMinutes, cookieStore] = await Promise.all([
+  const [texts, attempt, answer, attempts, extraMinutes, terms, cookieStore] = await Promise.all([
     selectKataTexts(actor, kata.slug),
     selectOpenAttempt(actor, kata.slug),
     selectShown(actor, kata.slug, (await searchParams).submission),
     listAttempts(actor, { kata: kata.slug, limit: attemptsMax }),
     selectExtraMinutes(actor, kata),
+    selectStartTerms(actor, kata),
     cookies(),
   ]);
   if (answer.kind === 'unknown') notFound();
   const asked = readAsked(await searchParams, kata.languages);
   const work = attempt?.work ?? (await selectPracticeWork(actor, kata.slug));
-  const language = attempt?.draft ? null : (asked.language ?? (await selectLastLanguage(actor, kata)));
+  const language = attempt?.draft
+    ? null
+    : (asked.language ?? usualLanguage((await selectLastLanguage(actor, kata)) ?? work.language, terms.best));
   const shown = texts.kind === 'shown' ? texts : null;
   const opening = workOf(kata, { ...work, language: language ?? work.language });
   const languages = [opening.language, cookieStore.get(textsCookie)?.value];
@@ -80,6 +84,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
         onward={await selectOnward(actor, attempts[0])}
         teaches={needsNoPass(await listOwnMemberships(actor.id))}
         extraMinutes={extraMinutes}
+        terms={terms}
         asked={asked}
         layout={readLayout(cookieStore.get(layoutCookie)?.value)}
         shown={answer.shown}

@@ -1,10 +1,15 @@
 /** What the start page offers first. Pure. */
 import type { Mode } from '../../../../contract/attempt.ts';
+import type { Language } from '../../../../contract/languages.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 
 /** Practice until a first pass, then timed, unless the address asks for a mode. */
 export const firstMode = (asked: Mode | null, attempts: readonly Pick<AttemptRow, 'passed'>[]): Mode =>
   asked ?? (attempts.some(({ passed }) => passed !== null) ? 'timed' : 'practice');
+
+/** The language last used, unless it is not among the `best` for the learner's points. */
+export const usualLanguage = (last: Language | null, best: readonly Language[]): Language =>
+  best.find((one) => one === last) ?? best[0]!;
 
 const freshMs = 10 * 60_000;
 

@@ -14,6 +14,7 @@ import { Fold, PromptView } from '../../../_ui/prompt/prompt-view.tsx';
 import { usePlaces } from '../../../_ui/prompt/use-places.ts';
 import { WithCode } from '../../../_ui/prose/with-code.tsx';
 import { NextStepNote } from '../../../_ui/standing/next-step-note.tsx';
+import { LockedStart } from '../../_course/locked-start.tsx';
 import { endSentence, passedSentence } from './result.ts';
 import { StartPanel } from './start-panel.tsx';
 import type { BenchState } from './use-bench.ts';
@@ -54,7 +55,13 @@ export function StartPage({ page, bench, texts, verdict, onLanguage }: StartPage
         </>
       }
       attempt={nextAttemptName(attempts[0])}
-      form={<StartPanel {...{ page, start, onLanguage }} starting={bench.controls.starting} plain={leadsOn} />}
+      form={
+        page.terms.lock ? (
+          <LockedStart lock={page.terms.lock} />
+        ) : (
+          <StartPanel {...{ page, start, onLanguage }} starting={bench.controls.starting} plain={leadsOn} />
+        )
+      }
     >
       {bench.jobs.submission.followed && (
         <Fold title="Verdict" inside="and your other submissions" className="start-verdict" open={page.verdictFirst}>

@@ -61,6 +61,7 @@ export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
       key={first}
       {...{ kata, first, language, starting, plain, onStart, onLanguage, beside }}
       offers={codingOffers(kata)}
+      warnings={page.terms.warnings}
       limitMinutes={kata.limitMinutes + extraMinutes}
       post={{ action: start.post, fields: { kata: kata.slug } }}
       firstTime={attempts.length === 0}

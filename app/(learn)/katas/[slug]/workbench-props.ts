@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import type { Language } from '../../../../contract/languages.ts';
 import type { Work } from '../../../../contract/newest-draft.ts';
+import type { StartTerms } from '../../../_server/assignment/start-terms.ts';
 import type { AttemptRow } from '../../../_server/attempt/history.ts';
 import type { SubmissionRow } from '../../../_server/submission/queries.ts';
 import type { PageAttempt } from '../../../_ui/attempt/page-attempt.ts';
@@ -49,6 +50,8 @@ export interface WorkbenchProps {
   teaches: boolean;
   /** Time granted to this learner in advance, on top of the kata's limit. */
   extraMinutes: number;
+  /** What the learner's courses say about this kata. */
+  terms: StartTerms;
   /** The mode and language in the URL. The page offers them first, but never starts an attempt by itself. */
   asked: Asked;
   layout: PaneLayout;

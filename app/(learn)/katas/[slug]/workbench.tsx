@@ -134,6 +134,7 @@ function BenchPanes({ page, bench, commands, front, side }: BenchPanesProps) {
       <EditorPane
         solution={solution}
         kata={kata}
+        warning={page.terms.warnings[solution.language]}
         unreachable={unreachable}
         tabs={commands.editorTabs}
         covered={commands.viewed !== null}
