@@ -89,6 +89,58 @@ test('what was due yesterday is late for the learner and in the matrix, and can 
   await context.close();
 });
 
+test('an instructor sets two katas in Python and locks one, and the learner’s pages follow', async ({
+  signedIn: page,
+  anotherBrowser,
+  installation,
+  account,
+  other,
+  database,
+}) => {
+  const cohort = await makeCohort(database, account, other);
+  await page.goto(`/cohorts/${cohort}/dates`);
+  const tick = (name: string) => page.getByRole('checkbox', { name, exact: true });
+  const save = () => page.getByRole('button', { name: 'Save course' }).click();
+  for (const name of ['Lamport and vector clocks', 'Outage postmortem', 'TypeScript', 'JavaScript'])
+    await tick(name).press('Space');
+  await page.getByLabel('Raft leader election: Points').fill('60');
+  await page.getByLabel('Raft leader election: Due', { exact: true }).fill('2020-02-14');
+  await page.getByLabel('Idempotent payments API: Points').fill('40');
+  await tick('Idempotent payments API: Locked until it opens').check();
+  await page.getByLabel('Leader election on etcd: Due', { exact: true }).fill('2098-03-08');
+  await save();
+  await expect(page.getByText('Leader election on etcd needs TypeScript or JavaScript.')).toHaveCount(2);
+  await takeScreenshots(page, 'course-refused', expectAccessible);
+  await tick('Leader election on etcd').uncheck();
+  await page.getByLabel('Idempotent payments API: Opens', { exact: true }).fill('2098-03-01');
+  await save();
+  await expect(page.getByText('Saved.', { exact: true })).toBeVisible();
+  await expect(page.getByText('2 katas set').locator('..')).toHaveText('2 katas set 100 points in all');
+  await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(4);
+
+  const context = await anotherBrowser();
+  await signIn(context, installation, other);
+  const learner = await context.newPage();
+  await learner.goto('/');
+  const course = learner.getByRole('region', { name: 'Your course', exact: true });
+  await expect(course).toContainText('0 of 100 points');
+  await expect(course.getByRole('listitem')).toHaveText([/Raft.*60 points.*Late/, /payments.*40 points.*Locked until/]);
+  await takeScreenshots(learner, 'home-course', expectAccessible);
+  await learner.goto('/katas/idempotent-payments');
+  await expect(learner.getByRole('region', { name: 'Start' })).toContainText(/Opens .* 2098/);
+  await expect(learner.getByRole('button', { name: /^Start/ })).toHaveCount(0);
+  await takeScreenshots(learner, 'start-locked', expectAccessible);
+  await learner.goto('/katas/raft-election');
+  await expect(learner.getByRole('radio', { name: 'Python' })).toBeChecked();
+  await learner.getByRole('radio', { name: 'TypeScript' }).check();
+  const warning = 'TypeScript earns no points in your course. Use Python.';
+  await expect(learner.getByText(warning)).toBeVisible();
+  await takeScreenshots(learner, 'start-no-points');
+  await learner.getByRole('button', { name: 'Start practice' }).click();
+  await expect(learner.getByRole('region', { name: 'Editor' })).toContainText(warning);
+  await takeScreenshots(learner, 'editor-no-points');
+});
+
 test('extra time that an instructor gives in advance is told before the start, and is in the clock from then on', async ({
   signedIn: page,
   anotherBrowser,

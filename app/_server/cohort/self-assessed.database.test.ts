@@ -197,10 +197,10 @@ describe('a self-assessed text that an instructor returns', () => {
     const { cohort, learner, analyses } = await joinedComplete();
     const kata = 'outage-postmortem';
     await database().assignment.create({ data: { cohortId: cohort.id, kata, due: '2020-01-01T12:00' } });
-    expect([(await cohort.work()).late, (await selectProgress(learner)).dates]).toEqual([[], {}]);
+    expect((await cohort.work()).late).toEqual([]);
     await cohort.review(analyses[0]!, 'returned');
     expect((await cohort.work()).late).toEqual([3]);
-    expect((await selectProgress(learner)).dates[kata]?.kind).toBe('late');
+    expect((await selectProgress(learner)).course.dates[kata]?.kind).toBe('submitted-late');
   });
 
   it('does not support a record that names the instructor who first accepted it', async () => {

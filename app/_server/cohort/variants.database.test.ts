@@ -77,9 +77,9 @@ test('failures at a variant mark a learner as stuck until they pass it or leave 
   expect((await marksAt(later(8 * 24 * 60)))[2]).toEqual(['inactive 7 days']);
 });
 
-test('a learner sees a variant’s date until a pass counts', async () => {
-  const dates = learners.map(async (learner) => (await selectProgress(learner, now)).dates[kata]?.kind);
-  expect(await Promise.all(dates)).toEqual([undefined, 'late', 'late']);
+test('a learner sees that a variant is late, even after a pass counts', async () => {
+  const dates = learners.map(async (learner) => (await selectProgress(learner, now)).course.dates[kata]?.kind);
+  expect(await Promise.all(dates)).toEqual(['submitted-late', 'late', 'late']);
 });
 
 test('the exports hold the variants, after every released column', async () => {
