@@ -49,6 +49,13 @@ export const changeDetails = {
   'zone-set': z.object({ from: z.string(), to: z.string() }),
   'dates-set': z.object({ kata: z.string(), opens: date, due: date }),
   'dates-removed': z.object({ kata: z.string() }),
+  'kata-set': z.object({ kata: z.string() }),
+  'kata-unset': z.object({ kata: z.string() }),
+  'kata-locked': z.object({ kata: z.string() }),
+  'kata-unlocked': z.object({ kata: z.string() }),
+  'points-set': z.object({ kata: z.string(), from: z.int(), to: z.int() }),
+  /** Empty for every language. */
+  'languages-set': z.object({ languages: z.array(z.string()) }),
   'extra-time-set': z.object({ percent: z.int(), minutes: z.int() }),
   'lateness-excused': z.object({ kata: z.string() }),
   'excuse-withdrawn': z.object({ kata: z.string() }),

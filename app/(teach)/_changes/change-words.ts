@@ -1,10 +1,12 @@
 /** Describes a change in a few words. Other columns say who made it and whom it affects. */
 import { findKata } from '../../../content/catalogue.ts';
 import { findIncident } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
+import { languageRecords, type Language } from '../../../contract/languages.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import type { ChangeOf } from '../../../records/change/changes.ts';
 import { extraWords } from '../../_server/extra-time/extra-time.ts';
 
+const languageName = (id: string): string => languageRecords[id as Language]?.name ?? id;
 const kataTitle = (slug: string): string => findKata(slug)?.title ?? slug;
 const incidentTitle = (slug: string): string => findIncident(slug)?.title ?? slug;
 
@@ -72,6 +74,18 @@ export function changeWords({ kind, detail }: ChangeOf): string {
       return `Set the dates for ${kataTitle(detail.kata)}: ${datesText(detail)}`;
     case 'dates-removed':
       return `Removed the dates for ${kataTitle(detail.kata)}`;
+    case 'kata-set':
+      return `Added ${kataTitle(detail.kata)} to the course`;
+    case 'kata-unset':
+      return `Took ${kataTitle(detail.kata)} out of the course`;
+    case 'kata-locked':
+      return `Locked ${kataTitle(detail.kata)} until it opens`;
+    case 'kata-unlocked':
+      return `Unlocked ${kataTitle(detail.kata)}`;
+    case 'points-set':
+      return `Changed ${kataTitle(detail.kata)} from ${counted(detail.from, 'point')} to ${counted(detail.to, 'point')}`;
+    case 'languages-set':
+      return `Set the languages that earn points: ${detail.languages.map(languageName).join(', ') || 'all'}`;
     case 'extra-time-set':
       return `Set extra time for future attempts: ${extraWords(detail) ?? 'none'}`;
     case 'lateness-excused':
