@@ -9,6 +9,7 @@ export const guides = {
   judge: 'The judge',
   reviewing: 'Reviewing',
   teaching: 'Teaching',
+  courses: 'Courses',
   accounts: 'Accounts',
   operating: 'Operating',
 } as const;
