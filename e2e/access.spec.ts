@@ -52,6 +52,7 @@ async function someWork(database: PrismaClient, owner: TestAccount, cohort: stri
     ['cohorts/[id]', `cohorts/${cohort}`],
     ['rules/[kata]/[rule]', 'rules/logical-clocks/merge-takes-maximum'],
     ['export/[file]', 'export/submissions.csv'],
+    ['incidents/[own]', 'incidents/new'],
     ['learners/[account]', `learners/${accountId}`],
     ['shared/[cohort]', `shared/${cohort}`],
     ['join/[code]', `join/${joinCode}`],

@@ -105,6 +105,8 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/cohorts/[id]': managersPage,
   '/cohorts/[id]/concepts': managersPage,
   '/cohorts/[id]/dates': managersPage,
+  '/cohorts/[id]/incidents': managersPage,
+  '/cohorts/[id]/incidents/[own]': managersPage,
   '/cohorts/[id]/learners/[account]': managersPage,
   '/cohorts/[id]/people': managersPage,
   'GET /cohorts/[id]/people/links.csv': download(managers),

@@ -43,6 +43,7 @@ export const bodyLimits: Readonly<Record<string, BodyLimit>> = {
   '/explanations/[kata]': workLimit,
   '/writings/[id]/again': workLimit,
   '/reviews/[id]': workLimit,
+  '/cohorts/[id]/incidents/[own]': workLimit,
   '/cohorts/[id]/people': rosterLimit,
 };
 

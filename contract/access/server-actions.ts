@@ -84,6 +84,9 @@ export const serverActions = {
 
   // What a cohort works on, when, and for how long: mayManageCohort (cohort/policy.ts).
   'assignment/setDatesByForm': formOf(managers),
+  'incident/chooseIncidents': doneBy(managers),
+  'incident/saveOwnIncident': doneBy(managers),
+  'incident/withdrawIncidentByForm': formOf(managers),
   'extra-time/setExtraTimeByForm': formOf(managers),
   'gradebook/setExcuseByForm': formOf(managers),
   'gradebook/checkGradebook': doneBy(managers),

@@ -56,6 +56,12 @@ export const changeDetails = {
   'points-set': z.object({ kata: z.string(), from: z.int(), to: z.int() }),
   /** Empty for every language. */
   'languages-set': z.object({ languages: z.array(z.string()) }),
+  /** `incidents` is empty for all. `titles` names the cohort's own by slug: only its managers read these rows. */
+  'incidents-chosen': z.object({ incidents: z.array(z.string()), titles: z.record(z.string(), z.string()) }),
+  'incident-added': z.object({ title: z.string() }),
+  'incident-edited': z.object({ title: z.string(), changed: z.array(z.enum(['title', 'url', 'text', 'key'])) }),
+  'incident-withdrawn': z.object({ title: z.string() }),
+  'incident-offered': z.object({ title: z.string() }),
   'extra-time-set': z.object({ percent: z.int(), minutes: z.int() }),
   'lateness-excused': z.object({ kata: z.string() }),
   'excuse-withdrawn': z.object({ kata: z.string() }),

@@ -1,14 +1,13 @@
 /** Describes a change in a few words. Other columns say who made it and whom it affects. */
 import { findKata } from '../../../content/catalogue.ts';
-import { findIncident } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
 import { languageRecords, type Language } from '../../../contract/languages.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import type { ChangeOf } from '../../../records/change/changes.ts';
 import { extraWords } from '../../_server/extra-time/extra-time.ts';
+import { incidentName, incidentTitle } from '../../_ui/prose/incident-name.ts';
 
 const languageName = (id: string): string => languageRecords[id as Language]?.name ?? id;
 const kataTitle = (slug: string): string => findKata(slug)?.title ?? slug;
-const incidentTitle = (slug: string): string => findIncident(slug)?.title ?? slug;
 
 export function changeWords({ kind, detail }: ChangeOf): string {
   switch (kind) {
@@ -86,6 +85,16 @@ export function changeWords({ kind, detail }: ChangeOf): string {
       return `Changed ${kataTitle(detail.kata)} from ${counted(detail.from, 'point')} to ${counted(detail.to, 'point')}`;
     case 'languages-set':
       return `Set the languages that earn points: ${detail.languages.map(languageName).join(', ') || 'all'}`;
+    case 'incidents-chosen':
+      return `Chose the incidents: ${detail.incidents.map((slug) => incidentName(slug, detail.titles)).join('; ') || 'all'}`;
+    case 'incident-added':
+      return `Added the incident “${detail.title}”`;
+    case 'incident-edited':
+      return `Edited the incident “${detail.title}”: ${detail.changed.join(', ').replace('url', 'link')}`;
+    case 'incident-withdrawn':
+      return `Withdrew the incident “${detail.title}”`;
+    case 'incident-offered':
+      return `Offered the incident “${detail.title}” again`;
     case 'extra-time-set':
       return `Set extra time for future attempts: ${extraWords(detail) ?? 'none'}`;
     case 'lateness-excused':

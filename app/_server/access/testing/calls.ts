@@ -18,6 +18,7 @@ import { findAppointeeByEmail } from '../../cohort/find-appointee.ts';
 import { database } from '../../database.ts';
 import * as extraTime from '../../extra-time/actions.ts';
 import * as gradebook from '../../gradebook/actions.ts';
+import * as incidents from '../../incident/actions.ts';
 import * as publication from '../../publication/actions.ts';
 import * as record from '../../record/actions.ts';
 import * as review from '../../review/actions.ts';
@@ -39,6 +40,7 @@ const post = (action: (state: FormState, data: FormData) => Promise<FormState>, 
   action(idle, form(fields));
 
 const incident = 'github-2018-10-21';
+const ownIncident = { title: 'Our outage', url: '', text: 'The queue stalled.', key: 'A slow detector.' };
 const solution = { kata: 'logical-clocks', language: 'typescript', source: 'export class Process {}' } as const;
 const somebodyNew = () => ({ name: 'Somebody', email: `${randomUUID()}@example.test`, password });
 const allMet = { 'one-vote': 'met', durable: 'met', majority: 'met' };
@@ -138,6 +140,12 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   'announcement/setNotice': ({ cohort: id }) => announcement.setNotice({ cohort: id, text: 'Ten minutes left.' }),
   'announcement/setRuleNote': ({ cohort: id }) =>
     announcement.setRuleNote({ cohort: id, kata: 'logical-clocks', rule: 'merge-takes-maximum', text: 'See slide 4.' }),
+  'incident/chooseIncidents': ({ cohort }) => incidents.chooseIncidents({ cohort, tick: [], untick: [incident] }),
+  'incident/saveOwnIncident': ({ cohort }) => incidents.saveOwnIncident({ cohort, edited: null, fields: ownIncident }),
+  async 'incident/withdrawIncidentByForm'({ cohort: cohortId }) {
+    const { id } = await database().ownIncident.create({ data: { cohortId, ...ownIncident, createdAt: new Date() } });
+    return post(incidents.withdrawIncidentByForm, { incident: id, withdrawn: 'yes' });
+  },
   'extra-time/setExtraTimeByForm': ({ cohort: id, owner }) =>
     post(extraTime.setExtraTimeByForm, { cohort: id, account: owner, percent: '25', minutes: '' }),
   'gradebook/setExcuseByForm': ({ cohort: id, owner }) =>

@@ -1,0 +1,56 @@
+/** The form for an instructor's own incident. The address holds its id, or `new`. */
+import type { Metadata } from 'next';
+import { notFound } from 'next/navigation';
+import { visibleText } from '../../../../../../content/words/visible-text.ts';
+import { selectManagedCohort } from '../../../../../_server/cohort/managed.ts';
+import { selectOptionalEdited } from '../../../../../_server/incident/select-own.ts';
+import { requireTeacher } from '../../../../../_server/review/teaching.ts';
+import { Link } from '../../../../../_ui/link.tsx';
+import { TopBar } from '../../../../../_ui/shell/top-bar.tsx';
+import { cohortTitle } from '../../../_cohort/cohort-title.ts';
+import { OwnForm } from '../_incidents/own-form.tsx';
+import { Withdrawal } from '../_incidents/withdrawal.tsx';
+
+interface OwnIncidentPageProps {
+  params: Promise<{ id: string; own: string }>;
+}
+
+const headingOf = (own: string): string => (own === 'new' ? 'Add an incident' : 'Edit incident');
+
+export async function generateMetadata({ params }: OwnIncidentPageProps): Promise<Metadata> {
+  const { id, own } = await params;
+  return cohortTitle(id, headingOf(own));
+}
+
+export default async function OwnIncidentPage({ params }: OwnIncidentPageProps) {
+  const [{ id, own }, actor] = await Promise.all([params, requireTeacher()]);
+  const [cohort, incident] = await Promise.all([selectManagedCohort(actor, id), selectOptionalEdited(actor, own)]);
+  if (cohort === null || (own !== 'new' && incident?.cohortId !== cohort.id)) notFound();
+  return (
+    <>
+      <TopBar person={actor} />
+      <main id="main" tabIndex={-1} className="page outline-none">
+        <div className="max-w-[48rem]">
+          <p className="text-13 wrap-anywhere text-ink-3">
+            <Link href={`/cohorts/${cohort.id}`}>
+              <bdi>{visibleText(cohort.name)}</bdi>
+            </Link>{' '}
+            · <Link href={`/cohorts/${cohort.id}/incidents`}>Incidents</Link>
+          </p>
+          <div className="mt-1 flex items-center gap-3">
+            <h1>{headingOf(own)}</h1>
+            <span role="status" className="grow">
+              {incident?.withdrawn && <span className="tag">Withdrawn</span>}
+            </span>
+            {incident && <Withdrawal id={incident.id} withdrawn={incident.withdrawn} />}
+          </div>
+          <p className="mt-1 max-w-[68ch] text-ink-2">
+            Only this cohort and the site’s operators see it. Everywhere else, including records of completion, it’s “an
+            incident set by the instructor”.
+          </p>
+          <OwnForm cohort={cohort.id} incident={incident} />
+        </div>
+      </main>
+    </>
+  );
+}

@@ -1,0 +1,31 @@
+'use server';
+/** The server actions with which instructors choose a cohort's incidents and add their own. */
+import { z } from 'zod';
+import type { FormState } from '../../../contract/form-state.ts';
+import { currentActor, requireActor } from '../account/session.ts';
+import { answerForm } from '../form-action.ts';
+import { missing } from '../refusal.ts';
+import { choose, type Chosen } from './choose.ts';
+import { saveOwn, type OwnSaved } from './save-own.ts';
+import { setWithdrawn } from './withdraw.ts';
+
+export async function chooseIncidents(given: unknown): Promise<Chosen> {
+  return choose(await currentActor(), given);
+}
+
+export async function saveOwnIncident(given: unknown): Promise<OwnSaved> {
+  return saveOwn(await currentActor(), given);
+}
+
+const withdrawalSchema = z.object({ incident: z.uuid(missing.incident), withdrawn: z.enum(['yes', 'no']) });
+
+export async function withdrawIncidentByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return answerForm(
+    {
+      schema: withdrawalSchema,
+      who: requireActor,
+      act: (actor, { incident, withdrawn }) => setWithdrawn(actor, incident, withdrawn === 'yes'),
+    },
+    data,
+  );
+}

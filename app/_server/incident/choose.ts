@@ -1,0 +1,48 @@
+/** Saves which incidents earn a cohort's points, and logs it. */
+import { z } from 'zod';
+import { offersEnough, tooFewTicked } from '../../../content/course/incident-choice.ts';
+import { fieldLimits } from '../../../content/katas/outage-postmortem/structure.ts';
+import { keepChange } from '../../../records/change/keep-change.ts';
+import type { Actor } from '../account/actor.ts';
+import { selectManagedCohort } from '../cohort/managed.ts';
+import { database } from '../database.ts';
+import { answerJson } from '../json-action.ts';
+import { missing, refused, type Refused } from '../refusal.ts';
+import { lockChoices } from './select-choice.ts';
+
+const slugs = z.array(z.string().max(fieldLimits.incident)).max(200);
+
+/** The page sends only what its user changed, so it cannot untick an incident that a colleague has just added. */
+const choiceSchema = z.object({ cohort: z.uuid(), tick: slugs, untick: slugs });
+
+export type Chosen = { kind: 'done' } | Refused;
+
+export const choose = (actor: Actor | null, given: unknown): Promise<Chosen> =>
+  answerJson(
+    {
+      schema: choiceSchema,
+      invalid: 'This page is out of date. Reload it and try again.',
+      find: { subject: (actor, { cohort }) => selectManagedCohort(actor, cohort), orSay: missing.cohort },
+      act: saveChoice,
+    },
+    actor,
+    given,
+  );
+
+const saveChoice = (actor: Actor, { cohort, tick, untick }: z.infer<typeof choiceSchema>): Promise<Chosen> =>
+  database().$transaction(async (transaction) => {
+    const choices = await lockChoices(transaction, cohort);
+    if (![...tick, ...untick].every((slug) => choices.some((choice) => choice.slug === slug)))
+      return refused(missing.incident);
+    const ticked = choices.filter(({ slug, ticked }) => (ticked || tick.includes(slug)) && !untick.includes(slug));
+    if (!offersEnough(ticked)) return refused(tooFewTicked);
+    if (choices.every((choice) => choice.ticked === ticked.includes(choice))) return { kind: 'done' };
+
+    // Storing "all" as an empty list includes the incidents that later versions bring.
+    const listed = ticked.length === choices.length ? [] : ticked;
+    const incidents = listed.map(({ slug }) => slug);
+    const titles = Object.fromEntries(listed.flatMap(({ slug, own }) => (own ? [[slug, own.title]] : [])));
+    await transaction.cohort.update({ where: { id: cohort }, data: { incidents } });
+    await keepChange(transaction, { kind: 'incidents-chosen', detail: { incidents, titles }, by: actor.id, cohort });
+    return { kind: 'done' };
+  });

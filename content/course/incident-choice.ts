@@ -1,0 +1,21 @@
+/** Which incidents earn a cohort's points. Pure. */
+
+/** The requirement asks for analyses of two different incidents. */
+const leastTicked = 2;
+
+/** One of the catalogue's incidents, or of the cohort's own. */
+export interface Choosable {
+  slug: string;
+  withdrawn: boolean;
+}
+
+/** `stored` is `Cohort.incidents`, where an empty list means all. */
+export const isTicked = (stored: readonly string[], slug: string): boolean =>
+  stored.length === 0 || stored.includes(slug);
+
+/** Whether a learner who starts today can still earn the points. */
+export const offersEnough = (ticked: readonly Choosable[]): boolean =>
+  ticked.filter(({ withdrawn }) => !withdrawn).length >= leastTicked;
+
+export const tooFewTicked =
+  'Tick at least two incidents that learners can start. They must analyse two different ones.';

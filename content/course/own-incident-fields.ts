@@ -1,0 +1,46 @@
+/** What an instructor types about an incident of their own. The form and the server check it alike. Pure. */
+import { z } from 'zod';
+import { wellFormed } from '../../contract/text/sanitise.ts';
+import { tooLong } from '../katas/outage-postmortem/findings.ts';
+import { visibleText } from '../words/visible-text.ts';
+
+/** In UTF-16 code units. The text's limit holds about 16,000 words, which nobody reads within an attempt. */
+export const ownFieldLimits = { title: 120, url: 2_000, text: 100_000, key: 10_000 } as const;
+
+/** Withdrawn incidents count too, because a cohort keeps them. */
+export const ownIncidentsMax = 50;
+
+/** An empty `url` or `text` means that there is none. */
+export type OwnIncidentFields = Record<keyof typeof ownFieldLimits, string>;
+
+const bounded = (name: string, limit: number) =>
+  z
+    .string()
+    .max(limit, { error: ({ input }) => tooLong(name, String(input).length, limit) })
+    .transform((text) => wellFormed(text, limit).replaceAll(/\r\n?/g, '\n').trim());
+
+const showsSomething = (text: string): boolean => visibleText(text).trim() !== '';
+
+/** Other schemes could run a script, and a user name could disguise the host or give away a password. */
+function isWebAddress(typed: string): boolean {
+  if (!/^https?:\/\/[^\s\p{C}\ufffd]+$/iu.test(typed) || !URL.canParse(typed)) return false;
+  const { username, password } = new URL(typed);
+  return username === '' && password === '';
+}
+
+export const ownIncidentFieldsSchema = z
+  .object({
+    title: bounded('The title', ownFieldLimits.title)
+      .transform((title) => title.replaceAll(/\s+/g, ' '))
+      .refine(showsSomething, 'Enter a title.'),
+    url: bounded('The link', ownFieldLimits.url).refine(
+      (url) => url === '' || isWebAddress(url),
+      'Enter a link that starts with https:// or http://, without spaces, a user name or a password.',
+    ),
+    text: bounded('The text', ownFieldLimits.text),
+    key: bounded('The key', ownFieldLimits.key).refine(showsSomething, 'Enter a key for the reviewers.'),
+  })
+  .refine(({ url, text }) => url !== '' || text !== '', {
+    path: ['url'],
+    error: 'Give learners a report to read: a link, the text, or both.',
+  });
