@@ -3,6 +3,7 @@ import { end } from '../app/_server/attempt/end.ts';
 import { makeCohort } from '../app/_server/cohort/cohorts.ts';
 import { joinCohort } from '../app/_server/cohort/members.ts';
 import { database } from '../app/_server/database.ts';
+import * as own from '../app/_server/incident/testing/own-incident.ts';
 import { selectOptionalWriting } from '../app/_server/review/queries.ts';
 import { listWaiting } from '../app/_server/review/waiting.ts';
 import { recordReview } from '../app/_server/review/record-review.ts';
@@ -10,7 +11,7 @@ import { selectStanding } from '../app/_server/standing/queries.ts';
 import { saved } from '../app/_server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '../app/_server/testing/database.ts';
 import { shortcomingsOf } from '../content/katas/outage-postmortem/shortcomings.ts';
-import { withClock } from '../records/clock.ts';
+import { now, withClock } from '../records/clock.ts';
 import { after, expireAt, startedAt, timed } from './testing/timed-attempts.ts';
 
 withServerDatabase();
@@ -66,6 +67,16 @@ it('in a cohort, 200 words wait for the instructor, and count as in time once ac
   const marks = Object.fromEntries([1, 2, 3, 4, 5, 6].map((line) => [`q${line}`, 'partly']));
   await recordReview(instructor, { writing: id, outcome: 'accepted', marks, remarks: [], reasons: '', seen: null });
   expect((await selectStanding(actor)).requirements[3]).toMatchObject({ have: 1 });
+});
+
+it('the deadline submits an analysis of an instructor’s own incident, even a withdrawn one', async () => {
+  const learner = await someActor();
+  const place = await own.someCohort(learner);
+  const { id, slug } = await own.added(place);
+  const attempt = await own.drafted(learner, slug);
+  await database().ownIncident.update({ where: { id }, data: { withdrawnAt: now() } });
+  await expireAt(after(now(), 61 * 60_000), attempt);
+  expect(await listWaiting(place.instructor)).toMatchObject([{ incident: slug }]);
 });
 
 it('a field over its limit is cut and marked, and the rest is reviewed', async () => {

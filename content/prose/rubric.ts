@@ -18,6 +18,8 @@ export interface Rubric {
   model: string;
   /** Common wrong claims. */
   traps: readonly string[];
+  /** Plain text: the key to an instructor's own incident, whose lines are general. Only its cohort gets it. */
+  instructorsKey?: string;
 }
 
 /** What a kata's rubric-key.ts exports: a rubric for each kind of prose that the kata asks for. */

@@ -3,6 +3,7 @@ import { findKata } from '../../../content/catalogue.ts';
 import { requireActor } from '../../_server/account/session.ts';
 import { listHistory } from '../../_server/attempt/history-page.ts';
 import { now } from '../../../records/clock.ts';
+import { selectIncidentTitles } from '../../_server/incident/titles.ts';
 import { buttonClass } from '../../_ui/button.tsx';
 import { EmptyRing } from '../../_ui/empty-ring.tsx';
 import { DayTable } from '../../_ui/history/day-table.tsx';
@@ -23,7 +24,9 @@ export default async function HistoryPage({ searchParams }: { searchParams: Prom
   // An invalid filter or cursor shows everything from the top.
   const kata = typeof query.kata === 'string' ? findKata(query.kata)?.slug : undefined;
   const after = typeof query.after === 'string' ? query.after : undefined;
-  const { entries, next, hidden } = await listHistory(await requireActor(), { kata, after });
+  const actor = await requireActor();
+  const { entries, next, hidden } = await listHistory(actor, { kata, after });
+  const titles = await selectIncidentTitles(actor);
   const at = now().getTime();
   return (
     <HistoryFrame kata={kata}>
@@ -42,7 +45,7 @@ export default async function HistoryPage({ searchParams }: { searchParams: Prom
           rows={entries.map((entry) => ({
             id: entry.kind === 'attempt' ? entry.attempt.id : entry.writing.id,
             at: entry.at.getTime(),
-            cells: <EntryCells entry={entry} now={at} />,
+            cells: <EntryCells entry={entry} titles={titles} now={at} />,
           }))}
         />
       )}

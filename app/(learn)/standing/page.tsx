@@ -1,5 +1,6 @@
 import type { Metadata } from 'next';
 import { requireActor } from '../../_server/account/session.ts';
+import { selectIncidentTitles } from '../../_server/incident/titles.ts';
 import { selectAccuracy } from '../../_server/spotting/queries.ts';
 import { selectStanding } from '../../_server/standing/queries.ts';
 import { Hashes } from './_standing/hashes.tsx';
@@ -12,12 +13,16 @@ export const metadata: Metadata = { title: 'Standing' };
 
 export default async function StandingPage() {
   const actor = await requireActor();
-  const [standing, accuracy] = await Promise.all([selectStanding(actor), selectAccuracy(actor)]);
+  const [standing, accuracy, titles] = await Promise.all([
+    selectStanding(actor),
+    selectAccuracy(actor),
+    selectIncidentTitles(actor),
+  ]);
   return (
     <StandingFrame aside={<StandingSide standing={standing} />}>
       <ol>
         {standing.requirements.map((one) => (
-          <RequirementSection key={one.requirement.number} standing={one} />
+          <RequirementSection key={one.requirement.number} standing={one} titles={titles} />
         ))}
       </ol>
       <SpottingSection accuracy={accuracy} />

@@ -6,6 +6,7 @@ import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
+import { readsWork } from '../incident/work-sight.ts';
 import { maySee } from '../submission/policy.ts';
 import { listHidings } from './hiding.ts';
 import { maySeeAttempt, maySeeOldWork } from './policy.ts';
@@ -23,9 +24,12 @@ const unknown: Sight = { kind: 'unknown' };
 /** `id` may be any string. An attempt that is not shared with the actor counts as unknown. */
 export async function sightOfAttempt(actor: Actor, id: string): Promise<Sight> {
   if (!idSchema.safeParse(id).success) return unknown;
-  const row = await database().attempt.findUnique({ where: { id }, select: { accountId: true, kata: true } });
+  const row = await database().attempt.findUnique({
+    where: { id },
+    select: { accountId: true, kata: true, incident: true },
+  });
   if (row === null) return unknown;
-  const seen = maySeeAttempt(actor, row, { shared: await seesWorkOf(actor, row.accountId) });
+  const seen = maySeeAttempt(actor, row, { shared: await readsWork(actor, row) });
   return seen.kind === 'denied' ? unknown : sightOf(actor, { ...row, attempt: id });
 }
 

@@ -8,8 +8,8 @@ import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
 import type { KataTexts } from '../../../content/kata-files/read-kata.ts';
 import type { Work } from '../../../contract/newest-draft.ts';
 import type { Actor } from '../account/actor.ts';
-import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
+import { readsWork } from '../incident/work-sight.ts';
 import { attemptDetail } from './detail.ts';
 import type { AttemptDetail } from './detail.ts';
 import { listHidings } from './hiding.ts';
@@ -38,7 +38,7 @@ export async function selectOptionalAttempt(actor: Actor, id: string): Promise<A
   if (!idSchema.safeParse(id).success) return null;
   const row = await database().attempt.findUnique({ where: { id } });
   if (row === null) return null;
-  const seen = maySeeAttempt(actor, row, { shared: await seesWorkOf(actor, row.accountId) });
+  const seen = maySeeAttempt(actor, row, { shared: await readsWork(actor, row) });
   if (seen.kind === 'denied') return null;
   const hidings = await listHidings(actor);
   return maySeeOldWork(hidings, { kata: row.kata, attempt: id }).kind === 'denied' ? null : attemptDetail(row);

@@ -2,13 +2,13 @@
 import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
 import type { Kata } from '../../../content/kata.ts';
-import { findIncident } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
 import { modes } from '../../../contract/attempt.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import { allowed, denied, type Decision } from '../../../records/decision.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
+import { mayAnalyse, selectOptionalShown } from '../incident/for-learner.ts';
 import { answerJson } from '../json-action.ts';
 import { missing, type Refused } from '../refusal.ts';
 import { lockNewest } from './current.ts';
@@ -39,7 +39,7 @@ export const start = (actor: Actor | null, given: unknown): Promise<Started> =>
       schema: startSchema,
       invalid: 'Invalid request to start an attempt.',
       find: { subject: (_actor, { kata }) => findKata(kata), orSay: missing.kata },
-      may: (_actor, input, kata) => mayStartWith(kata, input),
+      may: (actor, input, kata) => mayStartWith(actor, kata, input),
       limit: 'attempts',
       act: startOrResume,
     },
@@ -47,12 +47,12 @@ export const start = (actor: Actor | null, given: unknown): Promise<Started> =>
     given,
   );
 
-function mayStartWith(kata: Kata, { mode, incident }: Start): Decision {
+async function mayStartWith(actor: Actor, kata: Kata, { mode, incident }: Start): Promise<Decision> {
   const decision = mayStart(kata, mode);
   if (decision.kind === 'denied') return decision;
   if (kata.prose !== 'analysis') return incident === undefined ? allowed : denied('This kata has no incidents.');
   if (incident === undefined) return denied('Choose an incident first.');
-  return findIncident(incident) === undefined ? denied(missing.incident) : allowed;
+  return mayAnalyse(await selectOptionalShown(actor, incident));
 }
 
 async function startOrResume(actor: Actor, { mode, incident }: Start, kata: Kata): Promise<Started> {

@@ -28,11 +28,13 @@ export async function selectWork(
   // Practice continues from all earlier attempts, and never from a later one.
   const [first, last] = [attempt && mode !== 'practice' ? attempt.number : 0, attempt?.number ?? null];
   // One row per language, and one without a language for the prose. Of a draft and a submission from the same moment,
-  // the draft wins.
+  // the draft wins. Prose on an own incident stays out of attempts on other incidents, which more instructors can read.
   const rows = await database().$queryRaw<{ language: Language | null; text: Uint8Array<ArrayBuffer> }[]>`
     with among as (
       select id from "Attempt" where "accountId" = ${accountId}::uuid and kata = ${kata.slug}
-        and number between ${first}::int and coalesce(${last}::int, number))
+        and number between ${first}::int and coalesce(${last}::int, number)
+        and (incident is null or incident not like 'own-%'
+          or incident = (select incident from "Attempt" where id = ${attempt?.id ?? null}::uuid)))
     select language, text from (
       (select distinct on (language) language, source as text, at from (
           select language, source, "savedAt" as at, revision from "Draft" join among on among.id = "attemptId"

@@ -29,8 +29,8 @@ export async function checkQuotation(given: unknown): Promise<QuotationChecked> 
       schema: quotationSchema,
       // Each answer is only one word, but enough of them would reveal the text.
       limit: 'quotations',
-      act: async (_actor, { incident, quotation }) =>
-        ({ kind: 'checked', state: await verbatimOf(incident, quotation) }) as const,
+      act: async (actor, { incident, quotation }) =>
+        ({ kind: 'checked', state: await verbatimOf(actor, incident, quotation) }) as const,
     },
     await currentActor(),
     given,

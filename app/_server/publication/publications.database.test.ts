@@ -30,11 +30,11 @@ async function upload(body: string, { query = '', site = 'same-origin', incident
 }
 
 it('checks quotations once a file is uploaded, and marks them not checked before', async () => {
-  expect(await verbatimOf(slug, 'nobody knew why')).toBe('not-checked');
+  expect(await verbatimOf(await someActor(), slug, 'nobody knew why')).toBe('not-checked');
   const message = 'Stored “Report”, 104 words, for GitHub, October 21 post-incident analysis.';
   expect(await (await upload(page(filler), { query: 'confirmed=true' })).json()).toEqual({ kind: 'done', message });
-  expect(await verbatimOf(slug, 'nobody knew why')).toBe('held');
-  expect(await verbatimOf(slug, 'everybody knew why')).toBe('not-found');
+  expect(await verbatimOf(await someActor(), slug, 'nobody knew why')).toBe('held');
+  expect(await verbatimOf(await someActor(), slug, 'everybody knew why')).toBe('not-found');
   expect(await database().change.findMany()).toMatchObject([{ kind: 'text-imported', byName: 'Somebody' }]);
 });
 
@@ -54,12 +54,12 @@ it('undoes removals and imports in reverse order, with their authors and dates',
   const first = await row();
   await keep(reportOf(500, 'Second'));
   await removeText(database(), slug, null);
-  expect(await isStored(slug)).toBe(false);
+  expect(await isStored(await someActor(), slug)).toBe(false);
   expect(await undo()).toBe('Restored “Second”, 500 words.');
   await undo();
   expect(await row()).toEqual(first);
   await undo();
-  expect(await isStored(slug)).toBe(false);
+  expect(await isStored(await someActor(), slug)).toBe(false);
   expect(await undo()).toBe('There is nothing to undo for this incident.');
 });
 

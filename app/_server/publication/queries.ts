@@ -1,9 +1,12 @@
 /** Queries about publishers' texts. Only operators may read the texts themselves. */
 import { compareQuotation, type Verbatim } from '../../../content/katas/outage-postmortem/findings.ts';
 import { findIncident, incidents } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
+import { isOwnIncident } from '../../../content/katas/outage-postmortem/own-incident.ts';
+import { visibleText } from '../../../content/words/visible-text.ts';
 import { decodeText } from '../../../contract/text/codec.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
+import { selectOptionalOwnReport } from '../incident/select-own.ts';
 import type { WritingDetail } from '../review/queries.ts';
 import { mayManagePublications } from './policy.ts';
 import { selectOptionalText, type StoredText } from '../../../records/publication/stored-text.ts';
@@ -53,8 +56,10 @@ export async function selectOptionalPublication(actor: Actor, incident: string):
 }
 
 /** Whether quotations of this incident's report can be checked. */
-export const isStored = async (incident: string): Promise<boolean> =>
-  (await database().publisherText.count({ where: { incident } })) > 0;
+export const isStored = async (actor: Actor, incident: string): Promise<boolean> =>
+  isOwnIncident(incident)
+    ? Boolean((await selectOptionalOwnReport(actor, incident))?.text)
+    : (await database().publisherText.count({ where: { incident } })) > 0;
 
 /** Words in each stored report, by incident; null if an earlier version stored it. */
 export async function selectReportLengths(): Promise<Map<string, number | null>> {
@@ -62,21 +67,32 @@ export async function selectReportLengths(): Promise<Map<string, number | null>>
   return new Map(rows.map(({ incident, words }) => [incident, words]));
 }
 
-/** Whether a quotation appears in the publisher's text as currently stored. */
-export async function verbatimOf(incident: string, quotation: string): Promise<Verbatim> {
-  const row = await database().publisherText.findUnique({ where: { incident }, select: { text: true } });
-  return compareQuotation(quotation, row === null ? undefined : decodeText(row.text));
-}
+/** Whether a quotation appears in the report as currently stored. */
+export const verbatimOf = async (actor: Actor, incident: string, quotation: string): Promise<Verbatim> =>
+  compareQuotation(quotation, (await selectReport(actor, incident)).text);
 
 /**
  * Compares the quotation in a submitted text with the report as currently stored. Returns undefined if the text quotes
- * nothing. `report` says where it was published, and is null if the incident has left the catalogue.
+ * nothing. `report` says where to read it, and is null if the incident has left the catalogue or is hidden from the actor.
  */
-export async function quotedIn({
-  text,
-  incident,
-}: Pick<WritingDetail, 'text' | 'incident'>): Promise<{ state: Verbatim; report: string | null } | undefined> {
+export async function quotedIn(
+  actor: Actor,
+  { text, incident }: Pick<WritingDetail, 'text' | 'incident'>,
+): Promise<{ state: Verbatim; report: string | null } | undefined> {
   if (text.kind !== 'analysis' || incident === null || text.analysis.quotation.trim() === '') return undefined;
-  const state = await verbatimOf(incident, text.analysis.quotation);
-  return { state, report: findIncident(incident)?.url ?? null };
+  const report = await selectReport(actor, incident);
+  return { state: compareQuotation(text.analysis.quotation, report.text), report: report.address };
+}
+
+/** Outsiders get no text of an own incident to compare with, because each answer would confirm a guess. */
+async function selectReport(actor: Actor, incident: string): Promise<{ text?: string; address: string | null }> {
+  if (!isOwnIncident(incident)) {
+    const row = await database().publisherText.findUnique({ where: { incident }, select: { text: true } });
+    return { text: row === null ? undefined : decodeText(row.text), address: findIncident(incident)?.url ?? null };
+  }
+  const own = await selectOptionalOwnReport(actor, incident);
+  if (!own?.text) return { address: own?.url ?? null };
+  // A learner may copy from the original, or from our page, which spells out invisible characters.
+  const text = [...new Set([own.text, visibleText(own.text)])].join('\n');
+  return { text, address: `/katas/outage-postmortem/${incident}` };
 }

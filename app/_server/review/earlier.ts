@@ -1,8 +1,8 @@
 /** The earlier versions of a writing that answers a return. */
 import { decodeWriting } from '../../../records/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';
-import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
+import { readsWork } from '../incident/work-sight.ts';
 import { maySeeWriting } from './policy.ts';
 import { detailsOf, withReviews } from './queries.ts';
 import type { ReviewDetail, WritingDetail } from './queries.ts';
@@ -17,7 +17,7 @@ export async function listEarlierVersions(actor: Actor, { id }: Pick<WritingDeta
   if (writing === null) return [];
   const { accountId, kind, kata, incident, attemptId, createdAt } = writing;
   const { instructs } = await standpointOf(actor, writing);
-  const shared = await seesWorkOf(actor, accountId);
+  const shared = await readsWork(actor, writing);
   if (maySeeWriting(actor, writing, { instructs, shared }).kind === 'denied') return [];
   const rows = await database().writing.findMany({
     where: { accountId, kind, kata, incident, attemptId, createdAt: { lt: createdAt } },

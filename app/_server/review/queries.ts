@@ -1,5 +1,6 @@
 /** Queries about writings and their reviews, for pages. They treat forbidden work as if it did not exist. */
 import { z } from 'zod';
+import { isOwnIncident } from '../../../content/katas/outage-postmortem/own-incident.ts';
 import type { Marks, Rubric } from '../../../content/prose/rubric.ts';
 import { marksSchema } from '../../../content/prose/rubric.ts';
 import { needsInstructor } from '../../../content/standing/cohort-count.ts';
@@ -10,6 +11,8 @@ import { listHidings } from '../attempt/hiding.ts';
 import type { Hiding } from '../attempt/policy.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
+import { managesIncident, selectOptionalOwnKey } from '../incident/select-own.ts';
+import { readsWork } from '../incident/work-sight.ts';
 import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
 import { rubricOf } from '../../../records/writing/rubric-of.ts';
 import { standpointOf } from './standpoint.ts';
@@ -95,7 +98,7 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
     include: { ...withReviews, account: { select: { name: true } }, attempt: true },
   });
   if (row === null) return null;
-  const standpoint = { ...(await standpointOf(actor, row)), shared: await seesWorkOf(actor, row.accountId) };
+  const standpoint = { ...(await standpointOf(actor, row)), shared: await readsWork(actor, row) };
   if (maySeeWriting(actor, row, standpoint).kind === 'denied') return null;
   if (row.accountId === actor.id && isHidden(row, await listHidings(actor))) return null;
   const reviews = detailsOf(row);
@@ -136,7 +139,7 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
       mode: attempt.mode,
     },
     reviews,
-    rubric: allowedTo(maySeeKey(actor, judged, standpoint)) ? rubricOf(row) : null,
+    rubric: allowedTo(maySeeKey(actor, judged, standpoint)) ? await selectRubric(actor, row) : null,
     may: {
       review: allowedTo(mayReview(actor, judged, standpoint)) && follower === null,
       selfAssess: allowedTo(maySelfAssess(actor, judged, standpoint)),
@@ -150,6 +153,12 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
     writerSawKey: selfAssessments > 0,
     followedBy: follower?.id ?? null,
   };
+}
+
+/** Adds the key to an own incident, unless the actor is outside its cohort. */
+async function selectRubric(actor: Actor, writing: Pick<WritingRow, 'kind' | 'kata' | 'incident'>): Promise<Rubric> {
+  const instructorsKey = await selectOptionalOwnKey(actor, writing.incident);
+  return { ...rubricOf(writing), ...(instructorsKey !== null && { instructorsKey }) };
 }
 
 /**
@@ -174,7 +183,13 @@ export async function listWritings(
     include: withReviews,
   });
   const hidings = await listHidings(actor);
-  const seen = rows.filter((row) => !isHidden(row, hidings));
+  // A row holds its reviewer's reasons, which may retell an own incident.
+  const readable = await Promise.all(
+    rows.map(
+      async ({ incident }) => owner === actor.id || !isOwnIncident(incident) || managesIncident(actor, incident),
+    ),
+  );
+  const seen = rows.filter((row, index) => readable[index] && !isHidden(row, hidings));
   return seen.map(({ id, kind, kata, incident, attemptId, words, createdAt, complete, ...row }) => ({
     id,
     kind,

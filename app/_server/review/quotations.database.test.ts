@@ -36,7 +36,8 @@ async function handedIn(actor: Actor): Promise<string> {
   return ended.writing;
 }
 
-const quoted = async (actor: Actor, id: string) => (await quotedIn((await selectOptionalWriting(actor, id))!))?.state;
+const quoted = async (actor: Actor, id: string) =>
+  (await quotedIn(actor, (await selectOptionalWriting(actor, id))!))?.state;
 
 it('an analysis is accepted even if the stored report lacks its quotation, and the reviewer is told', async () => {
   await store(filler);

@@ -1,4 +1,5 @@
 /** How two people are related through open cohorts. */
+import { ownIdOf } from '../../../content/katas/outage-postmortem/own-incident.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
@@ -54,10 +55,12 @@ export async function cohortBetween(
   return membership?.cohortId;
 }
 
-/** The open cohorts whose instructors review a text. */
+/** The open cohorts whose instructors review a text. Only the cohort that set an own incident has its key. */
 async function listCohortsOf(writing: Judged, from: Source): Promise<{ cohortId: string }[]> {
+  const id = ownIdOf(writing.incident);
+  const cohort = { ...inOpenCohort.cohort, ...(id !== null && { ownIncidents: { some: { id } } }) };
   const memberships = await from.membership.findMany({
-    where: { accountId: writing.accountId, role: 'learner', ...inOpenCohort },
+    where: { accountId: writing.accountId, role: 'learner', cohort },
     select: { cohortId: true, joinedAt: true, leftAt: true },
   });
   return memberships.filter((membership) => isOfCohort(membership, writing));

@@ -3,6 +3,7 @@
  * never reads a source or a trace.
  */
 import { readRules, type RuleWords } from '../../../content/kata-files/read-rules.ts';
+import { isOwnIncident } from '../../../content/katas/outage-postmortem/own-incident.ts';
 import type {
   AttemptRecord,
   Reviewer,
@@ -47,7 +48,12 @@ export async function listRecords(
     : {};
   const byId = new Map(attempts.map(({ record }) => [record.id, record]));
   const inCohort = (row: WritingRow): boolean =>
-    memberships.some((membership) => membership.accountId === row.accountId && isOfCohort(membership, row));
+    memberships.some(
+      (membership) =>
+        membership.accountId === row.accountId &&
+        isOfCohort(membership, row) &&
+        (!isOwnIncident(row.incident) || membership.cohortId === row.setBy),
+    );
   return new Map(
     ids.map((id) => {
       const own = attempts.filter(({ accountId }) => accountId === id).map(({ record }) => record);
@@ -136,6 +142,8 @@ function submissionRecord(
 type WritingRow = Omit<Writing, 'by' | 'text'> & {
   /** Null unless it is an explanation, which is one sentence. */
   text: Uint8Array | null;
+  /** The cohort whose own incident it analyses, and which alone reviews it. */
+  setBy: string | null;
   reviews: (Omit<ReviewRecord, 'at'> & { at: string })[];
 };
 
@@ -143,6 +151,7 @@ const readWritings = (ids: readonly string[]): Promise<WritingRow[]> =>
   database().$queryRaw<WritingRow[]>`
     select id, "accountId", kind::text, kata, incident, "attemptId", words, complete, "createdAt",
       case when kind = 'explanation' then text end as text,
+      case when incident like 'own-%' then (select "cohortId" from "OwnIncident" own where 'own-' || own.id = w.incident) end as "setBy",
       (select coalesce(json_agg(json_build_object('id', r.id, 'outcome', outcome, 'selfAssessed', "selfAssessed",
           'reasons', reasons, 'by', name, 'at', r."createdAt") order by r."createdAt", r.id), '[]')
         from "Review" r join "Account" on "Account".id = "reviewerId" where "writingId" = w.id) as reviews
@@ -198,5 +207,5 @@ const assessed = ({ at, selfAssessed, by: name }: ReviewRecord): { at: Date; by:
 const readMemberships = (ids: readonly string[]) =>
   database().membership.findMany({
     where: { accountId: { in: [...ids] }, role: 'learner', cohort: { archivedAt: null } },
-    select: { accountId: true, joinedAt: true, leftAt: true },
+    select: { accountId: true, cohortId: true, joinedAt: true, leftAt: true },
   });

@@ -3,6 +3,7 @@
 import { Check, CircleDashed, Circle } from 'lucide-react';
 import { useId, type ReactNode } from 'react';
 import type { Mark, Marks, Rubric } from '../../../content/prose/rubric.ts';
+import { visibleText } from '../../../content/words/visible-text.ts';
 import { Status, type Tone } from '../status.tsx';
 import { markNames, markOrder } from './marks.ts';
 import { ProseText } from './prose-text.tsx';
@@ -25,6 +26,12 @@ export function RubricMarks(props: RubricMarksProps) {
   const { rubric, marks, onMark, disabled = false, current = null, onCurrent, below } = props;
   return (
     <>
+      {rubric.instructorsKey !== undefined && (
+        <details open className="mb-4 border-b border-line pb-3">
+          <summary className="text-13 font-medium">The instructor’s key</summary>
+          <p className="rubric-line as-typed mt-2">{visibleText(rubric.instructorsKey)}</p>
+        </details>
+      )}
       <ol className="rubric">
         {rubric.lines.map((line, index) => (
           <li

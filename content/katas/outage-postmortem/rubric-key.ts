@@ -1,6 +1,7 @@
 import type { Rubric, RubricLine, Rubrics } from '../../prose/rubric.ts';
 import type { Key } from './key.ts';
 import { keyOf } from './keys/keys.ts';
+import { isOwnIncident } from './own-incident.ts';
 
 const explanation: Rubric = {
   lines: [
@@ -32,7 +33,43 @@ const lineOf = ({ answer, lookFor, acceptable = [] }: Key['questions'][number], 
   lookFor: [...lookFor, ...acceptable.map((other) => `Also acceptable: ${other}`)],
 });
 
+/**
+ * What the questions' guidance asks of any analysis. It says nothing about the incident, so a learner who has left its
+ * cohort can still assess their work.
+ */
+const ofOwnIncident: Rubric = {
+  lines: [
+    {
+      text: 'It names the fallacy that the design relied on, and the quotation supports it.',
+      lookFor: ['one of the eight, or an argued “none”', 'why this line shows it'],
+    },
+    {
+      text: 'It says which failures the design expected, and how the real one differed.',
+      lookFor: ['the assumption and the failure, kept apart', 'a figure from the report'],
+    },
+    {
+      text: 'It says whether clocks, durations or the order of events mattered, and how.',
+      lookFor: ['which of the three it means', 'a reason, even for a no'],
+    },
+    {
+      text: 'It names the failure detector that mattered most, and judges it.',
+      lookFor: ['what it concluded, when, and who acted on it', 'a figure that backs the judgement'],
+    },
+    {
+      text: 'It says whether parties had to agree on a value or a leader, and whether they did.',
+      lookFor: ['safety and progress, kept apart', 'who decided instead, if there was no such mechanism'],
+    },
+    {
+      text: 'It turns two or more concepts into steps of a runbook.',
+      lookFor: ['who does what, and when', 'only steps that would have changed this outage'],
+    },
+  ].map((line, index) => ({ id: `q${index + 1}`, ...line })),
+  model: '',
+  traps: [],
+};
+
 function analysis(incident: string): Rubric | undefined {
+  if (isOwnIncident(incident)) return ofOwnIncident;
   const key = keyOf(incident);
   return key && { lines: key.questions.map(lineOf), model: '', traps: key.traps };
 }

@@ -6,10 +6,13 @@ import { sightOfAttempt } from '../../../_server/attempt/history-sight.ts';
 import { selectOptionalTimeline } from '../../../_server/attempt/timeline.ts';
 import { now } from '../../../../records/clock.ts';
 import { selectWorkOwner } from '../../../_server/cohort/sharing.ts';
+import { selectIncidentTitles } from '../../../_server/incident/titles.ts';
+import { isWithheld } from '../../../_server/incident/work-sight.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { compareLines } from '../../../_ui/editor/line-difference.ts';
 import { Timeline } from '../../../_ui/history/timeline.tsx';
 import { Link } from '../../../_ui/link.tsx';
+import { Withheld, withheldTitle } from '../../../_ui/prose/withheld.tsx';
 import { AttemptHead } from '../_history/attempt-head.tsx';
 import { attemptTitle } from '../_history/attempt-title.ts';
 import { HistoryPageFrame } from '../_history/page-frame.tsx';
@@ -25,7 +28,8 @@ interface AttemptPageProps {
 const cellsMax = 250_000;
 
 export async function generateMetadata({ params }: AttemptPageProps): Promise<Metadata> {
-  return attemptTitle((await params).id);
+  const { id } = await params;
+  return (await isWithheld(await requireActor(), { attempt: id })) ? withheldTitle : attemptTitle(id);
 }
 
 export default async function AttemptPage({ params, searchParams }: AttemptPageProps) {
@@ -36,13 +40,14 @@ export default async function AttemptPage({ params, searchParams }: AttemptPageP
     before: momentOf(query.before),
     measure: (before, after) => compareLines(before, after, cellsMax),
   });
+  if (timeline === null && (await isWithheld(actor, { attempt: id }))) return <Withheld />;
   if (timeline === null) notFound();
   const learner = await selectWorkOwner(actor, timeline.owner);
   const at = now().getTime();
   const title = findKata(timeline.kata)?.title ?? timeline.kata;
   return (
     <HistoryPageFrame crumbs={[{ title: `${title}, attempt ${timeline.number}` }]} learner={learner}>
-      <AttemptHead timeline={timeline} now={at} own={learner === null} />
+      <AttemptHead timeline={timeline} titles={await selectIncidentTitles(actor)} now={at} own={learner === null} />
       {timeline.earlier && (
         <p className="mt-6 text-13">
           <Link className={buttonClass()} href={`/attempts/${id}?before=${timeline.earlier.getTime()}`}>

@@ -1,6 +1,6 @@
 /** The attempt's summary and outcome, above its timeline. */
 import { findKata } from '../../../../content/catalogue.ts';
-import { findIncident } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
+import type { IncidentTitles } from '../../../../content/katas/outage-postmortem/own-incident.ts';
 import type { Timeline } from '../../../_server/attempt/timeline.ts';
 import { modeNames } from '../../../_ui/attempt/mode-words.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
@@ -9,9 +9,17 @@ import { Fact } from '../../../_ui/history/fact.tsx';
 import { spanText } from '../../../_ui/history/time-words.ts';
 import { Link } from '../../../_ui/link.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
+import { incidentTitle } from '../../../_ui/prose/incident-name.ts';
 
-/** `own`: the attempt is the reader's, who may continue it. */
-export function AttemptHead({ timeline, now, own }: { timeline: Timeline; now: number; own: boolean }) {
+interface AttemptHeadProps {
+  timeline: Timeline;
+  titles: IncidentTitles;
+  now: number;
+  /** The attempt is the reader's, who may continue it. */
+  own: boolean;
+}
+
+export function AttemptHead({ timeline, titles, now, own }: AttemptHeadProps) {
   const {
     kata: slug,
     incident,
@@ -39,7 +47,7 @@ export function AttemptHead({ timeline, now, own }: { timeline: Timeline; now: n
           outcome={outcomeOf({ mode, state, passed: pass, submissions, last, prose: kata?.languages.length === 0 })}
         />
       </div>
-      {incident && <p className="text-ink-2">{findIncident(incident)?.title ?? incident}</p>}
+      {incident && <p className="wrap-anywhere text-ink-2">{incidentTitle(incident, titles)}</p>}
       {passed?.covers && <p className="text-ink-2">{passed.covers}.</p>}
       <dl className="facts mt-4">
         <Fact name="Mode">{modeNames[mode]}</Fact>

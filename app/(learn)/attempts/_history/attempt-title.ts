@@ -2,6 +2,7 @@ import type { Metadata } from 'next';
 import { findKata } from '../../../../content/catalogue.ts';
 import { requireActor } from '../../../_server/account/session.ts';
 import { selectAttemptSubject } from '../../../_server/attempt/attempt-subject.ts';
+import { selectIncidentTitles } from '../../../_server/incident/titles.ts';
 import { incidentName } from '../../../_ui/prose/incident-name.ts';
 import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
 
@@ -10,10 +11,12 @@ import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
  * learner's name too.
  */
 export async function attemptTitle(id: string, page?: string): Promise<Metadata> {
-  const subject = await selectAttemptSubject(await requireActor(), id);
+  const actor = await requireActor();
+  const subject = await selectAttemptSubject(actor, id);
   if (subject.kind === 'unknown') return notFoundTitle;
   const kata = findKata(subject.kata)?.title ?? subject.kata;
   if (subject.kind === 'hidden') return titled('Hidden work', kata);
   const { learner, number, incident } = subject;
-  return titled(page, learner, `Attempt ${number}`, incident === null ? kata : incidentName(incident));
+  const about = incident === null ? kata : incidentName(incident, await selectIncidentTitles(actor));
+  return titled(page, learner, `Attempt ${number}`, about);
 }

@@ -1,7 +1,7 @@
 /** The cells of a history row: outcome, name, mode and figures. */
 import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
 import { findKata } from '../../../../content/catalogue.ts';
-import { findIncident } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
+import type { IncidentTitles } from '../../../../content/katas/outage-postmortem/own-incident.ts';
 import { partOnly } from '../../../../content/words/part.ts';
 import { languageRecords } from '../../../../contract/languages.ts';
 import { counted } from '../../../../contract/text/counted.ts';
@@ -11,6 +11,7 @@ import { modeNames } from '../../../_ui/attempt/mode-words.ts';
 import { AttemptOutcomeStatus, outcomeOf } from '../../../_ui/history/attempt-outcome.tsx';
 import { spanText } from '../../../_ui/history/time-words.ts';
 import { Link } from '../../../_ui/link.tsx';
+import { incidentTitle } from '../../../_ui/prose/incident-name.ts';
 import { Status, type StatusProps } from '../../../_ui/status.tsx';
 
 export const heads = [
@@ -22,15 +23,15 @@ export const heads = [
   { name: 'Time used', figures: true },
 ];
 
-export function EntryCells({ entry, now }: { entry: HistoryEntry; now: number }) {
+export function EntryCells({ entry, titles, now }: { entry: HistoryEntry; titles: IncidentTitles; now: number }) {
   return entry.kind === 'attempt' ? (
-    <AttemptCells attempt={entry.attempt} now={now} />
+    <AttemptCells attempt={entry.attempt} titles={titles} now={now} />
   ) : (
-    <WritingCells writing={entry.writing} toAssess={entry.toAssess} />
+    <WritingCells writing={entry.writing} titles={titles} toAssess={entry.toAssess} />
   );
 }
 
-function AttemptCells({ attempt, now }: { attempt: AttemptRow; now: number }) {
+function AttemptCells({ attempt, titles, now }: { attempt: AttemptRow; titles: IncidentTitles; now: number }) {
   const { id, kata, incident, mode, number, language, hintsOpened, submissions, state, passed, outcome } = attempt;
   const prose = findKata(kata)?.languages.length === 0;
   const pass = passed && { inTime: passed.inTime, whole: passed.part === null };
@@ -52,7 +53,7 @@ function AttemptCells({ attempt, now }: { attempt: AttemptRow; now: number }) {
         <Link href={`/attempts/${id}`}>
           {findKata(kata)?.title ?? kata}, attempt {number}
         </Link>
-        {incident && <span className="block text-12 text-ink-3">{findIncident(incident)?.title ?? incident}</span>}
+        {incident && <span className="block text-12 wrap-anywhere text-ink-3">{incidentTitle(incident, titles)}</span>}
       </th>
       <td className="text-ink-2">{how.filter(Boolean).join(', ')}</td>
       <td className="num" data-label="Hints">
@@ -99,9 +100,11 @@ const writingNames: Record<Writing['kind'], string> = {
 
 function WritingCells({
   writing: { id, kind, kata, incident, state, words },
+  titles,
   toAssess,
 }: {
   writing: Writing;
+  titles: IncidentTitles;
   toAssess: boolean;
 }) {
   const { tone, glyph, word } = writingStates[state.kind];
@@ -116,7 +119,7 @@ function WritingCells({
         <Link href={`/writings/${id}`}>
           {findKata(kata)?.title ?? kata}, {writingNames[kind]}
         </Link>
-        {incident && <span className="block text-12 text-ink-3">{findIncident(incident)?.title ?? incident}</span>}
+        {incident && <span className="block text-12 wrap-anywhere text-ink-3">{incidentTitle(incident, titles)}</span>}
       </th>
       <td className="text-ink-2">Prose, {counted(words, 'word')}</td>
       <td />

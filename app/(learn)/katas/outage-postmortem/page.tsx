@@ -6,22 +6,21 @@ import { incidents } from '../../../../content/katas/outage-postmortem/incidents
 import { readKataTexts } from '../../../../content/kata-files/read-kata.ts';
 import { requireActor } from '../../../_server/account/session.ts';
 import { selectOpenAttempt } from '../../../_server/attempt/queries.ts';
+import { listOffers } from '../../../_server/incident/for-learner.ts';
+import { selectIncidentTitles } from '../../../_server/incident/titles.ts';
 import { selectReportLengths } from '../../../_server/publication/queries.ts';
 import { listWritings } from '../../../_server/review/queries.ts';
 import { Link } from '../../../_ui/link.tsx';
-import { dayOf } from '../../../_ui/prose/incident-name.ts';
+import { dayOf, incidentName } from '../../../_ui/prose/incident-name.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
 import { Prompt } from '../[slug]/prompt.tsx';
 import { howFar } from './_choose/how-far.ts';
+import { incidentGroups } from './_choose/incident-groups.ts';
 import { IncidentList } from './_choose/incident-list.tsx';
-import { incidentRow } from './_choose/incident-rows.ts';
+import { incidentRow, ownRow } from './_choose/incident-rows.ts';
 import { OpenAnalysis } from './_choose/open-analysis.tsx';
 
 const slug = 'outage-postmortem';
-/** The catalogue lists this many well-known incidents first. */
-const wellKnown = 8;
-/** Each report tells one story from start to end, and the two are enough for the requirement. */
-const forBeginners = ['aws-s3-2017-02-28', 'github-2018-10-21'];
 
 export const metadata: Metadata = { title: findKata(slug)?.title };
 
@@ -29,21 +28,25 @@ export default async function ChoosePage() {
   const kata = findKata(slug);
   if (kata?.status !== 'open') notFound();
   const actor = await requireActor();
-  const [{ prompt }, attempt, writings, lengths] = await Promise.all([
+  const [{ prompt }, attempt, writings, lengths, offers, titles] = await Promise.all([
     readKataTexts(slug),
     selectOpenAttempt(actor, slug),
     listWritings(actor, { kind: 'analysis' }),
     selectReportLengths(),
+    listOffers(actor),
+    selectIncidentTitles(actor),
   ]);
   const open = attempt?.state.kind === 'open' ? attempt : null;
+  const farOf = (incident: string) => howFar(incident, writings, open?.incident ?? null);
   const rows = incidents.map((incident) =>
-    incidentRow(
-      incident,
-      dayOf(incident),
-      howFar(incident.slug, writings, open?.incident ?? null),
-      lengths.get(incident.slug) ?? null,
-    ),
+    incidentRow(incident, dayOf(incident), farOf(incident.slug), lengths.get(incident.slug) ?? null),
   );
+  const cohorts = offers.map(({ own, ...cohort }) => ({
+    ...cohort,
+    own: own
+      .filter((one) => !one.withdrawn || farOf(one.slug).kind !== 'none')
+      .map((one) => ownRow(one, incidentName(one.slug, titles), farOf(one.slug))),
+  }));
   return (
     <>
       <TopBar person={actor} />
@@ -55,14 +58,8 @@ export default async function ChoosePage() {
             Two accepted analyses of different incidents count towards requirement 4, and a{' '}
             <Link href={`/explanations/${slug}`}>one-sentence explanation</Link> counts towards requirement&nbsp;5.
           </p>
-          {open && <OpenAnalysis attempt={open} />}
-          <IncidentList
-            groups={[
-              { title: 'Start here', rows: rows.filter((row) => forBeginners.includes(row.slug)) },
-              { title: 'Well known', rows: rows.slice(0, wellKnown).filter((row) => !forBeginners.includes(row.slug)) },
-              { title: 'Lesser known', rows: rows.slice(wellKnown) },
-            ]}
-          />
+          {open && <OpenAnalysis attempt={open} titles={titles} />}
+          <IncidentList groups={incidentGroups(rows, cohorts)} />
         </div>
         <aside className="min-w-0" aria-label="Task">
           <Prompt text={prompt} />

@@ -2,7 +2,7 @@
 import { Check, Circle, CircleSlash, Hourglass, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { findKata } from '../../../../content/catalogue.ts';
-import { findIncident } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
+import type { IncidentTitles } from '../../../../content/katas/outage-postmortem/own-incident.ts';
 import {
   awaitsWriter,
   type AnalysisEvidence,
@@ -18,16 +18,17 @@ import { languageRecords } from '../../../../contract/languages.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
 import { Link } from '../../../_ui/link.tsx';
 import { Moment } from '../../../_ui/moment.tsx';
+import { incidentName } from '../../../_ui/prose/incident-name.ts';
 import { WithCode } from '../../../_ui/prose/with-code.tsx';
 import { reasonWords, reviewWords } from '../../../_ui/standing/counting-words.ts';
 import { OutcomeStatus, Status } from '../../../_ui/status.tsx';
 
-export function EvidenceRow({ evidence }: { evidence: Evidence }) {
+export function EvidenceRow({ evidence, titles }: { evidence: Evidence; titles: IncidentTitles }) {
   switch (evidence.kind) {
     case 'attempt':
       return <AttemptRow evidence={evidence} />;
     case 'analysis':
-      return <AnalysisRow evidence={evidence} />;
+      return <AnalysisRow evidence={evidence} titles={titles} />;
     case 'explanation':
       return <ExplanationRow evidence={evidence} />;
   }
@@ -92,7 +93,7 @@ const TimeUsed = ({ ms }: { ms: number }): ReactNode => (
   </>
 );
 
-function AnalysisRow({ evidence }: { evidence: AnalysisEvidence }) {
+function AnalysisRow({ evidence, titles }: { evidence: AnalysisEvidence; titles: IncidentTitles }) {
   const { writing, counting, usedMs, incident } = evidence;
   const judged = counting.kind === 'does-not-count' && counting.why !== 'returned';
   return (
@@ -101,7 +102,9 @@ function AnalysisRow({ evidence }: { evidence: AnalysisEvidence }) {
         <CountingStatus counting={counting} />
       </td>
       <td>
-        <Link href={`/writings/${writing.id}`}>{incidentName(incident)}</Link>
+        <Link href={`/writings/${writing.id}`} className="wrap-anywhere">
+          {incidentName(incident, titles)}
+        </Link>
       </td>
       <td className="detail">
         {judged ? (
@@ -118,13 +121,6 @@ function AnalysisRow({ evidence }: { evidence: AnalysisEvidence }) {
       <td className="more text-12 text-ink-3">{writing.words} words</td>
     </tr>
   );
-}
-
-function incidentName(slug: string): string {
-  const incident = findIncident(slug);
-  if (!incident) return slug;
-  const day = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'UTC' }).format(new Date(incident.began));
-  return `${incident.publisher}, ${day}`;
 }
 
 function ExplanationRow({ evidence }: { evidence: ExplanationEvidence }) {

@@ -1,4 +1,5 @@
 /** One requirement: its sentence, the work still missing, and its evidence. */
+import type { IncidentTitles } from '../../../../content/katas/outage-postmortem/own-incident.ts';
 import type { Evidence, RequirementStanding } from '../../../../content/standing/standing.ts';
 import { LedgerHead } from '../../../_ui/ledger-head.tsx';
 import { Link } from '../../../_ui/link.tsx';
@@ -8,7 +9,7 @@ import { EvidenceRow } from './evidence-row.tsx';
 /** A few uncounted entries are enough here, because the history lists them all. */
 const shownUncountedMax = 4;
 
-export function RequirementSection({ standing }: { standing: RequirementStanding }) {
+export function RequirementSection({ standing, titles }: { standing: RequirementStanding; titles: IncidentTitles }) {
   const { requirement, evidence, missing } = standing;
   const { shown, left } = shorten(evidence);
   const id = `requirement-${requirement.number}`;
@@ -41,7 +42,7 @@ export function RequirementSection({ standing }: { standing: RequirementStanding
             />
             <tbody>
               {shown.map((one) => (
-                <EvidenceRow key={keyOf(one)} evidence={one} />
+                <EvidenceRow key={keyOf(one)} evidence={one} titles={titles} />
               ))}
             </tbody>
           </table>

@@ -2,12 +2,15 @@
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { requireActor } from '../../../_server/account/session.ts';
+import { selectIncidentTitles } from '../../../_server/incident/titles.ts';
+import { isWithheld } from '../../../_server/incident/work-sight.ts';
 import { quotedIn } from '../../../_server/publication/queries.ts';
 import { submitSelfAssessment } from '../../../_server/review/actions.ts';
 import { selectOptionalLeisureDraft } from '../../../_server/review/leisure-drafts.ts';
 import { selectOptionalWriting, type WritingDetail } from '../../../_server/review/queries.ts';
 import { selectNextStep } from '../../../_server/standing/progress.ts';
 import { proseDraft } from '../../../_ui/draft/prose-language.ts';
+import { Withheld, withheldTitle } from '../../../_ui/prose/withheld.tsx';
 import { writingName } from '../../../_ui/prose/writing-names.ts';
 import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
@@ -19,16 +22,25 @@ interface WritingPageProps {
 }
 
 export async function generateMetadata({ params }: WritingPageProps): Promise<Metadata> {
-  const writing = await selectOptionalWriting(await requireActor(), (await params).id);
-  return writing ? titled(writingName(writing)) : notFoundTitle;
+  const [{ id }, actor] = await Promise.all([params, requireActor()]);
+  const writing = await selectOptionalWriting(actor, id);
+  if (writing === null) return (await isWithheld(actor, { writing: id })) ? withheldTitle : notFoundTitle;
+  return titled(writingName(writing, await selectIncidentTitles(actor)));
 }
 
 export default async function WritingPage({ params }: WritingPageProps) {
-  const actor = await requireActor();
-  const writing = await selectOptionalWriting(actor, (await params).id);
+  const [{ id }, actor] = await Promise.all([params, requireActor()]);
+  const writing = await selectOptionalWriting(actor, id);
+  if (writing === null && (await isWithheld(actor, { writing: id })))
+    return (
+      <>
+        <TopBar person={actor} />
+        <Withheld />
+      </>
+    );
   if (writing === null) notFound();
   if (!writing.own) redirect(`/reviews/${writing.id}`);
-  const quoted = await quotedIn(writing);
+  const quoted = await quotedIn(actor, writing);
   const draft = await selectOptionalLeisureDraft(actor, { kind: 'assessment', writing: writing.id });
   const step = isSettled(writing) ? await selectNextStep(actor) : null;
   return (
@@ -39,7 +51,7 @@ export default async function WritingPage({ params }: WritingPageProps) {
         account={actor.id}
         writing={writing}
         draft={proseDraft(draft)}
-        name={writingName(writing)}
+        name={writingName(writing, await selectIncidentTitles(actor))}
         quoted={quoted}
         onAssess={submitSelfAssessment}
       />

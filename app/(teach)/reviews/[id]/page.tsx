@@ -45,7 +45,7 @@ export default async function ReviewPage({ params, searchParams }: ReviewPagePro
     selectQueueView(actor, writing, filterOf(query) ?? notFound(), query['page']),
     listEarlierVersions(actor, writing),
     selectUnsentReview(actor, writing.id),
-    quotedIn(writing),
+    quotedIn(actor, writing),
     selectArgumentCode(actor, writing),
     listSavedRemarks(actor),
   ]);

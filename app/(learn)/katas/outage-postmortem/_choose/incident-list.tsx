@@ -1,15 +1,18 @@
 'use client';
 /** The incidents in their groups, under a filter. */
 import { useState } from 'react';
-import { matches, shownKinds, type Filter, type IncidentRow } from './incident-rows.ts';
+import type { IncidentGroup } from './incident-groups.ts';
+import { matches, shownKinds, type Filter } from './incident-rows.ts';
 import { IncidentTable } from './incident-table.tsx';
 
 const shownNames: Record<Filter['shown'], string> = { all: 'All', new: 'Not started', begun: 'Started' };
 
-export function IncidentList({ groups }: { groups: readonly { title: string; rows: readonly IncidentRow[] }[] }) {
+export function IncidentList({ groups }: { groups: readonly IncidentGroup[] }) {
   const [filter, setFilter] = useState<Filter>({ typed: '', shown: 'all' });
-  const found = groups.map(({ title, rows }) => ({ title, rows: rows.filter((row) => matches(row, filter)) }));
-  const [count, all] = [found, groups].map((some) => some.flatMap(({ rows }) => rows).length);
+  const found = groups.map((group) => ({ ...group, rows: group.rows.filter((row) => matches(row, filter)) }));
+  const [count, all] = [found, groups].map(
+    (some) => new Set(some.flatMap(({ rows }) => rows.map(({ slug }) => slug))).size,
+  );
   return (
     <>
       <search className="mt-5 flex flex-wrap items-center gap-x-3 gap-y-2 noscript:hidden">
@@ -40,7 +43,7 @@ export function IncidentList({ groups }: { groups: readonly { title: string; row
           {count} of {all}
         </span>
       </search>
-      {found.map(({ title, rows }) => rows.length > 0 && <IncidentTable key={title} title={title} rows={rows} />)}
+      {found.map((group, index) => group.rows.length > 0 && <IncidentTable key={index} {...group} />)}
       {count === 0 && <p className="mt-6 text-ink-2">No incidents match. Try fewer words, or choose All.</p>}
     </>
   );

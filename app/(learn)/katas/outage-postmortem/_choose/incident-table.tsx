@@ -5,20 +5,17 @@ import { LedgerHead } from '../../../../_ui/ledger-head.tsx';
 import { Link } from '../../../../_ui/link.tsx';
 import { Status } from '../../../../_ui/status.tsx';
 import type { HowFar } from './how-far.ts';
+import type { IncidentGroup } from './incident-groups.ts';
 import type { IncidentRow } from './incident-rows.ts';
 
-interface IncidentTableProps {
-  title: string;
-  rows: readonly IncidentRow[];
-}
-
-export function IncidentTable({ title, rows }: IncidentTableProps) {
+export function IncidentTable({ title, note, rows }: IncidentGroup) {
   const id = useId();
   return (
     <section aria-labelledby={id} className="mt-6">
-      <h2 id={id} className="mb-1">
+      <h2 id={id} className="mb-1 wrap-anywhere">
         {title}
       </h2>
+      {note && <p className="mb-2 max-w-[68ch] text-13 text-ink-2">{note}</p>}
       <table className="ledger incidents table-fixed">
         <LedgerHead columns={['Report', ['Length of outage', 'w-48 max-wide:hidden'], ['Status', 'w-28']]} />
         <tbody>
@@ -31,15 +28,15 @@ export function IncidentTable({ title, rows }: IncidentTableProps) {
   );
 }
 
-function Row({ slug, title, publisher, day, duration, readingMinutes, far }: IncidentRow) {
+function Row({ slug, title, source, duration, readingMinutes, far }: IncidentRow) {
   return (
     <tr data-far={far.kind}>
       <th scope="row">
-        <Link href={`/katas/outage-postmortem/${slug}`} className="font-medium">
-          {title}
+        <Link href={`/katas/outage-postmortem/${slug}`} className="font-medium wrap-anywhere">
+          <bdi>{title}</bdi>
         </Link>
         <span className="block text-12 text-ink-3">
-          {publisher}, {day}
+          {source}
           {readingMinutes !== null && `. About ${readingMinutes} min to read`}
         </span>
       </th>

@@ -1,6 +1,7 @@
 /** A writing's status (who it waits for, who accepted it, or why it was returned) and the actions available. */
 import { Check, Circle, Hourglass, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { isOwnIncident } from '../../../../../content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '../../../../../content/words/visible-text.ts';
 import type { WritingDetail } from '../../../../_server/review/queries.ts';
 import { buttonClass } from '../../../../_ui/button.tsx';
@@ -55,6 +56,8 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
           <p className="mt-1 text-13 text-ink-2">
             {may.selfAssess && rubric === null ? (
               'The key is hidden while you have an open attempt at the same task. Assess your work after that attempt ends.'
+            ) : may.selfAssess && isOwnIncident(incident) && rubric?.instructorsKey === undefined ? (
+              'You’re no longer in the cohort that set this incident, so you assess your own work against these lines, without the instructor’s key. You can only assess this version once.'
             ) : may.selfAssess && bare ? (
               'You aren’t in a cohort, so you assess your own work.'
             ) : may.selfAssess ? (

@@ -2,6 +2,7 @@
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { requireActor } from '../../../../_server/account/session.ts';
+import { selectIncidentTitles } from '../../../../_server/incident/titles.ts';
 import { isStored } from '../../../../_server/publication/queries.ts';
 import { selectOptionalLeisureDraft } from '../../../../_server/review/leisure-drafts.ts';
 import { selectOptionalWriting } from '../../../../_server/review/queries.ts';
@@ -16,8 +17,9 @@ interface RevisePageProps {
 }
 
 export async function generateMetadata({ params }: RevisePageProps): Promise<Metadata> {
-  const writing = await selectOptionalWriting(await requireActor(), (await params).id);
-  return writing?.own ? titled('New version', writingName(writing)) : notFoundTitle;
+  const actor = await requireActor();
+  const writing = await selectOptionalWriting(actor, (await params).id);
+  return writing?.own ? titled('New version', writingName(writing, await selectIncidentTitles(actor))) : notFoundTitle;
 }
 
 export default async function RevisePage({ params }: RevisePageProps) {
@@ -27,9 +29,10 @@ export default async function RevisePage({ params }: RevisePageProps) {
   if (writing.followedBy !== null) redirect(`/writings/${writing.followedBy}`);
   if (writing.state.kind !== 'returned') redirect(`/writings/${writing.id}`);
   if (writing.kind === 'explanation') redirect(`/explanations/${writing.kata}`);
-  const [draft, stored] = await Promise.all([
+  const [draft, stored, titles] = await Promise.all([
     selectOptionalLeisureDraft(actor, { kind: 'again', writing: writing.id }),
-    writing.incident !== null && isStored(writing.incident),
+    writing.incident !== null && isStored(actor, writing.incident),
+    selectIncidentTitles(actor),
   ]);
   return (
     <div className="app">
@@ -37,7 +40,7 @@ export default async function RevisePage({ params }: RevisePageProps) {
       <ReviseDesk
         account={actor.id}
         writing={writing}
-        name={writingName(writing)}
+        name={writingName(writing, titles)}
         draft={proseDraft(draft)}
         stored={stored}
       />

@@ -1,6 +1,7 @@
 /** What an incident's page gives its desk. */
 import type { ReactNode } from 'react';
 import type { Kata } from '../../../../../../content/kata.ts';
+import type { IncidentTitles } from '../../../../../../content/katas/outage-postmortem/own-incident.ts';
 import type { NextBestStep } from '../../../../../../content/standing/standing.ts';
 import type { Mode } from '../../../../../../contract/attempt.ts';
 import type { Work } from '../../../../../../contract/newest-draft.ts';
@@ -14,7 +15,12 @@ export interface AnalysisDeskProps {
   account: string;
   person: Person;
   kata: Kata;
-  incident: { slug: string; title: string; publisher: string };
+  incident: { slug: string; title: string };
+  /** Why no new attempt may start. Null if one may. */
+  closed: string | null;
+  /** The learner's cohorts in which this incident earns no points. */
+  withoutPoints: readonly string[];
+  titles: IncidentTitles;
   /** This incident's open attempt, or its newest one if that expired. Otherwise null. */
   attempt: PageAttempt | null;
   work: Work;
@@ -32,9 +38,10 @@ export interface AnalysisDeskProps {
   step: NextBestStep | null;
   /** Another analysis of this incident would not count. */
   countsAlready: boolean;
-  /** The publisher's text is stored, so quotations can be checked. */
+  /** The report's text is stored, so quotations can be checked. */
   stored: boolean;
   facts: ReactNode;
+  /** Null for an instructor's own incident, which has no summary of ours. */
   sources: ReactNode;
   prompt: PromptParts;
   hints: readonly ReactNode[];

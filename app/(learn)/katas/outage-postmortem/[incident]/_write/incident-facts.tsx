@@ -29,11 +29,7 @@ export function IncidentFacts({ incident }: { incident: Incident }) {
         {publisher}, {dayOf(incident)}
         <span className="block">Length of outage: {duration}</span>
       </p>
-      <p className="my-3">
-        <a className={buttonClass()} href={url} target="_blank" rel="noopener noreferrer">
-          Read on {new URL(url).host.replace(/^www\./, '')} <ExternalLink {...smallIcon} />
-        </a>
-      </p>
+      <ReportLink url={url} />
       {labels.map((label) => (
         <p key={label} className="note my-3">
           {label}
@@ -44,6 +40,17 @@ export function IncidentFacts({ incident }: { incident: Incident }) {
         <Markdown text={summary} />
       </div>
     </>
+  );
+}
+
+export function ReportLink({ url }: { url: string }) {
+  return (
+    <p className="my-3">
+      <a className={buttonClass({}, 'max-w-full')} href={url} target="_blank" rel="noopener noreferrer">
+        <span className="truncate">Read on {new URL(url).host.replace(/^www\./, '')}</span>
+        <ExternalLink {...smallIcon} className="flex-none" />
+      </a>
+    </p>
   );
 }
 

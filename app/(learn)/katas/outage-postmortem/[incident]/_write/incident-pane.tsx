@@ -23,9 +23,9 @@ export function IncidentPane({ bodyRef, page, note, contentChanged }: IncidentPa
   const [selected, select] = useState<'incident' | 'task' | 'hints'>('incident');
   const facts = (
     <>
-      <h2 className="prompt-title">{incident.title}</h2>
+      <h2 className="prompt-title wrap-anywhere">{incident.title}</h2>
       {page.facts}
-      <h3 className="quiet-h">Sources we read</h3>
+      {page.sources && <h3 className="quiet-h">Sources we read</h3>}
       {page.sources}
     </>
   );

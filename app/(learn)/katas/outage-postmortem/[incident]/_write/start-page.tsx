@@ -1,6 +1,6 @@
 'use client';
 /** An incident's page while it has no open attempt: the incident and the task to read, and the form to start. */
-import { leastWordsForReview } from '../../../../../../content/katas/outage-postmortem/findings.ts';
+import { leastWordsForReview, listed } from '../../../../../../content/katas/outage-postmortem/findings.ts';
 import { compareCopy, postStart } from '../../../../../_server/attempt/actions.ts';
 import type { AttemptRow } from '../../../../../_server/attempt/history.ts';
 import { Hints } from '../../../../../_ui/attempt/hints.tsx';
@@ -21,7 +21,7 @@ import { LeftList } from '../../../../../_ui/draft/left-list.tsx';
 import { Link } from '../../../../../_ui/link.tsx';
 import { Fold, PromptView } from '../../../../../_ui/prompt/prompt-view.tsx';
 import { ConceptList } from '../../../../../_ui/prose/concept-list.tsx';
-import { incidentName } from '../../../../../_ui/prose/incident-name.ts';
+import { incidentInSentence } from '../../../../../_ui/prose/incident-name.ts';
 import { NextStepNote } from '../../../../../_ui/standing/next-step-note.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { howItEnded } from './how-it-ended.ts';
@@ -39,7 +39,7 @@ export function StartPage({ page, controls }: StartPageProps) {
       person={page.person}
       kata={kata}
       href={`/katas/${kata.slug}`}
-      title={page.incident.title}
+      title={<bdi className="wrap-anywhere">{page.incident.title}</bdi>}
       notes={
         <>
           <Notes page={page} />
@@ -51,9 +51,11 @@ export function StartPage({ page, controls }: StartPageProps) {
     >
       <section className="start-sheet" aria-label="Prompt">
         <PromptView parts={page.prompt} wide lead={{ title: 'Incident', body: page.facts }}>
-          <Fold title="Our summary" inside="the sources that we read for it">
-            {page.sources}
-          </Fold>
+          {page.sources && (
+            <Fold title="Our summary" inside="the sources that we read for it">
+              {page.sources}
+            </Fold>
+          )}
           <Fold title="Concepts" inside="the fifteen that you can cite">
             <ConceptList answers={[]} onCite={null} />
           </Fold>
@@ -71,6 +73,15 @@ const practice: Offer = { mode: 'practice', line: 'Reviewed, but doesn’t count
 
 function Form({ page, controls, start }: StartPageProps & { start: ReturnType<typeof useStart> }) {
   const { kata, elsewhere, extraMinutes } = page;
+  if (page.closed !== null)
+    return (
+      <>
+        <p className="mt-2 text-ink-2">{page.closed}</p>
+        <Link className={buttonClass({}, 'mt-3')} href={`/katas/${kata.slug}`}>
+          All incidents
+        </Link>
+      </>
+    );
   if (!mayStartClock(page)) return <p className="mt-2 text-ink-2">End your open analysis before you start another.</p>;
   return (
     <StartChoice
@@ -115,8 +126,9 @@ function Notes({ page }: { page: AnalysisDeskProps }) {
       {elsewhere?.incident && (
         <p className="note mt-4 flex-wrap items-center">
           <span className="grow">
-            <b>Your analysis of {incidentName(elsewhere.incident)} is still open.</b>{' '}
+            <b>Your analysis of {incidentInSentence(elsewhere.incident, page.titles)} is still open.</b>{' '}
             {mayStartClock(page) &&
+              page.closed === null &&
               'Starting the clock here ends that practice attempt. Its drafts stay in your history.'}
           </span>
           <Link className={buttonClass()} href={`/katas/${kata.slug}/${elsewhere.incident}`}>
@@ -124,7 +136,15 @@ function Notes({ page }: { page: AnalysisDeskProps }) {
           </Link>
         </p>
       )}
-      {countsAlready && (
+      {page.withoutPoints.length > 0 && page.closed === null && (
+        <p className="note note-ochre mt-4">
+          <span className="wrap-anywhere">
+            This incident counts towards the completion standard, but earns no points in{' '}
+            {listed.format(page.withoutPoints)}. <Link href={`/katas/${kata.slug}`}>See which incidents do</Link>.
+          </span>
+        </p>
+      )}
+      {countsAlready && page.closed === null && (
         <p className="note mt-4">
           You’ve already analysed this incident. You can do it again, but each incident counts only once towards the
           standard.

@@ -10,7 +10,7 @@ import { timingOf } from '../../../../../_ui/attempt/page-attempt.ts';
 import { useAttempt, type AttemptActions } from '../../../../../_ui/attempt/use-attempt.ts';
 import { useDeadlineSaves } from '../../../../../_ui/attempt/use-countdown.ts';
 import { useHintNotes } from '../../../../../_ui/attempt/use-hint-notes.ts';
-import { incidentName } from '../../../../../_ui/prose/incident-name.ts';
+import { incidentInSentence } from '../../../../../_ui/prose/incident-name.ts';
 import { liveFindings } from '../../../../../_ui/prose/live-findings.ts';
 import { useQuotationCheck } from '../../../../../_ui/prose/use-quotation-check.ts';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
@@ -33,7 +33,7 @@ export function useAnalysisAttempt(props: AnalysisDeskProps) {
     onAttempt: setTold,
   });
   const { analysis, draft } = work;
-  const actions = actionsFor(incident, (writing) => (handedIn.current = writing));
+  const actions = actionsFor(props, (writing) => (handedIn.current = writing));
   const controls = useAttempt({
     kata: kata.slug,
     given,
@@ -71,12 +71,16 @@ export function useAnalysisAttempt(props: AnalysisDeskProps) {
 export type AnalysisState = ReturnType<typeof useAnalysisAttempt>;
 
 /** Binds the server's actions to one incident. `onEnded` gets the id of the writing that was submitted, if any. */
-function actionsFor(incident: string, onEnded: (writing: string | null) => void): AttemptActions {
+function actionsFor(
+  { incident: { slug: incident }, titles }: AnalysisDeskProps,
+  onEnded: (writing: string | null) => void,
+): AttemptActions {
   return {
     async start(input) {
       const answer = await startAttempt({ ...input, incident });
       if (answer.kind !== 'already-open' || answer.attempt.incident === incident) return answer;
-      const other = answer.attempt.incident === null ? 'another incident' : incidentName(answer.attempt.incident);
+      const other =
+        answer.attempt.incident === null ? 'another incident' : incidentInSentence(answer.attempt.incident, titles);
       return { kind: 'refused', message: `Your analysis of ${other} is still open. End that attempt first.` };
     },
     async end(input) {

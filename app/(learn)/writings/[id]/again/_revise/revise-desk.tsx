@@ -56,6 +56,13 @@ function FeedbackPane({ writing }: { writing: WritingDetail }) {
       </div>
       <div className="pane-body" tabIndex={0} role="region" aria-label="Reviewer’s comments">
         <HowItStands writing={writing} bare />
+        {writing.incident !== null && (
+          <p className="mt-3 text-13">
+            <a href={`/katas/${writing.kata}/${writing.incident}`} target="_blank">
+              Read about the incident in a new tab
+            </a>
+          </p>
+        )}
         {writing.rubric && (
           <div className="mt-5">
             <RubricMarks rubric={writing.rubric} marks={writing.reviews.at(-1)?.marks ?? {}} />

@@ -1,0 +1,107 @@
+import { expect, it } from 'vitest';
+import { creditsOf } from '../../../content/course/credit.ts';
+import { incidents } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
+import { readCourse } from '../assignment/read-course.ts';
+import { start } from '../attempt/start.ts';
+import { archiveCohort } from '../cohort/cohorts.ts';
+import { leaveCohort } from '../cohort/members.ts';
+import { isStored, quotedIn, verbatimOf } from '../publication/queries.ts';
+import { handInRevision } from '../review/hand-in-again.ts';
+import { selectOptionalWriting } from '../review/queries.ts';
+import { recordSelfAssessment } from '../review/record-review.ts';
+import { listWaiting } from '../review/waiting.ts';
+import { selectRecords, selectStanding } from '../standing/queries.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
+import { choose } from './choose.ts';
+import { listWithoutPoints, selectOptionalShown } from './for-learner.ts';
+import { added, allMet, analysisOf, drafted, fields, handedIn, kata } from './testing/own-incident.ts';
+import { quotation, reviewed, someCohort } from './testing/own-incident.ts';
+import { setWithdrawn } from './withdraw.ts';
+
+withServerDatabase();
+
+async function setUp(over: object = {}) {
+  const learner = await someActor();
+  const place = await someCohort(learner);
+  return { learner, ...place, ...(await added(place, over)) };
+}
+
+it('an analysis is returned, revised and accepted, and only then does its writer see the key', async () => {
+  const { learner, instructor, slug } = await setUp();
+  const first = await handedIn(learner, await drafted(learner, slug));
+  expect(await listWaiting(instructor)).toMatchObject([{ id: first }]);
+  const desk = (await selectOptionalWriting(instructor, first))!;
+  expect(desk.rubric?.instructorsKey).toBe(fields.key);
+  expect(desk.rubric?.lines.map(({ id }) => id)).toEqual(Object.keys(allMet));
+  expect(await quotedIn(instructor, desk)).toEqual({ state: 'held', report: `/katas/${kata}/${slug}` });
+  await reviewed(instructor, first, 'returned');
+  expect((await selectOptionalWriting(learner, first))?.rubric).toBeNull();
+  const again = await handInRevision(learner, { writing: first, prose: analysisOf(slug), revision: 0 });
+  if (again.kind !== 'accepted') throw new Error(again.kind);
+  await reviewed(instructor, again.id, 'accepted');
+  expect((await selectOptionalWriting(learner, again.id))?.rubric?.instructorsKey).toBe(fields.key);
+  expect((await selectStanding(learner)).requirements[3]).toMatchObject({ have: 1 });
+  await drafted(learner, slug);
+  expect((await selectOptionalWriting(learner, again.id))?.rubric).toBeNull();
+});
+
+it('a quotation is checked against the text, and not checked if there is only a link', async () => {
+  const { learner, cohort, instructor, slug } = await setUp({ text: `For nine ho\u200burs, ${quotation}.` });
+  expect(await verbatimOf(learner, slug, 'For nine hours, nobody')).toBe('held');
+  expect(await verbatimOf(learner, slug, 'For nine ho⟨U+200B⟩urs, nobody')).toBe('held');
+  expect(await verbatimOf(learner, slug, 'everybody watched the queue')).toBe('not-found');
+  const linked = await added({ cohort, instructor }, { text: '' });
+  expect([await isStored(learner, slug), await isStored(learner, linked.slug)]).toEqual([true, false]);
+  const writing = await selectOptionalWriting(instructor, await handedIn(learner, await drafted(learner, linked.slug)));
+  expect(await quotedIn(instructor, writing!)).toEqual({ state: 'not-checked', report: fields.url });
+});
+
+it('a withdrawn incident takes no new attempts, but an open one finishes and meets the course until it is unticked', async () => {
+  const { learner, cohort, instructor, id, slug } = await setUp();
+  const [github, ...others] = incidents.map((incident) => incident.slug);
+  const attempt = await drafted(learner, slug);
+  await setWithdrawn(instructor, id, true);
+  expect(await selectOptionalShown(learner, slug)).toMatchObject({ report: { text: fields.text } });
+  await reviewed(instructor, await handedIn(learner, attempt), 'accepted');
+  expect(await start(learner, { kata, mode: 'timed', incident: slug })).toMatchObject({
+    message: expect.stringContaining('withdrawn'),
+  });
+  await reviewed(instructor, await handedIn(learner, await drafted(learner, github!)), 'accepted');
+  const work = async () =>
+    creditsOf((await selectRecords(learner)).records, await readCourse(cohort)).find((one) => one.kata === kata)?.work;
+  await choose(instructor, { cohort, tick: [], untick: others.slice(1) });
+  expect(await work()).toMatchObject({ kind: 'met' });
+  await choose(instructor, { cohort, tick: [], untick: [slug] });
+  expect(await work()).toEqual({ kind: 'open' });
+  expect(await listWithoutPoints(learner, slug)).toEqual(['Platform team']);
+  expect((await selectStanding(learner)).requirements[3]).toMatchObject({ have: 2 });
+});
+
+it('the cohort still reviews what a learner submitted before leaving', async () => {
+  const { learner, cohort, instructor, slug } = await setUp();
+  const writing = await handedIn(learner, await drafted(learner, slug));
+  await leaveCohort(learner, cohort);
+  expect(await selectOptionalWriting(learner, writing)).toMatchObject({ may: { selfAssess: false }, rubric: null });
+  expect(await reviewed(instructor, writing, 'accepted')).toMatchObject({ kind: 'recorded' });
+  expect((await selectOptionalWriting(learner, writing))?.rubric).not.toHaveProperty('instructorsKey');
+});
+
+it.each(['leaves the cohort', 'sees the cohort archived'])(
+  'a learner who %s during an attempt finishes it and assesses it without the key, even in another cohort',
+  async (what) => {
+    const { learner, cohort, instructor, slug } = await setUp();
+    await someCohort(learner);
+    const attempt = await drafted(learner, slug);
+    await (what === 'leaves the cohort' ? leaveCohort(learner, cohort) : archiveCohort(instructor, cohort, true));
+    expect(await selectOptionalShown(learner, slug)).toEqual({ kind: 'out-of-reach' });
+    const writing = await handedIn(learner, attempt);
+    const page = (await selectOptionalWriting(learner, writing))!;
+    expect(page).toMatchObject({ may: { selfAssess: true }, text: { analysis: { quotation } } });
+    expect(page.rubric).not.toHaveProperty('instructorsKey');
+    expect(await quotedIn(learner, page)).toEqual({ state: 'not-checked', report: null });
+    expect((await selectRecords(learner)).records).toMatchObject([{ review: { kind: 'waiting', for: 'writer' } }]);
+    await recordSelfAssessment(learner, { writing, marks: allMet });
+    expect((await selectStanding(learner)).requirements[3]).toMatchObject({ have: 1 });
+    expect(await start(learner, { kata, mode: 'timed', incident: slug })).toMatchObject({ kind: 'refused' });
+  },
+);

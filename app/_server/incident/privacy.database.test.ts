@@ -1,0 +1,172 @@
+/** Plants a marker in an incident's title, link, text and key, and in the work on it, and searches what outsiders get. */
+import { randomUUID } from 'node:crypto';
+import { expect, it } from 'vitest';
+import { ownSlug } from '../../../content/katas/outage-postmortem/own-incident.ts';
+import { now } from '../../../records/clock.ts';
+import type { Actor } from '../account/actor.ts';
+import { exportOwnData } from '../account/own-data.ts';
+import { selectAttemptSubject } from '../attempt/attempt-subject.ts';
+import { listHistory } from '../attempt/history-page.ts';
+import { selectOptionalDraft } from '../attempt/history.ts';
+import { start } from '../attempt/start.ts';
+import { selectOptionalTimeline } from '../attempt/timeline.ts';
+import { selectOptionalCohortChanges } from '../change/queries.ts';
+import { listAtWork } from '../cohort/at-work.ts';
+import { archiveCohort } from '../cohort/cohorts.ts';
+import { selectLearnerSheet } from '../cohort/learner-sheet.ts';
+import { selectOptionalPlace } from '../cohort/learner.ts';
+import { joinCohort, leaveCohort } from '../cohort/members.ts';
+import { selectOptionalBoard } from '../cohort/select-board.ts';
+import { database } from '../database.ts';
+import { answerDraftText } from '../draft/read-request.ts';
+import { selectOptionalExport } from '../export/select-export.ts';
+import { isStored, verbatimOf } from '../publication/queries.ts';
+import { makeRecord } from '../record/make-record.ts';
+import { selectSharedRecord } from '../record/queries.ts';
+import { listEarlierVersions } from '../review/earlier.ts';
+import { handInRevision } from '../review/hand-in-again.ts';
+import { listWritings, selectOptionalWriting } from '../review/queries.ts';
+import { listWaiting, tallyWaiting } from '../review/waiting.ts';
+import { completeAlone } from '../standing/testing/self-assessed.ts';
+import { started } from '../testing/attempt.ts';
+import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
+import { listOffers, selectOptionalShown } from './for-learner.ts';
+import { selectOptionalCohortIncidents } from './select-choice.ts';
+import { selectOptionalEdited } from './select-own.ts';
+import { added, analysisOf, drafted, fields, handedIn, kata, marker } from './testing/own-incident.ts';
+import { quotation, reviewed, someCohort } from './testing/own-incident.ts';
+import { selectIncidentTitles } from './titles.ts';
+import { isWithheld } from './work-sight.ts';
+
+withServerDatabase();
+
+/** A learner in two cohorts. They have revised an analysis of one's incident, and now practise on a published one. */
+async function setUp() {
+  const learner = await someActor();
+  const [owning, other] = [await someCohort(learner), await someCohort(learner)];
+  const { id, slug } = await added(owning);
+  const attempt = await drafted(learner, slug);
+  const first = await handedIn(learner, attempt);
+  await reviewed(owning.instructor, first, 'returned');
+  const again = await handInRevision(learner, { writing: first, prose: analysisOf(slug), revision: 0 });
+  if (again.kind !== 'accepted') throw new Error(again.kind);
+  const practice = await started(learner, 'practice', now(), { kata, incident: 'github-2018-10-21' });
+  return { learner, owning, other, id, slug, attempt, practice: practice.id, first, writing: again.id };
+}
+
+type Scene = Awaited<ReturnType<typeof setUp>>;
+
+const textOf = (body: ReadableStream<Uint8Array> | undefined): Promise<string> => new Response(body).text();
+
+/** What an actor gets by naming the incident. */
+const aboutIncident = async (actor: Actor, id: string) => ({
+  titles: await selectIncidentTitles(actor),
+  page: await selectOptionalShown(actor, ownSlug(id)),
+  form: await selectOptionalEdited(actor, id),
+  stored: await isStored(actor, ownSlug(id)),
+  guess: await verbatimOf(actor, ownSlug(id), quotation),
+});
+
+/** The data behind every page, route and file about the learner, by name. */
+async function everythingFor(actor: Actor, cohort: string, scene: Scene): Promise<Record<string, unknown>> {
+  const { learner, attempt, writing } = scene;
+  const route = async (id: string, query = '') =>
+    (await answerDraftText(sessionFor(actor), id, new Request(`http://127.0.0.1/${query}`))).text();
+  const file = async (name: string) => textOf((await selectOptionalExport(actor, cohort, name))?.body);
+  const place = await selectOptionalPlace(actor, cohort, learner.id);
+  return {
+    ...(await aboutIncident(actor, scene.id)),
+    offers: await listOffers(actor),
+    choices: await selectOptionalCohortIncidents(actor, cohort),
+    log: await selectOptionalCohortChanges(actor, cohort),
+    board: [await selectOptionalBoard(actor, cohort), await listAtWork(actor, cohort)],
+    sheet: place && (await selectLearnerSheet(actor, place)),
+    files: [await file('matrix.csv'), await file('attempts.json'), await file('submissions.csv')],
+    queue: [await listWaiting(actor), await tallyWaiting(actor)],
+    writings: await listWritings(actor, { owner: learner.id }),
+    writing: await selectOptionalWriting(actor, writing),
+    earlier: await listEarlierVersions(actor, { id: writing }),
+    subject: await selectAttemptSubject(actor, attempt),
+    timeline: await selectOptionalTimeline(actor, attempt, { measure: () => ({ added: 0, removed: 0 }) }),
+    draft: await selectOptionalDraft(actor, attempt, 1),
+    newestDraft: await route(attempt),
+    firstDraft: await route(attempt, '?revision=1'),
+    laterPractice: await route(scene.practice),
+  };
+}
+
+const marked = (found: Record<string, unknown>): string[] =>
+  Object.keys(found).filter((name) => JSON.stringify(found[name]).includes(marker));
+
+it('the search finds the marker where the cohort’s own instructor should', async () => {
+  const scene = await setUp();
+  expect(marked(await everythingFor(scene.owning.instructor, scene.owning.cohort, scene))).toEqual([
+    ...['titles', 'page', 'form', 'choices', 'log', 'writings', 'writing', 'earlier', 'timeline'],
+    ...['draft', 'newestDraft', 'firstDraft'],
+  ]);
+});
+
+it('the learner’s other instructor learns only that the analysis exists, and its state', async () => {
+  const scene = await setUp();
+  const { instructor, cohort } = scene.other;
+  const found = await everythingFor(instructor, cohort, scene);
+  expect(marked(found)).toEqual([]);
+  expect(found['queue']).toEqual([[], []]);
+  expect(JSON.stringify(found['sheet'])).toContain(scene.writing);
+  expect(await isWithheld(instructor, { writing: scene.writing })).toBe(true);
+  expect(await isWithheld(instructor, { attempt: scene.attempt })).toBe(true);
+  expect(await isWithheld(instructor, { attempt: scene.practice })).toBe(false);
+  expect(await reviewed(instructor, scene.writing, 'accepted')).toMatchObject({ message: 'Written work not found.' });
+});
+
+it('that instructor reads the report as a learner in its cohort, but neither the key nor a classmate’s analysis', async () => {
+  const scene = await setUp();
+  const { instructor, cohort } = scene.other;
+  const { joinCode } = await database().cohort.findUniqueOrThrow({ where: { id: scene.owning.cohort } });
+  await joinCohort(instructor, joinCode);
+  const found = await everythingFor(instructor, cohort, scene);
+  expect(marked(found)).toEqual(['titles', 'page']);
+  expect(JSON.stringify(found)).not.toContain(fields.key);
+});
+
+it('a stranger who knows the slug gets the same answers as for one that doesn’t exist', async () => {
+  const scene = await setUp();
+  const stranger = await someActor();
+  const answers = async (id: string) => [
+    await aboutIncident(stranger, id),
+    await start(stranger, { kata, mode: 'timed', incident: ownSlug(id) }),
+  ];
+  expect(await answers(scene.id)).toEqual(await answers(randomUUID()));
+  expect(marked(await everythingFor(stranger, scene.owning.cohort, scene))).toEqual([]);
+  expect(await isWithheld(stranger, { writing: scene.writing })).toBe(false);
+});
+
+it.each(['has left', 'was in an archived cohort'])('a learner who %s keeps only their own work', async (how) => {
+  const scene = await setUp();
+  const { learner, owning } = scene;
+  await reviewed(owning.instructor, scene.writing, 'accepted');
+  await (how === 'has left'
+    ? leaveCohort(learner, owning.cohort)
+    : archiveCohort(owning.instructor, owning.cohort, true));
+  const data = await exportOwnData(learner);
+  const download = data.kind === 'file' ? await textOf(data.body) : '';
+  const found = [await everythingFor(learner, owning.cohort, scene), await listHistory(learner, {}), download];
+  expect(download).toContain(quotation);
+  for (const secret of Object.values(fields)) expect(JSON.stringify(found)).not.toContain(secret);
+});
+
+it('a record of completion counts the analysis, but neither stores nor shows anything of the incident', async () => {
+  const learner = await someActor();
+  await completeAlone(learner);
+  await database().review.deleteMany({ where: { writing: { accountId: learner.id, incident: 'github-2018-10-21' } } });
+  const owning = await someCohort(learner);
+  const { slug } = await added(owning);
+  await reviewed(owning.instructor, await handedIn(learner, await drafted(learner, slug)), 'accepted');
+  const made = await makeRecord(learner);
+  if (made.kind === 'refused') throw new Error(made.message);
+  const stored = await database().completionRecord.findUnique({ where: { token: made.token } });
+  const shared = await selectSharedRecord(made.token, 'there');
+  expect(shared).toMatchObject({ kind: 'valid', record: { holds: true } });
+  expect(JSON.stringify(shared)).toContain(slug);
+  expect(marked({ stored, shared })).toEqual([]);
+});

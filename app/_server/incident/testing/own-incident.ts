@@ -1,0 +1,60 @@
+/** Test steps for a cohort with an incident of its own, whose every text holds a marker. */
+import { ownSlug } from '../../../../content/katas/outage-postmortem/own-incident.ts';
+import { goodGithubAnalysis } from '../../../../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { now } from '../../../../records/clock.ts';
+import type { Actor } from '../../account/actor.ts';
+import { end } from '../../attempt/end.ts';
+import { makeCohort } from '../../cohort/cohorts.ts';
+import { joinCohort } from '../../cohort/members.ts';
+import { database } from '../../database.ts';
+import { recordReview } from '../../review/record-review.ts';
+import { saved, started } from '../../testing/attempt.ts';
+import { someActor } from '../../testing/database.ts';
+import { saveOwn } from '../save-own.ts';
+
+export const kata = 'outage-postmortem';
+export const marker = 'zanzibar';
+export const quotation = `nobody watched the ${marker} queue`;
+export const fields = {
+  title: `The ${marker} outage`,
+  url: `https://wiki.example.test/${marker}`,
+  text: `For nine hours, ${quotation}.`,
+  key: `The ${marker} detector was too slow.`,
+};
+export const allMet = Object.fromEntries([1, 2, 3, 4, 5, 6].map((line) => [`q${line}`, 'met']));
+
+/** A cohort of these learners. Its instructor is no operator. */
+export async function someCohort(...learners: Actor[]): Promise<{ cohort: string; instructor: Actor }> {
+  const instructor = await someActor();
+  const made = await makeCohort({ ...instructor, operator: true }, 'Platform team');
+  if (made.kind === 'refused') throw new Error(made.message);
+  const { joinCode } = await database().cohort.findUniqueOrThrow({ where: { id: made.id } });
+  for (const learner of learners) await joinCohort(learner, joinCode);
+  return { cohort: made.id, instructor };
+}
+
+/** Adds an incident to a cohort. Throws if that is refused. */
+export async function added({ cohort, instructor }: { cohort: string; instructor: Actor }, over: object = {}) {
+  const answer = await saveOwn(instructor, { cohort, edited: null, fields: { ...fields, ...over } });
+  if (answer.kind !== 'done') throw new Error(JSON.stringify(answer));
+  return { id: answer.id, slug: ownSlug(answer.id) };
+}
+
+export const analysisOf = (incident: string) => ({ ...goodGithubAnalysis, incident, quotation });
+
+/** Starts a timed attempt, saves a complete analysis, and returns the attempt's id. */
+export async function drafted(learner: Actor, incident: string): Promise<string> {
+  const { id } = await started(learner, 'timed', now(), { kata, incident });
+  await saved(learner, id, now(), { language: null, source: '', prose: analysisOf(incident) });
+  return id;
+}
+
+/** Returns the writing's id. Throws if nothing was submitted. */
+export async function handedIn(learner: Actor, attempt: string): Promise<string> {
+  const ended = await end(learner, { attempt, as: 'handed-in' });
+  if (ended.kind !== 'ended' || ended.writing === null) throw new Error(JSON.stringify(ended));
+  return ended.writing;
+}
+
+export const reviewed = (instructor: Actor, writing: string, outcome: 'accepted' | 'returned') =>
+  recordReview(instructor, { writing, outcome, marks: allMet, remarks: [], reasons: `See ${marker}.`, seen: null });
