@@ -1,0 +1,31 @@
+'use client';
+/** Source lines whose text comes with the page, and whose colours follow. */
+import { useEffect, useState } from 'react';
+import type { Language } from '../../../contract/languages.ts';
+import type { Token } from './colour-lines.ts';
+
+/** Each line's tokens, or null until they arrive. Without `lines`, they never do. */
+export function useColours(lines: readonly string[] | null, language: Language): Token[][] | null {
+  const [coloured, setColoured] = useState<{ text: string; tokens: Token[][] } | null>(null);
+  const text = lines?.join('\n');
+  useEffect(() => {
+    if (text === undefined) return;
+    let gone = false;
+    import('./colour-lines.ts')
+      .then(({ colourLines }) => colourLines(text.split('\n'), language))
+      .then(
+        (tokens) => gone || setColoured({ text, tokens }),
+        // Plain text will do.
+        () => undefined,
+      );
+    return () => void (gone = true);
+  }, [text, language]);
+  return coloured !== null && coloured.text === text ? coloured.tokens : null;
+}
+
+export const Coloured = ({ text, tokens }: { text: string; tokens: readonly Token[] | undefined }) =>
+  tokens?.map(({ text: part, className }, index) => (
+    <span key={index} className={className}>
+      {part}
+    </span>
+  )) ?? text;
