@@ -21,7 +21,10 @@ export function useShortcuts({ submit, run, focusPane }: Shortcuts): void {
   });
 }
 
-/** Runs an action for each shortcut, named as in shortcut.ts, wherever the focus is. An open dialog keeps its keys. */
+/**
+ * Runs an action for each shortcut, named as in shortcut.ts, wherever the focus is. An open dialog keeps its keys, and
+ * so does a form with `data-own-keys`.
+ */
 export function useCaughtKeys(actions: Readonly<Record<string, () => void>>): void {
   const current = useRef(actions);
   // Before paint, so that a key pressed as soon as the page enables it isn't lost.
@@ -32,7 +35,7 @@ export function useCaughtKeys(actions: Readonly<Record<string, () => void>>): vo
     const onKeyDown = (event: KeyboardEvent) => {
       const name = shortcutOf(event, Object.keys(current.current));
       const does = name && current.current[name];
-      if (!does || document.querySelector('dialog[open]')) return;
+      if (!does || document.querySelector('dialog[open], [data-own-keys]:focus-within')) return;
       event.preventDefault();
       event.stopPropagation();
       if (!event.repeat) does();

@@ -1,7 +1,8 @@
 'use client';
 /** Shows a verdict of any kind: its heading, its findings and their evidence. */
-import { useMemo, useState } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { type KataTrace, wordsOf } from '../../../content/words/lookup.ts';
+import { crashName, sampleName } from '../../../contract/execution.ts';
 import type { Explained, RuleNotes } from '../../../contract/progress.ts';
 import { shownOutcome } from '../../../contract/shown-outcome.ts';
 import { isUnfinished } from '../../../contract/stages.ts';
@@ -10,7 +11,6 @@ import type { Counterexample, Verdict } from '../../../contract/verdict.ts';
 import { WithCode } from '../prose/with-code.tsx';
 import { SpaceTime } from '../space-time/space-time.tsx';
 import { outcomes, Status } from '../status.tsx';
-import { crashName, sampleName } from '../viewer/execution.ts';
 import { StepThrough } from '../viewer/step-through.tsx';
 import { CauseView } from './cause-view.tsx';
 import { Details } from './details.tsx';
@@ -36,9 +36,11 @@ export interface VerdictViewProps extends LineLinks {
   createdAt: number;
   /** Lines of the source edited since. */
   edited: number;
+  /** A button beside the heading. */
+  tool?: ReactNode;
 }
 
-export function VerdictView({ verdict, ruleNotes, explained, createdAt, edited, ...links }: VerdictViewProps) {
+export function VerdictView({ verdict, ruleNotes, explained, createdAt, edited, tool, ...links }: VerdictViewProps) {
   const { tone, glyph } = outcomes[shownOutcome(verdict)];
   const { further, cause } = findingsOf(verdict, explained);
   return (
@@ -53,6 +55,7 @@ export function VerdictView({ verdict, ruleNotes, explained, createdAt, edited, 
           {verdict.schedules > 0 && `in ${seconds(verdict.elapsedMs)} `}at <LocalTime ms={createdAt} />
           {edited > 0 && `; ${counted(edited, 'line')} edited since`}
         </p>
+        {tool}
       </div>
       <StageRow stages={stagesOf(verdict)} />
       <Body {...{ verdict, ruleNotes, explained }} {...links} />

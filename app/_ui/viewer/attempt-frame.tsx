@@ -13,7 +13,7 @@ export interface AttemptFrame {
 }
 
 /** Escape closes these first. */
-const inFront = 'dialog[open], .disclosure > [aria-expanded=true], .viewer[data-full]';
+const inFront = 'dialog[open], .disclosure > [aria-expanded=true], .viewer[data-full], [data-own-keys]:focus-within';
 
 export function BackToCode({ onBack }: Pick<AttemptFrame, 'onBack'>) {
   const onKeyDown = useEffectEvent((event: KeyboardEvent) => {

@@ -5,6 +5,7 @@ import type { CallRow } from '../../../content/words/kata-words.ts';
 import { wordsOf } from '../../../content/words/lookup.ts';
 import { gapBefore } from '../story/gaps.ts';
 import { CauseNumber } from '../verdict/cause-number.tsx';
+import { CommentMark, hasComments } from './comments.tsx';
 import type { Narration } from './narration.ts';
 import { eventOf } from './steps.ts';
 import type { StoryProps } from './story-list.tsx';
@@ -13,7 +14,7 @@ import { useWindow } from './use-window.ts';
 const estimate = 30;
 
 export const CallTable = memo(function CallTable(props: StoryProps & { calls: readonly CallRow[] }) {
-  const { narration, lines, place, past, moves, calls } = props;
+  const { narration, lines, place, past, marked, moves, calls } = props;
   const { box, onScroll, first, last, before, after } = useWindow({ rows: lines, current: place, estimate });
   const callAt = useMemo(() => new Map(calls.map((call) => [call.event, call])), [calls]);
   const onClick = ({ target }: MouseEvent) => {
@@ -53,6 +54,7 @@ export const CallTable = memo(function CallTable(props: StoryProps & { calls: re
                   row={first + by}
                   current={first + by === place}
                   aside={past.size > 0 && !past.has(event)}
+                  commented={hasComments(line, marked)}
                   narration={narration}
                 />
               </Fragment>
@@ -81,10 +83,11 @@ interface RowProps {
   row: number;
   current: boolean;
   aside: boolean;
+  commented: boolean;
   narration: Narration;
 }
 
-const Row = memo(function Row({ event, call, folded, row, current, aside, narration }: RowProps) {
+const Row = memo(function Row({ event, call, folded, row, current, aside, commented, narration }: RowProps) {
   const broken = event === narration.violatedAt;
   const lane = narration.trace.events[event]!.node;
   const words = call ?? {
@@ -103,6 +106,7 @@ const Row = memo(function Row({ event, call, folded, row, current, aside, narrat
       <th scope="row" colSpan={call ? 1 : 2}>
         <button type="button" tabIndex={current ? 0 : -1}>
           {words.call} <CauseNumber number={narration.numberOf(event)} broken={broken} />
+          {commented && <CommentMark />}
         </button>
       </th>
       {call && (

@@ -3,12 +3,12 @@
 import { memo } from 'react';
 import type { RuleWords } from '../../../content/kata-files/read-rules.ts';
 import { visibleText } from '../../../content/words/visible-text.ts';
+import type { Execution } from '../../../contract/execution.ts';
 import { DiamondX } from '../diamond-x.ts';
 import { icon } from '../icon.ts';
 import { WithCode } from '../prose/with-code.tsx';
 import { outcomes, Status } from '../status.tsx';
 import { CitedSentence } from '../verdict/cited-sentence.tsx';
-import type { Execution } from './execution.ts';
 
 /** The parts of a rule that the viewer shows. */
 export type RuleShown = Pick<RuleWords, 'title'> & Partial<Pick<RuleWords, 'source'>>;

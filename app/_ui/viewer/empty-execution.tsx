@@ -1,9 +1,9 @@
 'use client';
 /** An execution in which nothing happened, as when a submission threw before the first event. */
+import type { Execution } from '../../../contract/execution.ts';
 import { EmptyRing } from '../empty-ring.tsx';
 import type { AttemptFrame } from './attempt-frame.tsx';
 import { Claim, type RuleShown } from './claim.tsx';
-import type { Execution } from './execution.ts';
 import { useCopyLink } from './use-copy-link.ts';
 import { type Crumb, ViewerBar } from './viewer-bar.tsx';
 

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { executionOf } from '../../../contract/execution.ts';
 import type { Counterexample, Verdict, Violation } from '../../../contract/verdict.ts';
-import { executionOf, executionPath, firstExecution, shownOf } from './execution.ts';
+import { executionPath, firstExecution, shownOf } from './execution.ts';
 
 const provenance = {
   kata: 'raft-election',

@@ -1,35 +1,9 @@
-/** The executions in a verdict, and their names in the viewer's address. */
+/** What the viewer opens, shows and exports of a verdict's executions. */
 import { wordsOf } from '../../../content/words/lookup.ts';
+import { crashName, type Execution } from '../../../contract/execution.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import {
-  type Counterexample,
-  harmFirst,
-  type Verdict,
-  type Violation,
-  violationsOf,
-} from '../../../contract/verdict.ts';
+import { harmFirst, type Verdict, violationsOf } from '../../../contract/verdict.ts';
 import type { Execution as Taken } from '../take-along/execution.ts';
-
-export type Execution =
-  /** One rule, broken. */
-  | { kind: 'violation'; violation: Violation }
-  /** The events up to the moment the submission threw. */
-  | { kind: 'crash'; error: string; line?: number; counterexample: Counterexample }
-  /** A typical schedule of a submission that passed. */
-  | { kind: 'sample'; trace: Trace };
-
-/** A violation is named after its rule. These two have no rule. */
-export const crashName = 'crash';
-export const sampleName = 'sample';
-
-/** Null if the verdict has no execution of this name. */
-export function executionOf(verdict: Verdict, name: string): Execution | null {
-  const violation = violationsOf(verdict).find(({ invariant }) => invariant === name);
-  if (violation) return { kind: 'violation', violation };
-  if (verdict.kind === 'crashed' && verdict.counterexample && name === crashName)
-    return { kind: 'crash', error: verdict.error, line: verdict.line, counterexample: verdict.counterexample };
-  return verdict.kind === 'passed' && name === sampleName ? { kind: 'sample', trace: verdict.sample } : null;
-}
 
 /** The name of the execution to open first: the one that its verdict opens with. Null if nothing failed. */
 export function firstExecution(verdict: Verdict): string | null {

@@ -7,7 +7,7 @@ import { icon } from '../icon.ts';
 import type { Narration } from './narration.ts';
 
 /** What a phone shows. */
-export type Front = 'picture' | 'story' | 'state';
+export type Front = 'picture' | 'story' | 'state' | 'comments';
 
 interface PeekProps {
   narration: Narration;
@@ -23,7 +23,7 @@ export function Peek({ narration, event, front, onFront }: PeekProps) {
   const Chevron = open ? ChevronDown : ChevronUp;
   return (
     <div className="peek">
-      {open && (
+      {open && front !== 'comments' && (
         <nav className="peek-tabs" aria-label="Execution details">
           {(['story', 'state'] as const).map((one) => (
             <button

@@ -3,12 +3,13 @@
 import { RotateCw, StepForward } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { createContext, use, type MouseEvent } from 'react';
+import { sampleName } from '../../../contract/execution.ts';
 import type { Verdict } from '../../../contract/verdict.ts';
 import { Button, buttonClass } from '../button.tsx';
 import { smallIcon } from '../icon.ts';
 import { Link, useLinkStatus } from '../link.tsx';
 import { useKeys } from '../shell/use-keys.ts';
-import { executionPath, firstExecution, sampleName } from './execution.ts';
+import { executionPath, firstExecution } from './execution.ts';
 
 /** What an attempt's workbench does with an execution of the verdict that it shows. Each takes the execution's name. */
 export interface ExecutionCommands {

@@ -4,7 +4,7 @@
  * within thumb reach.
  */
 import { ChevronLeft, ChevronRight, SkipBack } from 'lucide-react';
-import { memo } from 'react';
+import { memo, type ReactNode } from 'react';
 import { Button } from '../button.tsx';
 import { DiamondX } from '../diamond-x.ts';
 import { icon } from '../icon.ts';
@@ -21,9 +21,12 @@ interface StepperProps {
   past: ReadonlySet<number>;
   cursor: number;
   moves: Moves;
+  /** A further button, for a phone. */
+  children?: ReactNode;
 }
 
-export const Stepper = memo(function Stepper({ narration, lines, place, past, cursor, moves }: StepperProps) {
+export const Stepper = memo(function Stepper(props: StepperProps) {
+  const { narration, lines, place, past, cursor, moves, children } = props;
   const { violatedAt } = narration;
   const broken = cursor === violatedAt;
   const last = lines.length - 1;
@@ -69,6 +72,7 @@ export const Stepper = memo(function Stepper({ narration, lines, place, past, cu
             <DiamondX {...icon} />
           </Button>
         )}
+        {children}
       </div>
       <div className="scrub">
         <Rail lines={lines} past={past} narration={narration} />

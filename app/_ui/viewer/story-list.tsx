@@ -6,6 +6,7 @@ import { smallIcon } from '../icon.ts';
 import { gapBefore } from '../story/gaps.ts';
 import type { Line } from '../story/lines.ts';
 import { CauseNumber } from '../verdict/cause-number.tsx';
+import { CommentMark, hasComments } from './comments.tsx';
 import type { Narration } from './narration.ts';
 import { eventOf } from './steps.ts';
 import type { Moves } from './use-stepping.ts';
@@ -17,13 +18,15 @@ export interface StoryProps {
   place: number;
   /** The events that led to the violation; empty if nothing broke. */
   past: ReadonlySet<number>;
+  /** The events that have a conversation. */
+  marked?: ReadonlySet<number>;
   moves: Moves;
 }
 
 /** The typical row height, in pixels. */
 const estimate = 46;
 
-export const StoryList = memo(function StoryList({ narration, lines, place, past, moves }: StoryProps) {
+export const StoryList = memo(function StoryList({ narration, lines, place, past, marked, moves }: StoryProps) {
   const { box, onScroll, first, last, before, after } = useWindow({ rows: lines, current: place, estimate });
   // One listener serves all rows, so that their props never change.
   const onClick = ({ target }: MouseEvent) => {
@@ -46,6 +49,7 @@ export const StoryList = memo(function StoryList({ narration, lines, place, past
             led={line.kind === 'event' && past.has(line.index)}
             aside={past.size > 0 && line.kind === 'event' && !past.has(line.index)}
             missing={gapBefore(narration.trace, lines, first + by)}
+            commented={hasComments(line, marked)}
             narration={narration}
           />
         ))}
@@ -65,10 +69,12 @@ interface StoryRowProps {
   aside: boolean;
   /** What the trace omits before it. */
   missing: string | null;
+  commented: boolean;
   narration: Narration;
 }
 
-const StoryRow = memo(function StoryRow({ line, row, rows, current, led, aside, missing, narration }: StoryRowProps) {
+const StoryRow = memo(function StoryRow(props: StoryRowProps) {
+  const { line, row, rows, current, led, aside, missing, commented, narration } = props;
   const broken = line.kind === 'event' && line.index === narration.violatedAt;
   return (
     <li
@@ -81,6 +87,7 @@ const StoryRow = memo(function StoryRow({ line, row, rows, current, led, aside, 
       {missing !== null && <p className="story-gap">{missing} omitted</p>}
       <button type="button" tabIndex={current ? 0 : -1} aria-expanded={line.kind === 'fold' ? false : undefined}>
         {line.kind === 'event' ? <Event event={line.index} narration={narration} /> : <Fold line={line} />}
+        {commented && <CommentMark />}
       </button>
     </li>
   );

@@ -1,15 +1,17 @@
 'use client';
 /** Steps through one execution: its claim, its events as a list, its diagram, and the current state. */
-import { memo, useMemo, useState } from 'react';
+import { memo, useCallback, useMemo, useState } from 'react';
 import { ofKata } from '../../../content/words/lookup.ts';
+import type { Execution } from '../../../contract/execution.ts';
 import { Picture } from '../space-time/picture.tsx';
 import { count } from '../verdict/words.ts';
 import { Announcer } from './announcer.tsx';
 import type { AttemptFrame } from './attempt-frame.tsx';
 import { CallTable } from './call-table.tsx';
 import { Claim, type RuleShown } from './claim.tsx';
+import { CommentsButton, CommentsPane, type StepComments, useCommentsPane } from './comments.tsx';
 import { EmptyExecution } from './empty-execution.tsx';
-import { type Execution, shownOf, takenAlong, upToTheBreak } from './execution.ts';
+import { shownOf, takenAlong, upToTheBreak } from './execution.ts';
 import { narrationOf } from './narration.ts';
 import { type Front, Peek } from './peek.tsx';
 import { storyOf } from './shown-lines.ts';
@@ -42,13 +44,15 @@ export interface ViewerProps {
   attempt?: AttemptFrame;
   /** The path of the execution's own page, if the viewer covers another one. */
   path?: string;
+  /** Set if the reader may read or write comments on its steps. */
+  comments?: StepComments;
 }
 
 export function Viewer(props: ViewerProps) {
   return shownOf(props.execution).trace.events.length === 0 ? <EmptyExecution {...props} /> : <Steps {...props} />;
 }
 
-function Steps({ execution, kata, part, suite, rule, crumbs, at, attempt, path }: ViewerProps) {
+function Steps({ execution, kata, part, suite, rule, crumbs, at, attempt, path, comments }: ViewerProps) {
   const shown = useMemo(() => ofKata(kata, shownOf(execution)), [kata, execution]);
   const story = useMemo(() => storyOf(shown), [shown]);
   const narration = useMemo(() => narrationOf(shown), [shown]);
@@ -58,18 +62,28 @@ function Steps({ execution, kata, part, suite, rule, crumbs, at, attempt, path }
   );
   const look = useLook();
   const { direction, cone, isFull, toggleFull } = look;
-  const [front, setFront] = useState<Front>('picture');
+  const [wanted, setFront] = useState<Front | null>(null);
+  const pane = useCommentsPane(
+    comments,
+    useCallback((shown) => setFront(shown ? 'comments' : 'picture'), []),
+  );
+  const commenting = pane.isOpen && !isFull;
+  const first = wanted ?? (comments?.openFirst ? 'comments' : 'picture');
+  const front = first === 'comments' && !commenting ? 'picture' : first;
   const drawn = useMemo(() => (extent === 'short' ? upToTheBreak(shown) : shown), [shown, extent]);
   const menus = useMemo(() => {
     const taken = takenAlong(execution, { kata, part, suite });
     return (
-      <ViewMenu
-        look={look}
-        moves={moves}
-        exported={taken && { execution: taken, look, name: taken.invariant ?? 'crash' }}
-      />
+      <>
+        <ViewMenu
+          look={look}
+          moves={moves}
+          exported={taken && { execution: taken, look, name: taken.invariant ?? 'crash' }}
+        />
+        {comments && <CommentsButton comments={comments} pane={pane} className="max-wide:hidden" />}
+      </>
     );
-  }, [execution, kata, part, suite, look, moves]);
+  }, [execution, kata, part, suite, look, moves, comments, pane]);
   const { copied, copyLink } = useCopyLink(useAddress(cursor, path));
 
   useViewerKeys(
@@ -89,6 +103,7 @@ function Steps({ execution, kata, part, suite, rule, crumbs, at, attempt, path }
       c: look.toggleCauses,
       t: look.turn,
       l: copyLink,
+      n: comments && !isFull ? pane.open : undefined,
       f: toggleFull,
       Escape: isFull ? toggleFull : undefined,
       ...Object.fromEntries([...Array(10).keys()].map((digit) => [digit, () => moves.digit(digit)])),
@@ -98,10 +113,12 @@ function Steps({ execution, kata, part, suite, rule, crumbs, at, attempt, path }
   const { past, calls } = story;
   const title = titles[execution.kind];
   const told = { narration, lines, place, past, moves };
+  const marked = comments?.marked;
   return (
     <div
       className="app viewer"
       data-front={front}
+      data-comments={commenting || undefined}
       data-calls={calls !== null || undefined}
       data-full={isFull || undefined}
     >
@@ -112,7 +129,11 @@ function Steps({ execution, kata, part, suite, rule, crumbs, at, attempt, path }
       <main id="main" tabIndex={-1} className="viewer-panes outline-none">
         <section className="pane viewer-story" aria-label="Execution events">
           <StoryHead count={lines.length} byCall={calls !== null} {...{ extent, hasShort, moves }} />
-          {calls && extent === 'short' ? <CallTable calls={calls} {...told} /> : <StoryList {...told} />}
+          {calls && extent === 'short' ? (
+            <CallTable {...{ calls, marked }} {...told} />
+          ) : (
+            <StoryList marked={marked} {...told} />
+          )}
         </section>
         <section className="pane viewer-picture" aria-label="Execution diagram">
           <Drawn
@@ -126,6 +147,7 @@ function Steps({ execution, kata, part, suite, rule, crumbs, at, attempt, path }
             className="flex-1"
           />
         </section>
+        {comments && commenting && <CommentsPane {...{ comments, pane, narration }} step={cursor} onStep={moves.to} />}
         <section className="pane viewer-state" aria-label="Node state">
           <div className="pane-head">
             <h2 className="grow">{`After step ${count(place + 1)}, at ${narration.when(cursor)}`}</h2>
@@ -135,7 +157,9 @@ function Steps({ execution, kata, part, suite, rule, crumbs, at, attempt, path }
       </main>
       {isFull && <StepWords narration={narration} event={cursor} onLeave={toggleFull} />}
       <Peek {...{ narration, front }} event={cursor} onFront={setFront} />
-      <Stepper {...told} cursor={cursor} />
+      <Stepper {...told} cursor={cursor}>
+        {comments && !isFull && <CommentsButton comments={comments} pane={pane} className="wide:hidden" />}
+      </Stepper>
       <Announcer narration={narration} event={cursor} />
     </div>
   );

@@ -1,11 +1,12 @@
 'use client';
 /** The viewer over the workbench, with the attempt's clock. */
 import { useEffect, useMemo, type ReactNode } from 'react';
+import { executionOf } from '../../../../contract/execution.ts';
 import { rulesOf } from '../../../../contract/verdict.ts';
 import { Timer } from '../../../_ui/attempt/timer.tsx';
 import { focusMain } from '../../../_ui/attempt/use-arrival-focus.ts';
 import type { ActiveAttempt } from '../../../_ui/desk/attempt-bar.tsx';
-import { executionOf, executionPath } from '../../../_ui/viewer/execution.ts';
+import { executionPath } from '../../../_ui/viewer/execution.ts';
 import { Viewer } from '../../../_ui/viewer/viewer.tsx';
 import type { Viewed } from './use-viewing.ts';
 

@@ -2,12 +2,13 @@
 /** Run, submit, replay, step through, show the argument and jump to a line. Each brings its pane to the front. */
 import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { crashName } from '../../../../contract/execution.ts';
 import type { ReplayChoice } from '../../../../contract/replay.ts';
 import type { Front } from '../../../_ui/desk/desk.tsx';
 import { useCaughtKeys, useShortcuts } from '../../../_ui/desk/use-shortcuts.ts';
 import { unsavedFor } from '../../../_ui/draft/draft-sync.ts';
 import { compareLines } from '../../../_ui/editor/line-difference.ts';
-import { crashName, firstExecution } from '../../../_ui/viewer/execution.ts';
+import { firstExecution } from '../../../_ui/viewer/execution.ts';
 import type { ExecutionCommands } from '../../../_ui/viewer/step-through.tsx';
 import type { EditorTabs } from './editor-pane.tsx';
 import type { LinksOf } from './job-view.tsx';

@@ -2,10 +2,11 @@
 /** Opens the viewer at the event that the address names, even after going back to the page. */
 import { useRouter, useSearchParams } from 'next/navigation';
 import { useMemo, useState } from 'react';
+import type { Execution } from '../../../../../../../contract/execution.ts';
 import type { PageAttempt } from '../../../../../../_ui/attempt/page-attempt.ts';
 import { Timer } from '../../../../../../_ui/attempt/timer.tsx';
 import { useServerClock } from '../../../../../../_ui/attempt/use-countdown.ts';
-import { type Execution, shownOf } from '../../../../../../_ui/viewer/execution.ts';
+import { shownOf } from '../../../../../../_ui/viewer/execution.ts';
 import { askedEvent } from '../../../../../../_ui/viewer/use-address.ts';
 import { Viewer, type ViewerProps } from '../../../../../../_ui/viewer/viewer.tsx';
 

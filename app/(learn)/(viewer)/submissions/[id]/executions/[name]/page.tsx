@@ -2,13 +2,13 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findRule } from '../../../../../../../content/kata-files/read-rules.ts';
+import { crashName, executionOf, sampleName } from '../../../../../../../contract/execution.ts';
 import { requireActor } from '../../../../../../_server/account/session.ts';
 import { sightOfSubmission } from '../../../../../../_server/attempt/history-sight.ts';
 import { selectWorkOwner } from '../../../../../../_server/cohort/sharing.ts';
 import { selectOptionalSubmissionName } from '../../../../../../_server/submission/name.ts';
 import { selectOptionalSubmission } from '../../../../../../_server/submission/queries.ts';
 import { TopBar } from '../../../../../../_ui/shell/top-bar.tsx';
-import { crashName, executionOf, sampleName } from '../../../../../../_ui/viewer/execution.ts';
 import { HiddenPage } from '../../../../../attempts/_history/hidden-page.tsx';
 import { executionTitle } from '../../../../../submissions/titles.ts';
 import { crumbsOf } from './crumbs.ts';

@@ -1,0 +1,29 @@
+/** The executions in a verdict, and their names in the viewer's address. */
+import type { Trace } from './trace.ts';
+import { type Counterexample, type Verdict, type Violation, violationsOf } from './verdict.ts';
+
+export type Execution =
+  /** One rule, broken. */
+  | { kind: 'violation'; violation: Violation }
+  /** The events up to the moment the submission threw. */
+  | { kind: 'crash'; error: string; line?: number; counterexample: Counterexample }
+  /** A typical schedule of a submission that passed. */
+  | { kind: 'sample'; trace: Trace };
+
+/** A violation is named after its rule. These two have no rule. */
+export const crashName = 'crash';
+export const sampleName = 'sample';
+
+/** Null if the verdict has no execution of this name. */
+export function executionOf(verdict: Verdict, name: string): Execution | null {
+  const violation = violationsOf(verdict).find(({ invariant }) => invariant === name);
+  if (violation) return { kind: 'violation', violation };
+  if (verdict.kind === 'crashed' && verdict.counterexample && name === crashName)
+    return { kind: 'crash', error: verdict.error, line: verdict.line, counterexample: verdict.counterexample };
+  return verdict.kind === 'passed' && name === sampleName ? { kind: 'sample', trace: verdict.sample } : null;
+}
+
+export function traceOf(execution: Execution): Trace {
+  if (execution.kind === 'sample') return execution.trace;
+  return (execution.kind === 'crash' ? execution : execution.violation).counterexample.trace;
+}
