@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { heardCohortSchema } from './announcements.ts';
 import { ends } from './attempt.ts';
+import { unreadCommentSchema } from './conversation.ts';
 
 export const attemptNewsSchema = z.object({
   state: z.discriminatedUnion('kind', [
@@ -24,6 +25,8 @@ export const attemptNewsSchema = z.object({
   current: z.uuid().nullable(),
   /** Only on the stream, and only for the attempt's own learner, if they are in a cohort. */
   cohorts: z.array(heardCohortSchema).optional(),
+  /** Likewise for the learner alone: instructors' comments that they have not seen, at any kata. */
+  unread: z.array(unreadCommentSchema).optional(),
 });
 export type AttemptNews = z.infer<typeof attemptNewsSchema>;
 

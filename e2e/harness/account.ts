@@ -48,6 +48,9 @@ async function removeRows(database: PrismaClient, id: string): Promise<void> {
   await database.review.deleteMany({ where: { OR: [{ reviewerId: id }, { writing: { accountId: id } }] } });
   await database.writing.deleteMany(owned);
   await database.run.deleteMany(owned);
+  await database.conversation.deleteMany({
+    where: { OR: [{ submission: { accountId: id } }, { comments: { some: { authorId: id } } }] },
+  });
   await database.submission.deleteMany(owned);
   await database.draft.deleteMany(ofAttempts);
   await database.hintUse.deleteMany(ofAttempts);

@@ -21,6 +21,11 @@ export async function removeDemo(database: PrismaClient): Promise<number> {
       await transaction.leisureDraft.deleteMany(owned);
       await transaction.review.deleteMany({ where: { OR: [{ reviewer: demo }, { writing: { account: demo } }] } });
       await transaction.writing.deleteMany(owned);
+      // A demo instructor may have commented in a real cohort, and a conversation cannot be left without comments.
+      await transaction.comment.deleteMany({ where: { author: demo } });
+      await transaction.conversation.deleteMany({
+        where: { OR: [{ submission: { account: demo } }, { comments: { none: {} } }] },
+      });
       await transaction.submission.deleteMany(owned);
       await transaction.draft.deleteMany({ where: ofAttempts });
       await transaction.hintUse.deleteMany({ where: ofAttempts });

@@ -33,6 +33,7 @@ export const ownRecords: Readonly<Record<string, (accountId: string) => Rows>> =
   drafts,
   submissions,
   writings,
+  conversations,
   unsentTexts: async (accountId) =>
     (await database().leisureDraft.findMany({ where: { accountId } })).map(({ text, savedAt, prose }) => ({
       of: text,
@@ -114,6 +115,22 @@ async function* submissions(accountId: string): AsyncIterable<object> {
     });
     for (const row of rows) yield { ...row, source: decodeText(row.source) };
   }
+}
+
+/** Those on the account's own submissions. What it wrote as an instructor is about other people's work. */
+async function conversations(accountId: string): Promise<object[]> {
+  return database().conversation.findMany({
+    where: { submission: { accountId } },
+    orderBy: { id: 'asc' },
+    select: {
+      ...{ submissionId: true, line: true, execution: true, step: true, waitingSince: true },
+      cohort: { select: { name: true } },
+      comments: {
+        orderBy: { createdAt: 'asc' },
+        select: { createdAt: true, author: { select: { name: true } }, text: true },
+      },
+    },
+  });
 }
 
 async function writings(accountId: string): Promise<object[]> {

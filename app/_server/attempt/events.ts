@@ -1,6 +1,6 @@
 /**
  * News for an attempt's open page, by stream or on request: granted time, the end, and drafts saved by other tabs. The
- * stream adds what the learner's instructors announce.
+ * stream adds what the learner's instructors announce, and their unread comments.
  */
 import { z } from 'zod';
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
@@ -10,6 +10,7 @@ import type { Session } from '../account/session-token.ts';
 import { afterAnnouncement, listHeardCohorts } from '../announcement/heard-cohorts.ts';
 import { now } from '../../../records/clock.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
+import { listUnread } from '../conversation/lists.ts';
 import { database } from '../database.ts';
 import { answerNothing, answerWithStream } from '../event-stream/answer-with-stream.ts';
 import { listHidings } from './hiding.ts';
@@ -75,8 +76,9 @@ export async function attemptEvents(session: Session | null, given: string, requ
       if (found === null) return null;
       const { row, news } = found;
       kata = row.kata;
-      if (!row.hasJoined || row.accountId !== session.accountId) return news;
-      return { ...news, cohorts: await listHeardCohorts(row.accountId, kata) };
+      if (row.accountId !== session.accountId) return news;
+      const cohorts = row.hasJoined ? await listHeardCohorts(row.accountId, kata) : undefined;
+      return { ...news, cohorts, unread: row.hasUnread ? await listUnread(row.accountId) : undefined };
     },
     // An expired attempt continues in overtime, and another may follow it. Only the other two ends close the stream.
     isDone: ({ state }) => state.kind === 'ended' && state.end !== 'expired',

@@ -5,10 +5,12 @@
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
 import { Prisma } from '../../../prisma/generated/client.ts';
 import { hasJoined } from '../announcement/audience.ts';
+import { hasUnread } from '../conversation/lists.ts';
 import { database } from '../database.ts';
 import type { AttemptTimes } from '../../../records/attempt/state.ts';
 
-type Row = AttemptTimes & Pick<AttemptNews, 'minutesGranted'> & { accountId: string; kata: string; hasJoined: boolean };
+type Row = AttemptTimes &
+  Pick<AttemptNews, 'minutesGranted'> & { accountId: string; kata: string; hasJoined: boolean; hasUnread: boolean };
 export type NewsRow = Row & Pick<AttemptNews, 'draft'>;
 type NewestDraft = { revision: number; tab: string; savedAt: Date } | { revision: null };
 
@@ -17,6 +19,7 @@ export async function selectNewsRow(id: string, condition: Prisma.Sql = Prisma.s
   const [row] = await database().$queryRaw<(Row & NewestDraft)[]>`
     select "accountId", kata, "startedAt", "deadlineAt", "endedAt", replace("end"::text, '-', '_') as "end", draft.*,
       ${hasJoined(Prisma.sql`attempt."accountId"`)} as "hasJoined",
+      ${hasUnread(Prisma.sql`attempt."accountId"`)} as "hasUnread",
       (select coalesce(json_agg(json_build_object('minutes', minutes, 'by', name) order by "grantedAt"), '[]')
         from "Grant" join "Account" on "Account".id = "grantedById" where "attemptId" = attempt.id) as "minutesGranted"
     from "Attempt" as attempt

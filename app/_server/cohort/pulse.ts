@@ -18,6 +18,8 @@ interface Counts {
   open: string;
   writings: number;
   reviews: number;
+  /** The requests for help that wait, with the time of the newest. */
+  requests: string;
 }
 
 /**
@@ -45,7 +47,9 @@ export async function selectOptionalPulse(actor: Actor, cohortId: string): Promi
       (select count(*) || '/' || coalesce(sum(extract(epoch from "deadlineAt")), 0)
         from "Attempt" join learner using ("accountId") where "endedAt" is null) as open,
       (select count(*)::int from "Writing" join learner using ("accountId")) as writings,
-      (select count(*)::int from "Review" r join "Writing" w on w.id = r."writingId" join learner using ("accountId")) as reviews`;
+      (select count(*)::int from "Review" r join "Writing" w on w.id = r."writingId" join learner using ("accountId")) as reviews,
+      (select count(*) || '/' || coalesce(max(extract(epoch from "waitingSince")), 0)
+        from "Conversation" where "cohortId" = ${cohortId}::uuid and "waitingSince" is not null) as requests`;
   return [...Object.values(counts!), Math.floor(now().getTime() / silenceMs)].join(' ');
 }
 

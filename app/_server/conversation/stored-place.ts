@@ -9,3 +9,8 @@ export interface StoredPlace {
 
 export const placeOf = ({ line, execution, step }: StoredPlace): Place =>
   execution === null ? { kind: 'line', line: line ?? 1 } : { kind: 'step', execution, step: step ?? 0 };
+
+export const storedPlace = (place: Place): StoredPlace =>
+  place.kind === 'line'
+    ? { line: place.line, execution: null, step: null }
+    : { line: null, execution: place.execution, step: place.step };

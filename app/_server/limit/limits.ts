@@ -48,6 +48,10 @@ export const limits = {
   writings: createLimiter('writing', 20, minute),
   /** Quotations compared with a publisher's text, after each pause in typing. */
   quotations: createLimiter('quotation', 60, minute),
+  /** Questions, answers and other comments on submissions. */
+  comments: createLimiter('comment', 60, 10 * minute),
+  /** Requests that are withdrawn or marked as answered, and conversations that are seen. */
+  conversationMarks: createLimiter('conversation-mark', 120, minute),
   /** Answers in the spotting drill. */
   spottings: createLimiter('spotting', 30, minute),
   /** Requests to create a completion record. */

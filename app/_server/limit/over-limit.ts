@@ -11,6 +11,8 @@ const submissions = 'Too many submissions.';
 const reasons = {
   announcements: 'Too many changes.',
   attempts: 'Too many attempts started.',
+  comments: 'Too many comments.',
+  conversationMarks: requests,
   grants: requests,
   invitationsByAddress: 'Too many links were tried from your network.',
   joining: tries,

@@ -16,6 +16,7 @@ export const seenOfSharedWork = [
   'where you stand on each requirement, with your times and number of tries',
   'every attempt: its times, drafts, opened hints and added minutes',
   'every submission: its code, its verdict, the rules it broke, and whether the code was typed or pasted',
+  'the questions you ask them about a submission, on which they can also comment',
   'when you last worked, and whether you seem stuck',
   'your answers in the spotting drill, counted by concept',
 ] as const;

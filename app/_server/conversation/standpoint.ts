@@ -1,0 +1,51 @@
+/** Where a reader stands towards the conversations on a submission. Every read and every change starts here. */
+import { z } from 'zod';
+import type { Discussion, Side } from '../../../contract/conversation.ts';
+import type { Actor } from '../account/actor.ts';
+import { listHidings } from '../attempt/hiding.ts';
+import { listOwnCohorts } from '../cohort/own-memberships.ts';
+import { sharing } from '../cohort/sharing.ts';
+import { database } from '../database.ts';
+
+export interface Standpoint {
+  submission: { id: string; accountId: string; kata: string };
+  side: Side;
+  /** Those with which the learner shares their work. An instructor gets only their own, and an operator all. */
+  cohorts: Discussion['cohorts'];
+  /** Whether the reader has a from-memory attempt open, at any kata: a comment on one kata may give away another. */
+  hidden: boolean;
+}
+
+/** Null if there is no such submission, or its author shares nothing with the actor. `id` may be any string. */
+export async function selectStandpoint(actor: Actor, id: string): Promise<Standpoint | null> {
+  if (!z.uuid().safeParse(id).success) return null;
+  const submission = await database().submission.findUnique({
+    where: { id },
+    select: { id: true, accountId: true, kata: true },
+  });
+  if (submission === null) return null;
+  const side = submission.accountId === actor.id ? 'learner' : 'instructor';
+  const [cohorts, hidings] = await Promise.all([listCohorts(actor, submission.accountId), listHidings(actor)]);
+  if (side === 'instructor' && cohorts.length === 0) return null;
+  return { submission, side, cohorts, hidden: hidings.length > 0 };
+}
+
+/** Those that the actor instructs come first, then the one that the learner joined last. */
+async function listCohorts(actor: Actor, accountId: string): Promise<Standpoint['cohorts']> {
+  const rows = await database().$queryRaw<{ id: string; name: string; instructs: boolean }[]>`
+    select c.id, c.name, exists (
+      select from "Membership" where "cohortId" = c.id and "accountId" = ${actor.id}::uuid
+        and role = 'instructor' and "leftAt" is null) as instructs
+    from "Membership" m join "Cohort" c on c.id = m."cohortId"
+    where m."accountId" = ${accountId}::uuid and m.role = 'learner' and m."leftAt" is null
+      and m."sharesSince" is not null and c."closedAt" is null
+    order by instructs desc, m."joinedAt" desc, c.id`;
+  const seesAll = actor.operator || actor.id === accountId;
+  return rows.filter(({ instructs }) => instructs || seesAll).map(({ id, name }) => ({ id, name }));
+}
+
+/** Whether a learner can ask for help now, about any submission of theirs. */
+export async function canAsk(actor: Actor): Promise<boolean> {
+  if ((await listOwnCohorts(actor.id)).length === 0 || (await listHidings(actor)).length > 0) return false;
+  return (await database().membership.count({ where: { ...sharing, accountId: actor.id } })) > 0;
+}
