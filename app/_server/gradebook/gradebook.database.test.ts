@@ -49,7 +49,7 @@ test('lateness goes by when the work was submitted, and points by what an instru
     'Di|0||no|awaiting review',
     'Ed|0||yes|',
   ]);
-  expect(await caveats(term)).toEqual({ awaitingReview: 2, ungraded: 0, withoutId: 5 });
+  expect(await caveats(term)).toEqual({ awaitingReview: 2, ungraded: 0, withoutId: 0 });
 });
 
 test('everyone on the roster has a row, and a row without grades says why', async () => {

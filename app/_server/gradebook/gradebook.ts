@@ -39,12 +39,15 @@ export const awaitsReview = (row: GradebookRow): boolean =>
 export interface Caveats {
   awaitingReview: number;
   ungraded: number;
-  /** Among those with grades. */
+  /** Among those with grades. Zero if the cohort uses no ids at all. */
   withoutId: number;
 }
 
-export const caveatsOf = ({ rows }: Gradebook): Caveats => ({
-  awaitingReview: rows.filter(awaitsReview).length,
-  ungraded: rows.filter((row) => !isGraded(row)).length,
-  withoutId: rows.filter((row) => isGraded(row) && row.studentId === null).length,
-});
+export function caveatsOf({ rows }: Gradebook): Caveats {
+  const usesIds = rows.some(({ studentId }) => studentId !== null);
+  return {
+    awaitingReview: rows.filter(awaitsReview).length,
+    ungraded: rows.filter((row) => !isGraded(row)).length,
+    withoutId: rows.filter((row) => usesIds && isGraded(row) && row.studentId === null).length,
+  };
+}

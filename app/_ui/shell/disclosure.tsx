@@ -13,7 +13,7 @@ interface DisclosureProps {
   /** The button's classes. The default suits a lone icon. */
   look?: string;
   className?: string;
-  /** The class that sets the panel's width. */
+  /** The classes that set the panel's width. */
   width?: string;
   onOpen?: () => void;
   children: ReactNode;

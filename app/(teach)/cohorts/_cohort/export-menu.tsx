@@ -27,7 +27,9 @@ export function ExportMenu({ cohort }: { cohort: string }) {
     <Disclosure
       label="Export"
       look={buttonClass({}, 'w-full')}
-      width="w-72"
+      // On a phone the button may be anywhere in its row, so the panel spans the page.
+      className="max-wide:static"
+      width="w-72 max-wide:inset-x-4 max-wide:top-auto max-wide:w-auto"
       onOpen={() => void checkGradebook({ cohort }).then(setChecked, () => setChecked(unchecked))}
       button={
         <>

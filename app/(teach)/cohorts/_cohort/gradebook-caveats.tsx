@@ -8,7 +8,7 @@ const have = (count: number): string => `${counted(count, 'learner')} ${count ==
 const sentencesOf = ({ awaitingReview, ungraded, withoutId }: Caveats) =>
   [
     awaitingReview > 0 && `${have(awaitingReview)} 0 points for a kata until you review their written work.`,
-    ungraded > 0 && `${have(ungraded)} no grades. The workbook says why.`,
+    ungraded > 0 && `${have(ungraded)} no grades: see the gradebook’s notes for the reason.`,
     withoutId > 0 && `${have(withoutId)} no student ID.`,
   ].filter((sentence) => sentence !== false);
 

@@ -72,19 +72,17 @@ function GradeLine({ grade, place, when }: GradeLineProps) {
             </span>
           )}
         </p>
-        <div className="flex items-end justify-between gap-2">
-          <div className="text-12 text-ink-3">
-            <p>
-              <span className={`mr-1 ${state === 'met' ? 'text-ai' : 'text-ink-2'}`}>{word}</span>{' '}
-              <LateTag grade={grade} />
-            </p>
-            {dueMs !== null && <p>Due {when(dueMs)}</p>}
-            {submittedMs !== null && <p>Submitted {when(submittedMs)}</p>}
-          </div>
+        <div className="my-0.5 flex justify-between gap-2 text-12">
+          <p>
+            <span className={`mr-1 ${state === 'met' ? 'text-ai' : 'text-ink-2'}`}>{word}</span>{' '}
+            <LateTag grade={grade} />
+          </p>
           {!place.own && (mayBeLate || excused) && (
             <ExcuseButton cohort={place.cohort.id} account={place.id} title={titleOf(grade)} {...{ kata, excused }} />
           )}
         </div>
+        {dueMs !== null && <p className="text-12 text-ink-3">Due {when(dueMs)}</p>}
+        {submittedMs !== null && <p className="text-12 text-ink-3">Submitted {when(submittedMs)}</p>}
       </div>
     </li>
   );

@@ -22,18 +22,20 @@ export function ExcuseButton({ title, excused, ...fields }: ExcuseButtonProps) {
     return after;
   }, idle);
   return (
-    <form action={send} className="text-right print:hidden">
+    <form action={send} className="grid flex-none justify-items-end print:hidden">
       {Object.entries({ ...fields, excused: excused ? 'no' : 'yes' }).map(([name, value]) => (
         <input key={name} type="hidden" name={name} value={value} />
       ))}
       <Button
         type="submit"
+        look="ghost"
+        className="-my-1.5 -mr-2 px-2 text-12 text-ai max-wide:-my-3"
         aria-disabled={pending}
         aria-label={excused ? `Withdraw excuse for ${title}` : `Excuse lateness in ${title}`}
       >
         {excused ? 'Withdraw excuse' : 'Excuse lateness'}
       </Button>
-      <p aria-live="polite" className={state.kind === 'refused' ? 'max-w-40 text-12 text-shu' : 'sr-only'}>
+      <p aria-live="polite" className={state.kind === 'refused' ? 'mt-2 max-w-40 text-right text-shu' : 'sr-only'}>
         {'message' in state && state.message}
       </p>
     </form>
