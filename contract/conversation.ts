@@ -11,6 +11,9 @@ export const conversationsMax = 20;
 /** Per learner and cohort, so that nobody fills the cohort's page. */
 export const waitingMax = 10;
 
+export const hiddenWords = 'Comments are hidden until your from-memory attempt ends.';
+export const unsharedWords = 'You can ask only in an open cohort with which you share your work.';
+
 /** A line of the source, from 1, or an event of one of the verdict's executions, from 0. */
 export const placeSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('line'), line: z.int32().min(1) }),

@@ -82,6 +82,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /api/attempts/[id]': api(readers),
   'GET /api/attempts/[id]/events': api(readers),
   'GET /api/submissions/[id]/events': api(readers),
+  'GET /api/submissions/[id]/conversations/events': api(readers),
   'GET /api/drafts/[attempt]': api(readers),
 
   // Only the learner sees their runs and leisure drafts, and only the learner saves.

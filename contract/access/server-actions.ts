@@ -3,7 +3,7 @@
  * caller's own if it takes no target. A unit test checks that every action has a row, and a database test calls them
  * all.
  */
-import { all, managers, type Role, roles, type Row, rowOf } from './roles.ts';
+import { all, managers, readers, type Role, roles, type Row, rowOf } from './roles.ts';
 
 /** `sign-in`: leads to the page to sign in. */
 export type Effect = 'done' | 'refused' | 'sign-in';
@@ -56,6 +56,11 @@ export const serverActions = {
   // Saved remarks are the caller's own, so an instructor of any cohort has them.
   'review/saveRemark': doneBy([...instructors, 'stranger']),
   'review/removeRemark': doneBy([...instructors, 'stranger']),
+
+  // Conversations on a submission, only while it is shared: conversation/standpoint.ts and conversation/policy.ts.
+  'conversation/sendComment': doneBy(readers),
+  'conversation/endWait': doneBy(readers),
+  'conversation/noteSeen': doneBy(['owner']),
 
   // Extra time: mayGrant (attempt/policy.ts).
   'attempt/grantMinutes': doneBy(managers),

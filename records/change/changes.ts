@@ -68,6 +68,9 @@ export const changeDetails = {
   'minutes-granted': z.object({ kata: z.string(), attempt: z.string(), minutes: z.int() }),
   /** Written by `npm run regrade`. `outcome` is that of the wrong verdict. */
   'pass-added': z.object({ kata: z.string(), submission: z.string(), outcome: z.string() }),
+  /** Without its text, which instructors see only while the learner shares their work. */
+  'comment-written': z.object({ kata: z.string(), submission: z.string() }),
+  'request-closed': z.object({ kata: z.string(), submission: z.string() }),
   'text-reviewed': z.object({ kata: z.string(), writing: z.string(), outcome: z.enum(['accepted', 'returned']) }),
 } as const satisfies Record<string, z.ZodType>;
 

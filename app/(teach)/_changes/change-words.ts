@@ -105,6 +105,10 @@ export function changeWords({ kind, detail }: ChangeOf): string {
       return `Granted ${counted(detail.minutes, 'minute')} for ${kataTitle(detail.kata)}`;
     case 'pass-added':
       return `Added a pass for ${kataTitle(detail.kata)} on a submission that an older suite had failed`;
+    case 'comment-written':
+      return `Commented on a submission for ${kataTitle(detail.kata)}`;
+    case 'request-closed':
+      return `Marked a question on ${kataTitle(detail.kata)} as answered`;
     case 'text-reviewed':
       return `${detail.outcome === 'accepted' ? 'Accepted' : 'Returned'} written work on ${kataTitle(detail.kata)}`;
   }

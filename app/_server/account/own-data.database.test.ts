@@ -54,6 +54,7 @@ it('gives a learner all their work exactly as they wrote it, and nothing of anyb
     submissions: Array.from({ length: 41 }, () => ({ source })),
     writings: [{ text: { sentence: source }, reviews: [{ outcome: 'accepted' }] }],
     savedRemarks: [],
+    conversations: [],
     spottingAnswers: [],
   });
   expect(text).not.toMatch(/somebody else|passwordHash/);

@@ -7,6 +7,7 @@ import type { Session } from '../account/session-token.ts';
 import { answerInstructorNotes } from '../announcement/instructor-notes.ts';
 import { attemptEvents, attemptNow } from '../attempt/events.ts';
 import { cohortEvents } from '../cohort/events.ts';
+import { discussionEvents } from '../conversation/events.ts';
 import { answerDraftText, answerLeisureDraft } from '../draft/read-request.ts';
 import { answerDraftSave } from '../draft/save-request.ts';
 import { jobEvents } from '../event-stream/job-events.ts';
@@ -41,6 +42,9 @@ export const hotRoutes: Readonly<Record<string, HotRoute>> = {
   'GET /api/attempts/[id]/events': signed((session, { id }, request) => attemptEvents(session, id, request)),
   'GET /api/cohorts/[id]/events': signed((session, { id }, request) => cohortEvents(session, id, request)),
   'GET /api/runs/[id]/events': signed((session, { id }, request) => jobEvents(session, 'run', id, request)),
+  'GET /api/submissions/[id]/conversations/events': signed((session, { id }, request) =>
+    discussionEvents(session, id, request),
+  ),
   'GET /api/submissions/[id]/events': signed((session, { id }, request) =>
     jobEvents(session, 'submission', id, request),
   ),

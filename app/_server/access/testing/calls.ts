@@ -15,6 +15,8 @@ import * as assignment from '../../assignment/actions.ts';
 import * as attempt from '../../attempt/actions.ts';
 import * as cohort from '../../cohort/actions.ts';
 import { findAppointeeByEmail } from '../../cohort/find-appointee.ts';
+import * as conversation from '../../conversation/actions.ts';
+import { someRequest } from '../../conversation/testing/request.ts';
 import { database } from '../../database.ts';
 import * as extraTime from '../../extra-time/actions.ts';
 import * as gradebook from '../../gradebook/actions.ts';
@@ -85,6 +87,17 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   'attempt/grantMinutes': ({ attempt: id }) => attempt.grantMinutes({ attempt: id, minutes: 5 }),
   'submission/submitSolution': () => submission.submitSolution(solution),
   'submission/requestRun': () => submission.requestRun(solution),
+  async 'conversation/sendComment'(scene) {
+    const { submission } = await someRequest(scene);
+    return conversation.sendComment({
+      submission,
+      cohort: scene.cohort,
+      place: { kind: 'line', line: 1 },
+      text: 'So?',
+    });
+  },
+  'conversation/endWait': async (scene) => conversation.endWait(await someRequest(scene)),
+  'conversation/noteSeen': async (scene) => conversation.noteSeen(await someRequest(scene)),
   'review/submitExplanation': () => review.submitExplanation({ kata: 'idempotent-payments', sentence, revision: 0 }),
   'review/submitRevision': ({ returned }) =>
     review.submitRevision({ writing: returned, prose: { sentence: `Today, ${sentence}` }, revision: 0 }),

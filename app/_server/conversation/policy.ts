@@ -1,0 +1,56 @@
+/** Who may write where, and how much. Pure functions. */
+import {
+  commentsMax,
+  conversationsMax,
+  hiddenWords,
+  type Place,
+  type Side,
+  unsharedWords,
+  waitingMax,
+} from '../../../contract/conversation.ts';
+import { executionOf, traceOf } from '../../../contract/execution.ts';
+import type { Verdict } from '../../../contract/verdict.ts';
+import { allowed, type Decision, denied } from '../../../records/decision.ts';
+import type { Standpoint } from './standpoint.ts';
+
+export const missingSubmission = 'Submission not found.';
+export const missingConversation = 'Conversation not found.';
+
+export const mayRead = ({ hidden }: Standpoint): Decision => (hidden ? denied(hiddenWords) : allowed);
+
+export function mayWrite(standpoint: Standpoint, cohort: string): Decision {
+  if (standpoint.hidden) return mayRead(standpoint);
+  if (standpoint.cohorts.some(({ id }) => id === cohort)) return allowed;
+  return denied(standpoint.side === 'learner' ? unsharedWords : missingConversation);
+}
+
+/** What is there before a new comment. */
+export interface Room {
+  /** In the comment's conversation. */
+  comments: number;
+  /** On its submission, in its cohort. */
+  conversations: number;
+  /** The learner's other requests in its cohort. */
+  waiting: number;
+}
+
+export function mayAdd(side: Side, { comments, conversations, waiting }: Room): Decision {
+  if (comments === 0 && conversations >= conversationsMax)
+    return denied(`This submission has ${conversationsMax} conversations. Write in one of them.`);
+  // The last comment is an instructor's, so that every request can be answered.
+  if (comments >= (side === 'learner' ? commentsMax - 1 : commentsMax))
+    return denied('This conversation is full. Continue at another line or step.');
+  return side === 'learner' && waiting >= waitingMax
+    ? denied(`${waitingMax} of your questions are waiting. Withdraw one, or wait for an answer.`)
+    : allowed;
+}
+
+/** `verdict` is null while there is none. */
+export function mayStartAt(place: Place, source: string, verdict: Verdict | null): Decision {
+  if (place.kind === 'line')
+    return place.line <= source.split(/\r\n|\r|\n/).length ? allowed : denied('This submission has no such line.');
+  const execution = verdict && executionOf(verdict, place.execution);
+  return execution && place.step < traceOf(execution).events.length
+    ? allowed
+    : denied('This submission’s verdict has no such step.');
+}
