@@ -111,7 +111,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
 
   await test.step('a submission stands as it was, with its verdict, its mode and the hints that were open', async () => {
     await page.goto(`/submissions/${first!.id}`);
-    await page.locator('[data-source=ready]').waitFor();
+    await expect(page.getByRole('region', { name: 'Source' })).toContainText('class Process');
     await expect(page.locator('[data-verdict=failed]')).toContainText(invariant);
     await expect(page.locator('.facts')).toContainText('Hints used0');
     await takeScreenshots(page, 'submission', expectAccessible);
@@ -155,9 +155,8 @@ test('what is hostile is shown as text, cut, and handed out as a file; what is s
     },
   });
   await page.goto(`/submissions/${id}`);
-  await page.locator('[data-source=ready]').waitFor();
   await expect(page.getByRole('region', { name: 'Source' })).toContainText('characters are not shown');
-  await expect(page.locator('.view-lines')).toContainText('[U+202E]');
+  await expect(page.locator('.source-lines')).toContainText('</script><b>␀⟨U+202E⟩');
   const file = await page.request.get(`/submissions/${id}/source`);
   expect(await file.text()).toBe(source);
   expect(file.headers()).toMatchObject({

@@ -91,6 +91,8 @@ export function useAttempt({ kata, given, told: toldFirst, actions, onNews }: At
     /** Undefined until the stream has spoken, and for a learner without a cohort. */
     cohorts: heard?.cohorts,
     notices,
+    /** Instructors' comments that the learner has not seen, newest first. */
+    unread: heard?.unread ?? [],
     start,
     /** The mode being started, until the page that shows it has arrived. */
     starting: starting ?? (refreshing ? begun.current : null),

@@ -14,7 +14,7 @@ interface UnreadNoteProps {
   /** How many others follow it. */
   more?: number;
   /** Replaces the link to the comment's page. */
-  link?: { href: string; scroll: false; onClick: MouseEventHandler };
+  link?: { href: string; scroll: boolean; onClick: MouseEventHandler };
 }
 
 export function UnreadNote({

@@ -36,6 +36,7 @@ export const viewer: readonly KeyHelp[] = [
   { keys: ['C'], does: 'Toggle highlighting of causes' },
   { keys: ['T'], does: 'Rotate the diagram' },
   { keys: ['L'], does: 'Copy a link to this event' },
+  { keys: ['N'], does: 'In a cohort: ask about this event, or comment on it' },
   { keys: ['F'], does: 'Toggle full screen' },
   { keys: ['Esc'], does: 'In an attempt: back to your code' },
 ];

@@ -13,7 +13,8 @@ import { executionPath, firstExecution } from './execution.ts';
 
 /** What an attempt's workbench does with an execution of the verdict that it shows. Each takes the execution's name. */
 export interface ExecutionCommands {
-  view(name: string): void;
+  /** With `step`, it opens at that step's comments. */
+  view(name: string, step?: number): void;
   replay(name: string): void;
   canReplay: boolean;
 }

@@ -15,6 +15,7 @@ import { RepetitionLine } from './repetition-line.tsx';
 import { selectChores } from './select-chores.ts';
 import { ShareQuestion } from './share-question.tsx';
 import { StandingPanel } from './standing-panel.tsx';
+import { Unread } from './unread.tsx';
 
 export async function Home() {
   const actor = await requireActor();
@@ -37,6 +38,7 @@ export async function Home() {
     >
       <DiskNotice disk={disk} />
       <Notices account={actor.id} />
+      <Unread account={actor.id} />
       {steps && (
         <div className="mt-6 mb-8">
           <Checklist title="Set up this installation" steps={listInstallationSteps(steps)} />

@@ -12,6 +12,7 @@ import { listAttempts } from '../../../_server/attempt/history.ts';
 import { selectLastLanguage } from '../../../_server/attempt/last-language.ts';
 import { selectKataTexts, selectOpenAttempt, selectPracticeWork } from '../../../_server/attempt/queries.ts';
 import { listOwnMemberships } from '../../../_server/cohort/own-memberships.ts';
+import { canAsk } from '../../../_server/conversation/standpoint.ts';
 import { selectExtraMinutes } from '../../../_server/extra-time/queries.ts';
 import { needsNoPass } from '../../../_server/solution/policy.ts';
 import { requestRun, submitSolution } from '../../../_server/submission/actions.ts';
@@ -84,6 +85,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
         onward={await selectOnward(actor, attempts[0])}
         teaches={needsNoPass(await listOwnMemberships(actor.id))}
         extraMinutes={extraMinutes}
+        canAsk={await canAsk(actor)}
         terms={terms}
         asked={asked}
         layout={readLayout(cookieStore.get(layoutCookie)?.value)}

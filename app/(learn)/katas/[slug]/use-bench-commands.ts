@@ -64,7 +64,7 @@ export function useBenchCommands(kata: string, bench: BenchState, front: Front<P
   const judged = judgedIn(jobs);
   const executions: ExecutionCommands | null = active &&
     judged && {
-      view: (name) => viewing.open({ ...judged, name }),
+      view: (name, step) => viewing.open({ ...judged, name, step }),
       replay: (name) => play({ submission: judged.submission, rule: name === crashName ? undefined : name }),
       canReplay: canRun,
     };

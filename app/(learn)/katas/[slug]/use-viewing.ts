@@ -13,6 +13,8 @@ export interface Viewed {
   verdict: Verdict;
   /** The execution's name in the verdict. */
   name: string;
+  /** The step whose comments the learner came for. */
+  step?: number;
 }
 
 export function useViewing() {

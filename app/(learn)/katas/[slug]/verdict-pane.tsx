@@ -26,6 +26,8 @@ interface VerdictPaneProps {
   run: Job<RunState>;
   /** The attempt's result so far. */
   result: ReactNode;
+  /** The button that asks for help with a verdict that is no pass, if the learner can. */
+  ask: ReactNode;
   submissions: readonly SubmissionRow[];
   /** How many schedules a submission is judged on. */
   schedules: number;
@@ -54,6 +56,7 @@ export function VerdictPane(props: VerdictPaneProps) {
             verdict={state.verdict}
             ruleNotes={state.ruleNotes}
             explained={state.explained}
+            tool={state.verdict.kind !== 'passed' && rest.ask}
             createdAt={subject.createdAt}
             {...links}
           />

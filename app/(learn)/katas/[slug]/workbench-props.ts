@@ -50,6 +50,8 @@ export interface WorkbenchProps {
   teaches: boolean;
   /** Time granted to this learner in advance, on top of the kata's limit. */
   extraMinutes: number;
+  /** Whether the learner has instructors to ask for help now. */
+  canAsk: boolean;
   /** What the learner's courses say about this kata. */
   terms: StartTerms;
   /** The mode and language in the URL. The page offers them first, but never starts an attempt by itself. */

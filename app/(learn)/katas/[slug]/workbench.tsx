@@ -1,6 +1,6 @@
 'use client';
 /** The desk for coding katas: prompt, editor and verdict. Without an active attempt, the start page replaces it. */
-import { useRef, useState, type RefObject } from 'react';
+import { useRef, useState, type ReactNode, type RefObject } from 'react';
 import { flushSync } from 'react-dom';
 import type { Language } from '../../../../contract/languages.ts';
 import { shownOutcome } from '../../../../contract/shown-outcome.ts';
@@ -27,6 +27,7 @@ import { firstLanguage } from './start-panel.tsx';
 import { useBenchCommands, type BenchCommands } from './use-bench-commands.ts';
 import { useBench, type BenchState } from './use-bench.ts';
 import { useEnding } from './use-ending.ts';
+import { useHelp } from './use-help.tsx';
 import { argumentOf } from './use-solution.ts';
 import { useTexts } from './use-texts.tsx';
 import { VerdictPane } from './verdict-pane.tsx';
@@ -54,16 +55,19 @@ function Bench({ page, arrivals }: { page: WorkbenchProps; arrivals: RefObject<n
     commands.showArgument();
   };
   const { viewed } = commands;
+  const help = useHelp(page, bench, commands);
   const notes = useInstructorNotes(bench.jobs.submission.followed, bench.controls.cohorts);
   const notices = <NoticeBar notices={bench.controls.notices} />;
   const panes = (
     <InstructorNotes value={notes}>
-      <BenchPanes page={page} bench={bench} commands={commands} front={front} side={side} />
+      <BenchPanes page={page} bench={bench} commands={commands} front={front} side={side} ask={help.button} />
     </InstructorNotes>
   );
   return (
     <InAttempt value={commands.executions}>
-      {active && viewed && <BenchViewer viewed={viewed} active={active} foot={notices} onBack={commands.backToCode} />}
+      {active && viewed && (
+        <BenchViewer viewed={viewed} active={active} asks={page.canAsk} foot={notices} onBack={commands.backToCode} />
+      )}
       {active ? (
         <div className="app" inert={viewed !== null}>
           <Desk
@@ -74,6 +78,7 @@ function Bench({ page, arrivals }: { page: WorkbenchProps; arrivals: RefObject<n
             className="flex flex-col"
             foot={
               <>
+                {help.unread}
                 {notices}
                 <ActionBar {...buttons} />
               </>
@@ -86,6 +91,7 @@ function Bench({ page, arrivals }: { page: WorkbenchProps; arrivals: RefObject<n
         panes
       )}
       {active && <TabTitle attempt={active.attempt} clock={active.clock} followed={bench.jobs.submission.followed} />}
+      {help.dialog}
       <AttemptDialogs kata={kata} extraMinutes={extraMinutes} bench={bench} ending={ending} onArgue={argue} />
     </InAttempt>
   );
@@ -107,9 +113,10 @@ interface BenchPanesProps {
   commands: BenchCommands;
   front: Front<PaneName>;
   side: PaneName;
+  ask: ReactNode;
 }
 
-function BenchPanes({ page, bench, commands, front, side }: BenchPanesProps) {
+function BenchPanes({ page, bench, commands, front, side, ask }: BenchPanesProps) {
   const { kata, attempts, onward } = page;
   const { solution, controls, jobs, row } = bench;
   const [dock, setDock] = useState(page.layout.dock);
@@ -152,6 +159,7 @@ function BenchPanes({ page, bench, commands, front, side }: BenchPanesProps) {
       result={
         <ResultLine {...{ row, kata, attempts, onward }} prose={solution.prose} below={jobs.submission.followed} />
       }
+      ask={ask}
       submissions={jobs.submissions}
       schedules={kata.schedules}
       linksOf={commands.linksOf}

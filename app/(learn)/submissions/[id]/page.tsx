@@ -5,6 +5,7 @@ import { requireActor } from '../../../_server/account/session.ts';
 import { sightOfSubmission } from '../../../_server/attempt/history-sight.ts';
 import { selectRuleGuide } from '../../../_server/attempt/rule-guide.ts';
 import { selectWorkOwner } from '../../../_server/cohort/sharing.ts';
+import { selectDiscussion } from '../../../_server/conversation/discussion.ts';
 import { selectSurroundings } from '../../../_server/submission/history.ts';
 import { selectOptionalSubmissionName } from '../../../_server/submission/name.ts';
 import { selectOptionalSubmission } from '../../../_server/submission/queries.ts';
@@ -30,10 +31,11 @@ export default async function SubmissionPage({ params }: { params: Promise<{ id:
   if (sight.kind === 'hidden') return <HiddenPage slug={sight.kata} />;
   const submission = await selectOptionalSubmission(actor, id);
   if (submission === null) notFound();
-  const [surroundings, learner, guide] = await Promise.all([
+  const [surroundings, learner, guide, discussion] = await Promise.all([
     selectSurroundings(actor, submission),
     selectWorkOwner(actor, submission.owner),
     selectRuleGuide(actor, submission.kata),
+    selectDiscussion(actor, id),
   ]);
   const { kata: slug, attempt, language, createdAt, state } = submission;
   const title = findKata(slug)?.title ?? slug;
@@ -66,6 +68,7 @@ export default async function SubmissionPage({ params }: { params: Promise<{ id:
           subject={{ id, language, source: text, createdAt: createdAt.getTime() }}
           state={state}
           leftOut={leftOut}
+          discussion={discussion}
         />
       </RuleGuideProvider>
     </HistoryPageFrame>

@@ -1,16 +1,20 @@
 'use client';
 /** A submission's source beside its verdict, or beside the judge's progress until the verdict arrives. */
-import { useCallback, useState } from 'react';
+import { useSearchParams } from 'next/navigation';
+import { useMemo, useState } from 'react';
+import type { Discussion } from '../../../../contract/conversation.ts';
 import type { SubmissionState } from '../../../../contract/progress.ts';
 import { InstructorNotes } from '../../../_ui/announcement/notes-on.tsx';
-import type { SourceHandle } from '../../../_ui/editor/mount-source.ts';
-import { SourceView } from '../../../_ui/editor/source-view.tsx';
 import type { Subject } from '../../../_ui/verdict/job.ts';
 import { JobProgress } from '../../../_ui/verdict/job-progress.tsx';
 import { useSubmission } from '../../../_ui/verdict/use-submission.ts';
 import { VerdictView } from '../../../_ui/verdict/verdict-view.tsx';
 import { useStepThroughKey } from '../../../_ui/viewer/step-through.tsx';
-import { PrintedSource } from './printed-source.tsx';
+import { AskButton } from '../_conversation/ask-button.tsx';
+import type { Picked } from '../_conversation/commented-source.tsx';
+import { askedLine, blamedLine, sourceLines } from '../_conversation/source-lines.ts';
+import { useDiscussion } from '../_conversation/use-discussion.ts';
+import { SourceSection } from './source-section.tsx';
 
 interface SubmissionViewProps {
   /** Holds the shown part of the source. */
@@ -18,14 +22,24 @@ interface SubmissionViewProps {
   state: SubmissionState;
   /** Characters of the source that are not shown. */
   leftOut: number;
+  discussion: Discussion | null;
 }
 
-export function SubmissionView({ subject, state, leftOut }: SubmissionViewProps) {
+export function SubmissionView({ subject, state, leftOut, discussion }: SubmissionViewProps) {
   const { id, language, source, createdAt } = subject;
   const followed = useSubmission(subject, state);
-  useStepThroughKey(id, followed.state.kind === 'done' ? followed.state.verdict : null);
-  const [handle, setHandle] = useState<SourceHandle | null>(null);
-  const reveal = useCallback((line: number, column?: number) => handle?.reveal(line, column), [handle]);
+  const verdict = followed.state.kind === 'done' ? followed.state.verdict : null;
+  useStepThroughKey(id, verdict);
+  const talk = useDiscussion(id, discussion);
+  const { lines, leftOut: beyond } = useMemo(() => sourceLines(source), [source]);
+  const address = useSearchParams();
+  const [picked, pick] = useState<Picked | null>(() => {
+    const line = askedLine(address.get('line'), lines);
+    return line === null ? null : { line, open: true };
+  });
+  const ask = talk && talk.cohorts.length > 0 && (
+    <AskButton side={talk.side} onClick={() => pick({ line: blamedLine(verdict, lines), open: true })} />
+  );
   return (
     <div className="submission-columns">
       <section aria-label="Verdict" className="min-w-0">
@@ -39,28 +53,15 @@ export function SubmissionView({ subject, state, leftOut }: SubmissionViewProps)
               createdAt={createdAt}
               edited={0}
               lineNow={(line) => line}
-              onReveal={reveal}
+              onReveal={(line) => pick({ line: Math.min(line, lines.length), open: false })}
+              tool={ask}
             />
           </InstructorNotes>
         ) : (
           <JobProgress progress={followed.state} connection={followed.connection} />
         )}
       </section>
-      <section aria-label="Source" className="min-w-0 print:hidden">
-        <h2 className="mb-2">Source</h2>
-        {leftOut > 0 && (
-          <p className="note note-ochre mb-3">
-            <span>
-              The last {leftOut.toLocaleString('en-GB')} characters are not shown.{' '}
-              <a href={`/submissions/${id}/source`} download>
-                Download full source
-              </a>
-            </span>
-          </p>
-        )}
-        <SourceView options={{ source, language, label: 'Source' }} onReady={setHandle} />
-      </section>
-      <PrintedSource source={source} leftOut={leftOut} />
+      <SourceSection {...{ id, lines, language, verdict, talk, picked }} leftOut={leftOut + beyond} onPick={pick} />
     </div>
   );
 }

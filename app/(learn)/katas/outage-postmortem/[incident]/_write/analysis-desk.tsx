@@ -6,6 +6,7 @@ import type { EndAs } from '../../../../../_ui/attempt/end-dialog.tsx';
 import { TabTitle } from '../../../../../_ui/attempt/tab-title.tsx';
 import { focusMain, useArrivalFocus } from '../../../../../_ui/attempt/use-arrival-focus.ts';
 import { useFreshPage } from '../../../../../_ui/attempt/use-fresh-page.ts';
+import { UnreadBar } from '../../../../../_ui/conversation/unread-note.tsx';
 import { AttemptBar } from '../../../../../_ui/desk/attempt-bar.tsx';
 import { Desk } from '../../../../../_ui/desk/desk.tsx';
 import type { PaneTab } from '../../../../../_ui/desk/pane-switch.tsx';
@@ -52,6 +53,7 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
         className="desk"
         foot={
           <>
+            <UnreadBar unread={controls.unread} />
             <NoticeBar notices={controls.notices} />
             {isOpen && <ActionBar findings={findings} {...buttons} />}
           </>

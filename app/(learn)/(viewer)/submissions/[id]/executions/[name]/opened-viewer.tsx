@@ -2,6 +2,7 @@
 /** Opens the viewer at the event that the address names, even after going back to the page. */
 import { useRouter, useSearchParams } from 'next/navigation';
 import { useMemo, useState } from 'react';
+import type { Discussion } from '../../../../../../../contract/conversation.ts';
 import type { Execution } from '../../../../../../../contract/execution.ts';
 import type { PageAttempt } from '../../../../../../_ui/attempt/page-attempt.ts';
 import { Timer } from '../../../../../../_ui/attempt/timer.tsx';
@@ -9,19 +10,27 @@ import { useServerClock } from '../../../../../../_ui/attempt/use-countdown.ts';
 import { shownOf } from '../../../../../../_ui/viewer/execution.ts';
 import { askedEvent } from '../../../../../../_ui/viewer/use-address.ts';
 import { Viewer, type ViewerProps } from '../../../../../../_ui/viewer/viewer.tsx';
+import { useDiscussion } from '../../../../../submissions/_conversation/use-discussion.ts';
+import { useStepComments } from '../../../../../submissions/_conversation/use-step-comments.tsx';
 
 interface OpenedViewerProps extends Pick<ViewerProps, 'kata' | 'part' | 'suite' | 'rule' | 'crumbs'> {
   /** The execution as one string, because React would serialise 50,000 events value by value. */
   json: string;
   /** The author's attempt at this kata, if its clock is running. */
   running: PageAttempt | null;
+  /** The submission's id. */
+  submission: string;
+  /** The execution's name in the address. */
+  name: string;
+  discussion: Discussion | null;
 }
 
-export function OpenedViewer({ json, running, ...rest }: OpenedViewerProps) {
+export function OpenedViewer({ json, running, submission, name, discussion, ...rest }: OpenedViewerProps) {
   const execution = useMemo(() => JSON.parse(json) as Execution, [json]);
   const address = useSearchParams();
   // Read once: from here on the address follows the viewer.
   const [at] = useState(() => askedEvent(address.get('at'), shownOf(execution).trace.events.length));
+  const comments = useStepComments(useDiscussion(submission, discussion), name, address.has('comments'));
   const router = useRouter();
   const clock = useServerClock(running?.id ?? null, running?.serverNow ?? 0);
   // This page hears no news of the attempt, so its timer says nothing about the draft.
@@ -29,5 +38,5 @@ export function OpenedViewer({ json, running, ...rest }: OpenedViewerProps) {
     timer: <Timer attempt={running} clock={clock} drafted={false} />,
     onBack: () => router.push(`/katas/${rest.kata}`),
   };
-  return <Viewer execution={execution} at={at} attempt={attempt ?? undefined} {...rest} />;
+  return <Viewer execution={execution} at={at} attempt={attempt ?? undefined} comments={comments} {...rest} />;
 }

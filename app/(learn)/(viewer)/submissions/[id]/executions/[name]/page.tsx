@@ -1,11 +1,15 @@
-/** One execution of a submission to step through. `?at=` names the event, as an index into its trace. */
+/**
+ * One execution of a submission to step through. `?at=` names the event, as an index into its trace.
+ * `&comments` opens that step's comments.
+ */
 import type { Metadata } from 'next';
-import { notFound } from 'next/navigation';
+import { notFound, redirect } from 'next/navigation';
 import { findRule } from '../../../../../../../content/kata-files/read-rules.ts';
 import { crashName, executionOf, sampleName } from '../../../../../../../contract/execution.ts';
 import { requireActor } from '../../../../../../_server/account/session.ts';
 import { sightOfSubmission } from '../../../../../../_server/attempt/history-sight.ts';
 import { selectWorkOwner } from '../../../../../../_server/cohort/sharing.ts';
+import { selectDiscussion } from '../../../../../../_server/conversation/discussion.ts';
 import { selectOptionalSubmissionName } from '../../../../../../_server/submission/name.ts';
 import { selectOptionalSubmission } from '../../../../../../_server/submission/queries.ts';
 import { TopBar } from '../../../../../../_ui/shell/top-bar.tsx';
@@ -30,7 +34,12 @@ export async function generateMetadata({ params }: { params: Params }): Promise<
   return { title: executionTitle(execution, submission) };
 }
 
-export default async function ExecutionPage({ params }: { params: Params }) {
+interface ExecutionPageProps {
+  params: Params;
+  searchParams: Promise<{ comments?: unknown }>;
+}
+
+export default async function ExecutionPage({ params, searchParams }: ExecutionPageProps) {
   const [{ id, name }, actor] = await Promise.all([params, requireActor()]);
   const sight = await sightOfSubmission(actor, id);
   if (sight.kind === 'hidden')
@@ -43,13 +52,16 @@ export default async function ExecutionPage({ params }: { params: Params }) {
   const submission = await selectOptionalSubmission(actor, id);
   const verdict = submission?.state.kind === 'done' ? submission.state.verdict : null;
   const execution = verdict && executionOf(verdict, decodeURIComponent(name));
+  // A regrade replaces the verdict with its executions, but the submission's page still has their conversations.
+  if (submission && !execution && 'comments' in (await searchParams)) redirect(`/submissions/${id}`);
   if (!submission || !verdict || !execution) notFound();
-  const [rule, learner, running] = await Promise.all([
+  const [rule, learner, running, discussion] = await Promise.all([
     execution.kind === 'violation'
       ? findRule(submission.kata, execution.violation.invariant, submission.language)
       : undefined,
     selectWorkOwner(actor, submission.owner),
     selectRunning(actor, submission),
+    selectDiscussion(actor, id),
   ]);
   return (
     <OpenedViewer
@@ -60,6 +72,9 @@ export default async function ExecutionPage({ params }: { params: Params }) {
       rule={rule ? { title: rule.title, source: rule.source } : null}
       crumbs={crumbsOf(submission, learner)}
       running={running}
+      submission={id}
+      name={decodeURIComponent(name)}
+      discussion={discussion}
     />
   );
 }

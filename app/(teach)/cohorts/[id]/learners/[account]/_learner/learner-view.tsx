@@ -9,6 +9,7 @@ import { HiddenNote } from '../../../../../../_ui/history/hidden-note.tsx';
 import { PrintButton } from '../../../../../../_ui/print-button.tsx';
 import { AtWorkNow } from './at-work-now.tsx';
 import { AttemptsSection } from './attempts-section.tsx';
+import { ConversationsPanel } from './conversations-panel.tsx';
 import { CoursePanel } from './course-panel.tsx';
 import { ExtraTime } from './extra-time.tsx';
 import { HelpPanel } from './help-panel.tsx';
@@ -70,6 +71,7 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
       </div>
       {work && (
         <aside className="learner-side" aria-label="Standing, written work and help">
+          <ConversationsPanel place={place} />
           {work.course && <CoursePanel place={place} course={work.course} nowMs={time.getTime()} />}
           <StandingPanel standing={work.standing} />
           <VariantsPanel attempts={attempts} set={work.course?.grades ?? []} />

@@ -3,6 +3,7 @@ import { findKata } from '../../../../../../../content/catalogue.ts';
 import { stuckThresholds } from '../../../../../../../content/trouble/stuck.ts';
 import { ofKata } from '../../../../../../../content/words/lookup.ts';
 import { visibleText } from '../../../../../../../content/words/visible-text.ts';
+import { placePath } from '../../../../../../../contract/conversation.ts';
 import type { Trouble } from '../../../../../../_server/cohort/trouble.ts';
 import { buttonClass } from '../../../../../../_ui/button.tsx';
 import { Link } from '../../../../../../_ui/link.tsx';
@@ -29,10 +30,15 @@ export function TroubleView({ trouble, cohort }: TroubleViewProps) {
           The code broke the rule in <code translate="no">{visibleText(shown.violation.within)}</code>.
         </p>
       )}
-      <p className="mt-3 print:hidden">
+      <p className="mt-3 flex flex-wrap gap-2 print:hidden">
         <Link className={buttonClass()} href={`/submissions/${submission}`}>
           View code and verdict
         </Link>
+        {cohort !== null && (
+          <Link className={buttonClass()} href={placePath(submission, { kind: 'line', line: line ?? 1 })}>
+            {line === null ? 'Comment' : `Comment on line ${line}`}
+          </Link>
+        )}
       </p>
     </>
   );

@@ -1,0 +1,51 @@
+'use client';
+/** The workbench's part in conversations: the verdict's button, the note of an answer, and the dialog that both open. */
+import { type MouseEvent, type ReactNode, useState } from 'react';
+import type { Place } from '../../../../contract/conversation.ts';
+import { UnreadBar } from '../../../_ui/conversation/unread-note.tsx';
+import { AskButton } from '../../submissions/_conversation/ask-button.tsx';
+import { BenchHelp } from './bench-help.tsx';
+import type { BenchCommands } from './use-bench-commands.ts';
+import type { BenchState } from './use-bench.ts';
+import type { WorkbenchProps } from './workbench-props.ts';
+
+/** It opens once the workbench shows that submission. Without a place, it opens at the line that the verdict blames. */
+interface Wanted {
+  submission: string;
+  place: Place | null;
+}
+
+export function useHelp(
+  { kata, canAsk }: WorkbenchProps,
+  { jobs, controls }: BenchState,
+  { executions }: BenchCommands,
+): Record<'button' | 'unread' | 'dialog', ReactNode> {
+  const [wanted, want] = useState<Wanted | null>(null);
+  const { followed } = jobs.submission;
+  const close = () => want(null);
+  const view = (name: string, step: number) => {
+    close();
+    executions?.view(name, step);
+  };
+
+  // A comment on this kata opens over the workbench. Its link first shows the submission, if that is an earlier one.
+  const newest = controls.unread[0];
+  const link = newest?.kata === kata.slug && {
+    href: `/katas/${kata.slug}?submission=${newest.submission}`,
+    scroll: false,
+    onClick(event: MouseEvent) {
+      if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+      if (newest.submission === followed?.subject.id) event.preventDefault();
+      want(newest);
+    },
+  };
+  return {
+    button: canAsk && followed && (
+      <AskButton side="learner" onClick={() => want({ submission: followed.subject.id, place: null })} />
+    ),
+    unread: <UnreadBar unread={controls.unread} link={link || undefined} />,
+    dialog: wanted && followed?.subject.id === wanted.submission && (
+      <BenchHelp followed={followed} place={wanted.place} onView={executions ? view : undefined} onClose={close} />
+    ),
+  };
+}

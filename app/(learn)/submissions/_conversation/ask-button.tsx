@@ -1,0 +1,12 @@
+/** The button beside a verdict's heading, which leads to the line that the verdict blames. */
+import { MessageSquareText } from 'lucide-react';
+import type { Side } from '../../../../contract/conversation.ts';
+import { Button } from '../../../_ui/button.tsx';
+import { smallIcon } from '../../../_ui/icon.ts';
+
+export const AskButton = ({ side, onClick }: { side: Side; onClick(): void }) => (
+  <Button className="self-center print:hidden" onClick={onClick}>
+    <MessageSquareText {...smallIcon} />
+    {side === 'learner' ? 'Ask for help' : 'Comment'}
+  </Button>
+);

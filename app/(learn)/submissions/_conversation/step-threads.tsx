@@ -1,0 +1,59 @@
+'use client';
+/** The conversations on steps, beside a submission's source, each with a way to its step. */
+import { StepForward } from 'lucide-react';
+import type { MouseEvent } from 'react';
+import { placePath } from '../../../../contract/conversation.ts';
+import { executionOf } from '../../../../contract/execution.ts';
+import type { Verdict } from '../../../../contract/verdict.ts';
+import { buttonClass } from '../../../_ui/button.tsx';
+import { smallIcon } from '../../../_ui/icon.ts';
+import { Link } from '../../../_ui/link.tsx';
+import { shownOf } from '../../../_ui/viewer/execution.ts';
+import { narrationOf, stepTitle } from '../../../_ui/viewer/narration.ts';
+import { ofKata } from '../../../../content/words/lookup.ts';
+import { Thread } from './thread.tsx';
+import type { Talk } from './use-discussion.ts';
+
+interface StepThreadsProps {
+  talk: Talk;
+  verdict: Verdict;
+  /** Shows a step without leaving the page. */
+  onView?(execution: string, step: number): void;
+}
+
+export function StepThreads({ talk, verdict, onView }: StepThreadsProps) {
+  return talk.conversations.map((conversation) => {
+    const { id, place } = conversation;
+    if (place.kind !== 'step') return null;
+    const title = titleOf(verdict, place.execution, place.step);
+    const viewHere = (event: MouseEvent) => {
+      if (!onView || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+      event.preventDefault();
+      onView(place.execution, place.step);
+    };
+    return (
+      <div key={id} className="step-thread">
+        <p>
+          <span className="min-w-0 grow wrap-anywhere">{title ?? 'A step of an earlier verdict'}</span>
+          {title !== null && (
+            <Link
+              className={buttonClass({ look: 'ghost' })}
+              href={placePath(talk.submission, place)}
+              onClick={viewHere}
+            >
+              <StepForward {...smallIcon} /> Go to step
+            </Link>
+          )}
+        </p>
+        <Thread talk={talk} conversation={conversation} />
+      </div>
+    );
+  });
+}
+
+/** Null if the step is gone, because `npm run regrade` has replaced the verdict. */
+function titleOf(verdict: Verdict, name: string, step: number): string | null {
+  const execution = executionOf(verdict, name);
+  const shown = execution && ofKata(verdict.kata, shownOf(execution));
+  return shown?.trace.events[step] ? stepTitle(narrationOf(shown), step) : null;
+}

@@ -1,0 +1,61 @@
+/** The learner's questions and the instructors' comments in this cohort. Nothing if there are none. */
+import { Hourglass, MessageSquareText } from 'lucide-react';
+import { placePath } from '../../../../../../../contract/conversation.ts';
+import { requireActor } from '../../../../../../_server/account/session.ts';
+import type { LearnerPlace } from '../../../../../../_server/cohort/learner.ts';
+import { listConversationsOf, type ListedConversation } from '../../../../../../_server/conversation/lists.ts';
+import { placeInKata } from '../../../../../../_ui/conversation/words.ts';
+import { Link } from '../../../../../../_ui/link.tsx';
+import { Moment } from '../../../../../../_ui/moment.tsx';
+import { WithCode } from '../../../../../../_ui/prose/with-code.tsx';
+import { Status } from '../../../../../../_ui/status.tsx';
+
+/** The rest are folded away. */
+const shownMax = 4;
+
+export async function ConversationsPanel({ place }: { place: LearnerPlace }) {
+  const conversations = await listConversationsOf(await requireActor(), place);
+  if (conversations.length === 0) return null;
+  const rest = conversations.slice(shownMax);
+  return (
+    <section aria-labelledby="conversations" className="print:hidden">
+      <h2 id="conversations" className="side-head">
+        Questions and comments
+      </h2>
+      <Lines conversations={conversations.slice(0, shownMax)} />
+      {rest.length > 0 && (
+        <details className="sheet-details text-13">
+          <summary className="text-ink-2">{rest.length} more</summary>
+          <Lines conversations={rest} />
+        </details>
+      )}
+    </section>
+  );
+}
+
+const Lines = ({ conversations }: { conversations: readonly ListedConversation[] }) => (
+  <ul className="lines">
+    {conversations.map(({ id, submission, kata, place, waiting, opening, at }) => (
+      <li key={id}>
+        <Status
+          tone={waiting ? 'caution' : 'none'}
+          glyph={waiting ? Hourglass : MessageSquareText}
+          small
+          wordHidden
+          className="mt-0.5"
+        >
+          {waiting ? 'Waiting for an answer' : 'Not waiting'}
+        </Status>
+        <span className="min-w-0 grow">
+          <Link href={placePath(submission, place)}>On {placeInKata(place, kata)}</Link>
+          <bdi className="line-clamp-2 text-12 wrap-anywhere text-ink-2">
+            <WithCode>{opening}</WithCode>
+          </bdi>
+        </span>
+        <span className="text-ink-3">
+          <Moment ms={at.getTime()} />
+        </span>
+      </li>
+    ))}
+  </ul>
+);
