@@ -10,6 +10,7 @@ export const guides = {
   reviewing: 'Reviewing',
   teaching: 'Teaching',
   courses: 'Courses',
+  incidents: 'Incidents',
   accounts: 'Accounts',
   operating: 'Operating',
 } as const;
