@@ -5,6 +5,7 @@ import { goodResolverAnalysis } from '../../content/katas/outage-postmortem/samp
 import { goodGithubAnalysis } from '../../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { analyse } from './analysis.ts';
 import type { Step } from './learner.ts';
+import { asking } from './questions.ts';
 import { solve } from './solving.ts';
 import { spot } from './spotting.ts';
 import { explanations } from './texts.ts';
@@ -64,6 +65,16 @@ const [beforeElection, electionPractised, beforePayments, paymentsPractised] = [
 
 const gettingOn = (...steps: readonly number[]): Character[] => steps.map((count) => ({ steps: count }));
 
+const waitsForHelp = asking(
+  breaksOneRule,
+  'I’ve changed this five times, and the same rule breaks. What am I missing?',
+);
+const gotHelp = asking(
+  breaksManyRules,
+  'Each fix breaks another rule. Is this line really where it goes wrong?',
+  'It is where it shows. Step through the counterexample, and compare `currentTerm` in memory and on disk at each event.',
+);
+
 /** Twenty per cohort. Larger cohorts repeat them. */
 export const characters: readonly (readonly Character[])[] = [
   [
@@ -72,7 +83,7 @@ export const characters: readonly (readonly Character[])[] = [
     { steps: 12, pastes: true },
     { steps: 2, joinedDaysAgo: 6 },
     { steps: paymentsPractised, atWork: writesPayments },
-    { steps: beforeElection, daysAgo: 0, last: breaksOneRule },
+    { steps: beforeElection, daysAgo: 0, last: waitsForHelp },
     { steps: electionPractised, atWork: runsOutOfTime },
     { steps: beforeElection, atWork: isSilentAfterFailure },
     { steps: 6, daysAgo: 12 },
@@ -83,7 +94,7 @@ export const characters: readonly (readonly Character[])[] = [
     { steps: beforePayments, daysAgo: 0, last: failsTwice },
     { steps: electionPractised, atWork: writesElection },
     { steps: 11 },
-    { steps: beforeElection, daysAgo: 0, last: breaksManyRules },
+    { steps: beforeElection, daysAgo: 0, last: gotHelp },
     { steps: beforePayments, daysAgo: 3, last: failsTwice },
     { steps: beforeElection, daysAgo: 0, last: handsInUnfinished },
     { steps: 10, daysAgo: 8 },

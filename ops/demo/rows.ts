@@ -50,6 +50,8 @@ export interface Rows {
   writings: Prisma.WritingCreateManyInput[];
   reviews: Prisma.ReviewCreateManyInput[];
   spottings: Prisma.SpottingCreateManyInput[];
+  conversations: Prisma.ConversationCreateManyInput[];
+  comments: Prisma.CommentCreateManyInput[];
 }
 
 export const noRows = (): Rows => ({
@@ -65,6 +67,8 @@ export const noRows = (): Rows => ({
   writings: [],
   reviews: [],
   spottings: [],
+  conversations: [],
+  comments: [],
 });
 
 /** A version 7 UUID, as Prisma makes them, which sorts by time. */

@@ -26,6 +26,8 @@ export async function writeTerm(database: PrismaClient, rows: Rows): Promise<voi
     const numbers = await writePrograms(transaction, rows);
     await inPortions(rows.submissions, (some) => writeSubmissions(transaction, some, numbers));
     await inPortions(rows.drafts, (some) => writeDrafts(transaction, some, numbers));
+    await inPortions(rows.conversations, (data) => transaction.conversation.createMany({ data }));
+    await inPortions(rows.comments, (data) => transaction.comment.createMany({ data }));
   }, patience);
   await database.$executeRaw`vacuum analyze`;
 }
