@@ -1,5 +1,6 @@
 /** Instructors' comments, each until the learner has seen it. */
 import { listUnread } from '../../../_server/conversation/lists.ts';
+import { KeepFresh } from '../../../_ui/attempt/keep-fresh.tsx';
 import { UnreadNote } from '../../../_ui/conversation/unread-note.tsx';
 
 /** The others move up as these are read. */
@@ -10,6 +11,7 @@ export async function Unread({ account }: { account: string }) {
   return (
     unread.length > 0 && (
       <section aria-label="New comments" className="mt-4 grid grid-cols-1 gap-2">
+        <KeepFresh />
         {unread.slice(0, shownMax).map((one) => (
           <UnreadNote key={one.id} unread={one} />
         ))}

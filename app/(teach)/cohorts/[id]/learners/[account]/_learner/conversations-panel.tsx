@@ -4,6 +4,7 @@ import { placePath } from '../../../../../../../contract/conversation.ts';
 import { requireActor } from '../../../../../../_server/account/session.ts';
 import type { LearnerPlace } from '../../../../../../_server/cohort/learner.ts';
 import { listConversationsOf, type ListedConversation } from '../../../../../../_server/conversation/lists.ts';
+import { KeepFresh } from '../../../../../../_ui/attempt/keep-fresh.tsx';
 import { placeInKata } from '../../../../../../_ui/conversation/words.ts';
 import { Link } from '../../../../../../_ui/link.tsx';
 import { Moment } from '../../../../../../_ui/moment.tsx';
@@ -19,6 +20,7 @@ export async function ConversationsPanel({ place }: { place: LearnerPlace }) {
   const rest = conversations.slice(shownMax);
   return (
     <section aria-labelledby="conversations" className="print:hidden">
+      <KeepFresh />
       <h2 id="conversations" className="side-head">
         Questions and comments
       </h2>

@@ -1,8 +1,8 @@
 'use client';
-/** Asks for the page again whenever the learner returns to it: they may have started the clock in the meantime. */
+/** Asks for the page again whenever its reader returns: they may have started a clock or read a comment meanwhile. */
 import { useEffect } from 'react';
-import { useFreshPage } from '../../../../../_ui/attempt/use-fresh-page.ts';
-import { useRefresh } from '../../../../../_ui/use-refresh.ts';
+import { useFreshPage } from './use-fresh-page.ts';
+import { useRefresh } from '../use-refresh.ts';
 
 export function KeepFresh(): null {
   const { refresh } = useRefresh();
