@@ -76,7 +76,7 @@ test('what was due yesterday is late for the learner and in the matrix, and can 
 
   await page.goto(`/cohorts/${cohortId}`);
   await page.getByRole('button', { name: 'Late 1' }).click();
-  await expect(page.getByRole('row', { name: /Ada Learner/ })).toContainText('not met, late');
+  await expect(page.getByRole('row', { name: /Ada Learner/ })).toContainText('not met, overdue');
 
   await database.assignment.create({ data: { cohortId, kata: 'election-on-etcd', due: `${yesterday}T12:00` } });
   await learner.goto('/');
@@ -85,7 +85,7 @@ test('what was due yesterday is late for the learner and in the matrix, and can 
   await page.reload();
   await page.getByRole('button', { name: 'Variants' }).click();
   await expect(page.getByRole('columnheader', { name: 'etcd' })).toContainText('due');
-  await expect(page.getByRole('row', { name: /Ada Learner/ })).toContainText('not passed in time, late');
+  await expect(page.getByRole('row', { name: /Ada Learner/ })).toContainText('not passed in time, overdue');
   await context.close();
 });
 

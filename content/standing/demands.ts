@@ -79,13 +79,15 @@ function twoAnalyses(records: Records, kata: string): Progress {
   return { have: Math.min(accepted, 2), need: 2, evidence, missing };
 }
 
+const withAnd = new Intl.ListFormat('en-GB');
+
 function explanations(records: Records, slugs: readonly string[], katas: readonly Kata[]): Progress {
   const evidence = explanationsOf(records, slugs);
   const missing = () => {
     const left = evidence.filter(({ counting }) => counting.kind === 'does-not-count');
     if (left.length === 0) return `Your written work is awaiting ${awaited(evidence)}.`;
     const titles = left.map(({ kata }) => katas.find(({ slug }) => slug === kata)?.title ?? kata);
-    return `Explain ${new Intl.ListFormat('en-GB').format(titles)} in one sentence${left.length > 1 ? ' each' : ''}.`;
+    return `Explain ${withAnd.format(titles)} in one sentence${left.length > 1 ? ' each' : ''}.`;
   };
   return { have: thatCount(evidence).length, need: slugs.length, evidence, missing };
 }

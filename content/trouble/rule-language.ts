@@ -8,13 +8,18 @@ export interface TryInLanguage extends Try {
 
 /**
  * The language in which most learners last broke the rule, so that it has a counterexample to show. If nobody broke it,
- * their latest tries decide. A family counts as its first language, and ties go to the first. `learners` holds each
- * one's tries of the rule's kata, oldest first.
+ * their latest tries decide. `learners` holds each one's tries of the rule's kata, oldest first.
  */
 export function languageOfRule(rule: string, learners: readonly (readonly TryInLanguage[])[]): Language {
   const breaking = learners.flatMap((tries) => tries.findLast(({ rules }) => rules.includes(rule)) ?? []);
   const votes = breaking.length > 0 ? breaking : learners.flatMap((tries) => tries.at(-1) ?? []);
-  const votesFor = (one: Language): number => votes.filter(({ language }) => familyOf(one).includes(language)).length;
+  return commonestLanguage(votes.map(({ language }) => language));
+}
+
+/** A family counts as its first language, and ties go to the first. */
+function commonestLanguage(votes: readonly Language[]): Language {
+  const byFamily = Map.groupBy(votes, (language) => languageRecords[language].family);
+  const votesFor = (one: Language): number => byFamily.get(languageRecords[one].family)?.length ?? 0;
   return languages.reduce((best, one) => (votesFor(one) > votesFor(best) ? one : best));
 }
 

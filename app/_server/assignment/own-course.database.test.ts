@@ -72,6 +72,8 @@ it.each([
     atMs,
     zone,
   });
-  expect((await selectOptionalBoard(instructor, id))!.dues).toContainEqual(expect.objectContaining({ atMs }));
+  expect((await selectOptionalBoard(instructor, id))!.columns.map(({ due }) => due)).toContainEqual(
+    expect.objectContaining({ atMs }),
+  );
   expect(clockOf((await selectOptionalPlan(instructor, id))!.plan.zone).zone).toBe(zone);
 });

@@ -4,7 +4,6 @@ import type { Mode } from '../../../contract/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
-import { modeOf } from '../../../records/attempt/mode.ts';
 import { isAtWork } from '../../../records/attempt/state.ts';
 import { selectOptionalCohort } from './queries.ts';
 
@@ -24,26 +23,15 @@ export type AtWork = {
 export const listAtWork = cache(async (actor: Actor, cohortId: string): Promise<AtWork[]> => {
   const cohort = await selectOptionalCohort(actor, cohortId);
   if (cohort === null || cohort.archived) return [];
-  const learners = cohort.members.filter(({ role, removed }) => role === 'learner' && !removed).map(({ id }) => id);
-  const rows = await database().attempt.findMany({
-    where: { accountId: { in: learners }, endedAt: null },
-    include: {
-      grants: { select: { minutes: true } },
-      drafts: { orderBy: { revision: 'desc' }, take: 1, select: { savedAt: true } },
-    },
-    orderBy: [{ startedAt: 'desc' }, { id: 'desc' }],
-  });
+  const rows = await database().$queryRaw<(AtWork & { savedAt: Date | null })[]>`
+    select a.id as attempt, a."accountId", a.kata, a.incident, a.mode::text, a."startedAt", a."deadlineAt",
+      (select coalesce(sum(minutes), 0)::int from "Grant" where "attemptId" = a.id) as "minutesGranted",
+      (select "savedAt" from "Draft" where "attemptId" = a.id order by revision desc limit 1) as "savedAt"
+    from "Attempt" a
+    join "Membership" m on m."accountId" = a."accountId" and m.role = 'learner' and m."leftAt" is null
+    join "Account" learner on learner.id = a."accountId" and learner."removedAt" is null
+    where m."cohortId" = ${cohortId}::uuid and a."endedAt" is null
+    order by a."startedAt" desc, a.id desc`;
   const time = now();
-  return rows
-    .filter((row) => isAtWork(row, row.drafts[0]?.savedAt ?? null, time))
-    .map(({ id, accountId, kata, incident, mode, startedAt, deadlineAt, grants }) => ({
-      attempt: id,
-      accountId,
-      kata,
-      incident,
-      mode: modeOf(mode),
-      startedAt,
-      deadlineAt,
-      minutesGranted: grants.reduce((sum, { minutes }) => sum + minutes, 0),
-    }));
+  return rows.flatMap(({ savedAt, ...row }) => (isAtWork({ ...row, endedAt: null }, savedAt, time) ? row : []));
 });

@@ -1,9 +1,35 @@
 /** An instructor's overview of a cohort, as plain values that a page can pass to the browser. */
+import type { Lateness } from '../../../content/course/credit.ts';
 import type { RequirementState } from '../../../content/standing/standing.ts';
 import type { StuckWords } from '../../../content/trouble/stuck-words.ts';
 
-/** One learner's progress on one requirement, or on a variant, which one pass that counts meets. */
+/** If there is no room for all of its columns, the board shows the variants apart. */
+export type ColumnSet = 'standard' | 'variants';
+
+/** A kata, a variant or the explanations. */
+export interface BoardColumn {
+  id: string;
+  title: string;
+  /** The requirement's or the variant's whole title. */
+  hint: string;
+  set: ColumnSet;
+  /** False for a variant that is shown, but that nobody needs in order to be complete. */
+  counts: boolean;
+  due: BoardDue | null;
+  /** Null for the explanations, and in a course without points. */
+  points: number | null;
+}
+
+/** The due date of a kata, in the cohort's time zone. */
+export interface BoardDue {
+  wall: string;
+  /** ms since 1970. */
+  atMs: number;
+}
+
+/** One learner's progress in one column. */
 export interface BoardCell {
+  /** In a course with points, a kata is met only once it has earned them. */
   state: RequirementState;
   /** The learner has `have` of the `need` passes, analyses or explanations. */
   have: number;
@@ -16,6 +42,20 @@ export interface BoardCell {
   stages: string | null;
   /** Whether the fastest one's text arrived in a single paste. */
   pasted: boolean;
+  lateness: Lateness;
+}
+
+export interface BoardWork {
+  /** One for each column. */
+  cells: readonly BoardCell[];
+  /** How many of the columns that count are met. */
+  met: number;
+  /** Null in a course without points. */
+  points: number | null;
+  /** When the server last received anything from them, in ms since 1970. Null until they begin. */
+  seenMs: number | null;
+  /** Why they need help now, most urgent reason first. */
+  stuck: readonly StuckWords[];
 }
 
 export interface BoardRow {
@@ -25,19 +65,7 @@ export interface BoardRow {
   /** Whether they have an attempt open. Shown even if they do not share their work. */
   atWork: boolean;
   /** Null if they joined before work was shared and have not agreed to share it. */
-  work: {
-    /** One for each requirement of the standard, in order. */
-    cells: readonly BoardCell[];
-    /** One for each variant, in catalogue order. */
-    variants: readonly BoardCell[];
-    met: number;
-    /** When the server last received anything from them, in ms since 1970. Null until they begin. */
-    seenMs: number | null;
-    /** Why they need help now, most urgent reason first. */
-    stuck: readonly StuckWords[];
-    /** The overdue katas for which they still owe work, as indexes in `cells` followed by `variants`. */
-    late: readonly number[];
-  } | null;
+  work: BoardWork | null;
 }
 
 /** How long learners took to pass a whole kata within its limit, with one time per learner who did. */
@@ -62,20 +90,19 @@ export interface BrokenRule {
   triesUntilMended: number | null;
 }
 
-/** The due date of a kata, in the cohort's time zone. */
-export interface BoardDue {
-  wall: string;
-  /** ms since 1970. */
-  atMs: number;
-}
-
-export interface Board {
-  /** One per requirement and then one per variant, or null if it has no due date. */
-  dues: readonly (BoardDue | null)[];
+export interface BoardTable {
+  /** Whether the columns are the completion standard's, because the cohort has no course of its own. */
+  isStandard: boolean;
+  columns: readonly BoardColumn[];
   /** Sorted by name. */
   rows: readonly BoardRow[];
-  /** For the required katas and the variants that someone has passed, in catalogue order. */
+}
+
+export interface Board extends BoardTable {
+  /** Whether learners should have started by now. */
+  begun: boolean;
+  /** For the katas that count and the optional variants that someone has passed, in catalogue order. */
   times: readonly KataTimes[];
-  /** Sorted by how many learners broke them, most first. */
+  /** Sorted by how many learners still break them, most first. */
   rules: readonly BrokenRule[];
 }

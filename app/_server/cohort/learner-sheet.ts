@@ -3,13 +3,12 @@ import { forCohort } from '../../../content/standing/cohort-count.ts';
 import { standingOf } from '../../../content/standing/standard.ts';
 import type { AttemptRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
 import type { Standing } from '../../../content/standing/standing.ts';
-import { stuckOn, type Try } from '../../../content/trouble/stuck.ts';
+import type { Try } from '../../../content/trouble/stuck.ts';
 import type { StuckWords } from '../../../content/trouble/stuck-words.ts';
 import { stuckWords } from '../../../content/trouble/stuck-words.ts';
 import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import { maySeeOldWork } from '../attempt/policy.ts';
-import { now } from '../../../records/clock.ts';
 import type { Student } from '../gradebook/gradebook.ts';
 import { selectLearnerGrades, type LearnerGrades } from '../gradebook/learner-grades.ts';
 import { selectRosterEntry } from '../gradebook/students.ts';
@@ -19,6 +18,7 @@ import type { LearnerPlace } from './learner.ts';
 import { readAround, readResults } from './learner-around.ts';
 import type { Around } from './learner-around.ts';
 import { listLearnerFacts } from './learner-facts.ts';
+import { readSyllabus } from './syllabus.ts';
 import { failedTryOf, selectTrouble } from './trouble.ts';
 import type { Trouble } from './trouble.ts';
 
@@ -82,7 +82,7 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
     .toReversed();
   const rest = { entry, writings: writings.toReversed(), hidden: hidings.map(({ kata }) => kata) };
   if (!shares) return { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf), work: null };
-  const [course, stuck] = await Promise.all([selectLearnerGrades(place, records), selectStuck(id, submissions)]);
+  const [course, stuck] = await Promise.all([selectLearnerGrades(place, records), selectStuck(place, submissions)]);
   return { ...rest, attempts: sheet, work: { standing: standingOf(records), course, ...stuck } };
 }
 
@@ -95,12 +95,20 @@ const clockOf = (attempt: SheetAttempt): SheetAttempt => ({
   savedAt: null,
 });
 
-async function selectStuck(id: string, tries: readonly SheetSubmission[]): Promise<Pick<Work, 'stuck' | 'trouble'>> {
-  const [facts, titleIn] = await Promise.all([listLearnerFacts([id]), readRuleTitles()]);
+async function selectStuck(
+  { id, cohort }: LearnerPlace,
+  tries: readonly SheetSubmission[],
+): Promise<Pick<Work, 'stuck' | 'trouble'>> {
+  const [facts, syllabus, titleIn] = await Promise.all([
+    listLearnerFacts([id]),
+    readSyllabus(cohort.id),
+    readRuleTitles(),
+  ]);
+  const { stuck } = syllabus.measure(facts.get(id)!);
+  const counted = tries.filter(({ language }) => syllabus.course.languages?.includes(language) ?? true);
   const titleOf: TitleOfRule = (kata, rule) =>
-    titleIn(kata, rule, tries.findLast((one) => one.kata === kata)?.language);
-  const stuck = stuckOn(facts.get(id)!, now());
-  const failed = failedTryOf(stuck, tries);
+    titleIn(kata, rule, counted.findLast((one) => one.kata === kata)?.language);
+  const failed = failedTryOf(stuck, counted);
   return {
     stuck: stuck.map((reason) => stuckWords(reason, quoted(titleOf))),
     trouble: failed && (await selectTrouble(failed, titleOf)),

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
 import { storedZone } from '../assignment/time-zone.ts';
 import { database } from '../database.ts';
+import { ms } from './epoch-ms.ts';
 import { mayManageCohort } from './policy.ts';
 import type { Role } from './policy.ts';
 
@@ -71,21 +72,14 @@ export const selectOptionalCohort = cache(async (actor: Actor, id: string): Prom
   if (!z.uuid().safeParse(id).success) return null;
   const [cohort] = await listCohorts(actor, id);
   if (cohort === undefined || mayManageCohort(actor, cohort.role).kind === 'denied') return null;
-  const members = await database().membership.findMany({
-    where: { ...present, cohortId: id },
-    include: { account: { select: { name: true, email: true, removedAt: true } } },
-    orderBy: [{ role: 'desc' }, { joinedAt: 'asc' }],
-  });
+  const members = await database().$queryRaw<(Omit<Member, 'joinedAt'> & { joinedMs: number })[]>`
+    select a.id, a.name, a.email, m.role::text, ${ms('m."joinedAt"')} as "joinedMs", a."removedAt" is not null as removed,
+      m.role = 'learner' and m."sharesSince" is not null as shares
+    from "Membership" m join "Account" a on a.id = m."accountId"
+    where m."cohortId" = ${id}::uuid and m."leftAt" is null
+    order by m.role desc, m."joinedAt", a.id`;
   return {
     ...cohort,
-    members: members.map(({ accountId, role, joinedAt, sharesSince, account: { name, email, removedAt } }) => ({
-      id: accountId,
-      name,
-      email,
-      role,
-      joinedAt,
-      shares: role === 'learner' && sharesSince !== null,
-      removed: removedAt !== null,
-    })),
+    members: members.map(({ joinedMs, ...member }) => ({ ...member, joinedAt: new Date(joinedMs) })),
   };
 });

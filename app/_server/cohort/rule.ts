@@ -2,6 +2,7 @@
  * Shows a cohort's managers how it fares with one rule: who broke it, how often, and the clearest execution that breaks
  * it.
  */
+import { triedIn } from '../../../content/course/measure.ts';
 import { brokenRulesOf } from '../../../content/trouble/broken-rules.ts';
 import { clearestOf } from '../../../content/trouble/clearest.ts';
 import { familyOf, languageOfRule } from '../../../content/trouble/rule-language.ts';
@@ -11,9 +12,10 @@ import { findRule, ruleIn, type RuleWords } from '../../../content/kata-files/re
 import type { Language } from '../../../contract/languages.ts';
 import { violationSchema, type Violation } from '../../../contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
+import { readCourse } from '../assignment/read-course.ts';
 import { database } from '../database.ts';
-import { readTries, triesOf, type TriesRow } from './learner-rows.ts';
 import { listSharing, selectManagedCohort, type ManagedCohort, type SharingLearner } from './managed.ts';
+import { readTries, type KataTries } from './tries.ts';
 
 export interface CohortRule {
   cohort: ManagedCohort;
@@ -27,7 +29,7 @@ export interface CohortRule {
 
 /**
  * Returns null if the actor does not manage the cohort or the kata has no such rule. Reads one row per learner, however
- * much they submitted, and unpacks no verdicts.
+ * much they submitted, and unpacks no verdicts. Like the cohort's page, it counts only the course's languages.
  */
 export async function selectOptionalRule(
   actor: Actor,
@@ -38,12 +40,13 @@ export async function selectOptionalRule(
   if (kata === undefined || rule === undefined) return null;
   const cohort = await selectManagedCohort(actor, asked.id);
   if (cohort === null) return null;
-  const sharing = await listSharing(cohort);
-  const rows = await readTries(
-    sharing.map(({ id }) => id),
-    kata.slug,
+  const [sharing, course] = await Promise.all([listSharing(cohort), readCourse(cohort.id)]);
+  const ids = sharing.map(({ id }) => id);
+  const rows = (await readTries(ids, kata.slug)).flatMap((tried) => triedIn(course, tried) ?? []);
+  const language = languageOfRule(
+    rule.id,
+    rows.map(({ tries }) => tries),
   );
-  const language = languageOfRule(rule.id, rows.map(triesOf));
   const board = boardOf(rule.id, sharing, rows);
   return { cohort, kata, rule: ruleIn(language, kata.slug, rule), language, sharing, board };
 }
@@ -67,8 +70,8 @@ interface RuleBoard {
   learners: number;
 }
 
-function boardOf(rule: string, learners: readonly SharingLearner[], rows: readonly TriesRow[]): RuleBoard {
-  const byId = new Map(rows.map((row) => [row.accountId, { tries: triesOf(row), lastAt: row.triedAt }]));
+function boardOf(rule: string, learners: readonly SharingLearner[], rows: readonly KataTries[]): RuleBoard {
+  const byId = new Map(rows.map((row) => [row.accountId, { tries: row.tries, lastAt: row.triedAt }]));
   const breakers = learners.flatMap((learner): Breaker[] => {
     const { tries, lastAt } = byId.get(learner.id) ?? {};
     const broken = tries && brokenRulesOf(tries).find((one) => one.rule === rule);

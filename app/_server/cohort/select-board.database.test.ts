@@ -75,7 +75,7 @@ describe('a cohort’s dashboard', () => {
         );
         return { state, have, need, bestMs: times.length > 0 ? Math.min(...times) : null };
       });
-      const { cells } = workOf(learner);
+      const cells = workOf(learner).cells.slice(0, own.length);
       expect(cells.map(({ state, have, need, bestMs }) => ({ state, have, need, bestMs }))).toEqual(own);
       expect(workOf(learner).met).toBe(own.filter(({ state }) => state === 'met').length);
       met += workOf(learner).met;
@@ -144,6 +144,8 @@ describe('a cohort’s dashboard', () => {
       const [low, high] = [triesOfMended[(triesOfMended.length - 1) >> 1], triesOfMended[triesOfMended.length >> 1]];
       expect(figures.triesUntilMended).toBe(triesOfMended.length === 0 ? null : (low! + high!) / 2);
     }
+    const stills = board.rules.map(({ still }) => still);
+    expect(stills).toEqual(stills.toSorted((one, other) => other - one));
     expect(board.rules).toHaveLength(9);
     expect(board.rules.map(({ rule }) => rule)).not.toContain('a-bonus');
   });
@@ -165,17 +167,21 @@ describe('a cohort’s dashboard', () => {
       const where = { cohortId_kata: { cohortId, kata: 'raft-election' } };
       const create = { cohortId, kata: 'raft-election', due };
       await database().assignment.upsert({ where, create, update: { due } });
-      const { dues, rows } = (await withClock(now, () => selectOptionalBoard(instructor, cohortId)))!;
-      expect(dues.map((one) => one?.wall ?? null)).toEqual([null, due, ...Array(3 + variants.length).fill(null)]);
-      const late = rows.filter(({ work }) => work?.late.includes(1));
+      const { columns, rows } = (await withClock(now, () => selectOptionalBoard(instructor, cohortId)))!;
+      expect(columns.map((one) => one.due?.wall ?? null)).toEqual([
+        null,
+        due,
+        ...Array(3 + variants.length).fill(null),
+      ]);
+      const late = rows.filter(({ work }) => work?.cells[1]!.lateness === 'overdue');
       return late.map(({ id }) => id).toSorted();
     };
     await database().cohort.update({ where: { id: cohortId }, data: { timeZone: 'America/New_York' } });
     const owing = learners.filter((learner) => workOf(learner).cells[1]!.state !== 'met').map(({ id }) => id);
     expect(owing.length).toBeGreaterThan(0);
-    // Noon UTC is 08:00 there.
-    expect(await lateOf('2026-03-10T08:01')).toEqual([]);
-    expect(await lateOf('2026-03-10T08:00')).toEqual(owing.toSorted());
+    // Noon UTC is 08:00 there, and the minute that a date names is still in time.
+    expect(await lateOf('2026-03-10T08:00')).toEqual([]);
+    expect(await lateOf('2026-03-10T07:59')).toEqual(owing.toSorted());
   });
 
   it('names who is stuck and at work', async () => {

@@ -94,7 +94,7 @@ describe('work that a learner assessed before joining', () => {
     const { cohort, learner } = await joinedComplete();
     const { met, cells, stuck } = await cohort.work();
     const states = ['met', 'met', 'met', 'in-review', 'in-review'];
-    expect({ met, stuck, states: cells.map(({ state }) => state) }).toEqual({ met: 3, stuck: [], states });
+    expect({ met, stuck, states: cells.slice(0, 5).map(({ state }) => state) }).toEqual({ met: 3, stuck: [], states });
     const place = (await selectOptionalPlace(cohort.instructor, cohort.id, learner.id))!;
     const { work, writings } = await selectLearnerSheet(cohort.instructor, place);
     expect(work!.standing.requirements.map(({ state }) => state)).toEqual(states);
@@ -154,7 +154,13 @@ describe('a self-assessed text that an instructor returns', () => {
     const { cohort, learner, argument, analyses, sentences } = await joinedComplete();
     const before = await issue(learner);
     for (const id of [argument, ...analyses, ...sentences]) await cohort.review(id, 'returned');
-    expect((await cohort.work()).cells.map(({ state }) => state)).toEqual(['met', 'met', 'met', 'open', 'open']);
+    expect((await cohort.work()).cells.slice(0, 5).map(({ state }) => state)).toEqual([
+      'met',
+      'met',
+      'met',
+      'open',
+      'open',
+    ]);
     expect((await selectStanding(learner)).met).toBe(5);
     const selfAssessed = { holds: true, by: Array(6).fill(null) };
     expect(await readRecord(before)).toEqual(selfAssessed);
@@ -193,13 +199,13 @@ describe('a self-assessed text that an instructor returns', () => {
     expect((await readRecord(await issue(learner))).by.slice(0, 2)).toEqual(['Somebody', 'Somebody']);
   });
 
-  it('makes its kata late for the instructor and the learner alike, which waiting does not', async () => {
+  it('leaves its kata as late as it was submitted, for the instructor and the learner alike', async () => {
     const { cohort, learner, analyses } = await joinedComplete();
     const kata = 'outage-postmortem';
     await database().assignment.create({ data: { cohortId: cohort.id, kata, due: '2020-01-01T12:00' } });
-    expect((await cohort.work()).late).toEqual([]);
+    expect((await cohort.work()).cells[3]!.lateness).toBe('late');
     await cohort.review(analyses[0]!, 'returned');
-    expect((await cohort.work()).late).toEqual([3]);
+    expect((await cohort.work()).cells[3]!.lateness).toBe('late');
     expect((await selectProgress(learner)).course.dates[kata]?.kind).toBe('submitted-late');
   });
 

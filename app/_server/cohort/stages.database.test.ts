@@ -79,7 +79,7 @@ describe.each([
   it('show how far a learner is, who is not stuck while they advance', async () => {
     const { board, work, sheet, history, timeline } = await after([0, 0, 1, 1, 1, 2, 2].map(verdictAt));
     expect(work.stuck).toEqual([]);
-    expect(work.cells.map(({ stages }) => stages)).toEqual(['2 of 4', null, null, null, null]);
+    expect(work.cells.flatMap(({ stages }) => stages ?? [])).toEqual(['2 of 4']);
     expect(board.rules).toEqual([]);
     expect(sheet.work).toMatchObject({ stuck: [], trouble: null });
     expect(sheet.attempts[0]!.submissions.at(-1)).toMatchObject({ rules: [], progress: { held: 2, stages: 4 } });

@@ -60,12 +60,14 @@ async function boardAt(at: Date) {
 
 test('the board shows who passed a variant in time and who is late, and no requirement moves', async () => {
   const { work, times, rules } = await boardAt(now);
-  expect(work.map(({ variants: [etcd], late }) => [etcd!.state, etcd!.bestMs, etcd!.tries, late])).toEqual([
-    ['met', 12 * minuteMs, 7, []],
-    ['open', null, 6, [5]],
-    ['open', null, 5, [5]],
+  expect(work.map(({ cells: { 5: etcd } }) => [etcd!.state, etcd!.bestMs, etcd!.tries, etcd!.lateness])).toEqual([
+    ['met', 12 * minuteMs, 7, 'late'],
+    ['open', null, 6, 'overdue'],
+    ['open', null, 5, 'overdue'],
   ]);
-  expect(work.flatMap(({ cells }) => cells).filter(({ state, tries }) => state !== 'open' || tries > 0)).toEqual([]);
+  expect(
+    work.flatMap(({ cells }) => cells.slice(0, 5)).filter(({ state, tries }) => state !== 'open' || tries > 0),
+  ).toEqual([]);
   expect(times.map((one) => one.kata).slice(1, 4)).toEqual(['raft-election', kata, 'idempotent-payments']);
   expect(times[2]).toMatchObject({ limitMs: 30 * minuteMs, timesMs: [12 * minuteMs] });
   expect(rules).toMatchObject([{ kata, rule: 'one-leader', learners: 3, still: 2 }]);

@@ -1,15 +1,19 @@
 /** The cohort's matrix: one row per learner, with five columns per requirement of the standard and four per variant. */
 import { variants } from '../../../content/catalogue.ts';
+import { courseOf } from '../../../content/course/course.ts';
+import { measure } from '../../../content/course/measure.ts';
+import { syllabusOf } from '../../../content/course/syllabus.ts';
 import { standard } from '../../../content/standing/standard.ts';
 import { exportedStuckWords } from '../../../content/trouble/stuck-words.ts';
 import { now } from '../../../records/clock.ts';
-import type { BoardCell, BoardRow } from '../cohort/board.ts';
+import type { BoardCell, BoardWork as Work } from '../cohort/board.ts';
+import { workOf } from '../cohort/board-work.ts';
 import { listLearnerFacts } from '../cohort/learner-facts.ts';
-import { boardOf } from '../cohort/select-board.ts';
 import { secondsOf } from './table.ts';
 import type { Cell, Table } from './table.ts';
 
-type Work = NonNullable<BoardRow['work']>;
+/** The matrix measures the completion standard and every variant, regardless of what a cohort has set. */
+const syllabus = syllabusOf(courseOf({ languages: [], incidents: [], assignments: [] }));
 
 /** For requirement 2, these are named `requirement_2_state` and so on. */
 const requirementColumns = {
@@ -54,17 +58,16 @@ export const matrix: Table<Work> = {
       variants.flatMap(({ slug }, index) =>
         Object.entries(variantColumns).map(([name, cellOf]) => [
           `${slug.replaceAll('-', '_')}_${name}`,
-          (work: Work) => cellOf(work.variants[index]!),
+          (work: Work) => cellOf(work.cells[standard.length + index]!),
         ]),
       ),
     ),
   },
   async read(learners) {
     const facts = await listLearnerFacts(learners.map(({ id }) => id));
-    const { rows } = boardOf(
-      { learners, facts, atWork: new Set(), dues: new Map(), wordsOf: exportedStuckWords },
-      now(),
-    );
-    return new Map(rows.map(({ id, work }) => [id, work === null ? [] : [work]]));
+    const at = now();
+    const dueOf = () => ({ dueMs: null, excused: false });
+    const terms = { syllabus, dueOf, wordsOf: exportedStuckWords, nowMs: at.getTime() };
+    return new Map([...facts].map(([id, activity]) => [id, [workOf(measure(activity, syllabus, [], at), terms)]]));
   },
 };

@@ -2,7 +2,7 @@
 import { wild } from '../../../content/generated/wild.ts';
 import type { WildMistake } from '../../../content/kata.ts';
 import { brokenRulesOf } from '../../../content/trouble/broken-rules.ts';
-import { readTries, triesOf } from '../cohort/learner-rows.ts';
+import { readTries } from '../cohort/tries.ts';
 
 export interface RuleInTheWild {
   /** The id of a rule that the learner broke. */
@@ -16,7 +16,9 @@ const wildByKata = new Map<string, readonly WildMistake[]>(wild);
 export async function listWild(accountId: string, kata: string): Promise<RuleInTheWild[]> {
   const known = wildByKata.get(kata);
   if (known === undefined) return [];
-  const broken = brokenRulesOf((await readTries([accountId], kata)).flatMap(triesOf)).map(({ rule }) => rule);
+  const broken = brokenRulesOf((await readTries([accountId], kata)).flatMap(({ tries }) => tries)).map(
+    ({ rule }) => rule,
+  );
   const byRule = Map.groupBy(known, ({ rules }) => broken.find((rule) => rules.includes(rule)));
   return broken.flatMap((rule) => (byRule.has(rule) ? { rule, mistakes: byRule.get(rule)! } : []));
 }

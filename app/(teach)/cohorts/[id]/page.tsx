@@ -3,12 +3,12 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { now } from '../../../../records/clock.ts';
 import { selectOptionalNotice } from '../../../_server/announcement/queries.ts';
-import { listAtWork } from '../../../_server/cohort/at-work.ts';
 import { selectFirstSteps } from '../../../_server/cohort/first-steps.ts';
 import { selectOptionalPulse } from '../../../_server/cohort/pulse.ts';
 import { selectOptionalCohort } from '../../../_server/cohort/queries.ts';
 import { selectOptionalBoard } from '../../../_server/cohort/select-board.ts';
-import { requireTeacher, selectTeaching } from '../../../_server/review/teaching.ts';
+import { requireTeacher } from '../../../_server/review/teaching.ts';
+import { countWaiting } from '../../../_server/review/waiting.ts';
 import { NoticeLine } from '../../../_ui/announcement/notice-line.tsx';
 import { Checklist } from '../../../_ui/checklist.tsx';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
@@ -20,6 +20,8 @@ import { CohortWork } from '../_cohort/cohort-work.tsx';
 import { listFirstSteps } from '../_cohort/first-steps.ts';
 import { LiveCohort } from '../_cohort/live-cohort.tsx';
 import { NoBoard } from '../_cohort/no-board.tsx';
+import { packRows } from '../_cohort/packed-rows.ts';
+import { selectSide } from '../_cohort/select-side.ts';
 
 interface CohortPageProps {
   params: Promise<{ id: string }>;
@@ -35,18 +37,16 @@ export default async function CohortPage({ params }: CohortPageProps) {
   const pulse = await selectOptionalPulse(actor, id);
   const cohort = await selectOptionalCohort(actor, id);
   if (cohort === null || pulse === null) notFound();
-  const [board, atWork, { waiting }, notice] = await Promise.all([
+  const [board, side, waiting, notice] = await Promise.all([
     selectOptionalBoard(actor, id),
-    listAtWork(actor, id),
-    selectTeaching(actor),
+    selectSide(actor, id),
+    countWaiting(actor, { cohort: id }),
     cohort.archived ? null : selectOptionalNotice(cohort),
   ]);
   const nowMs = now().getTime();
   const works = board !== null && !cohort.archived && cohort.learners > 0;
-  const hasBegun =
-    board?.rows.some(({ work }) => work === null || [...work.cells, ...work.variants].some(({ tries }) => tries > 0)) ??
-    false;
-  const steps = cohort.archived || hasBegun ? null : await selectFirstSteps(id);
+  const hasWork = board?.rows.some(({ work }) => work === null || work.cells.some(({ tries }) => tries > 0)) ?? false;
+  const steps = cohort.archived || hasWork ? null : await selectFirstSteps(id);
   return (
     <>
       <TopBar person={actor} />
@@ -63,8 +63,9 @@ export default async function CohortPage({ params }: CohortPageProps) {
             {works && (
               <Board
                 cohort={id}
-                rows={JSON.stringify(board.rows)}
-                dues={board.dues}
+                isStandard={board.isStandard}
+                columns={board.columns}
+                rows={packRows(board.rows)}
                 timeZone={cohort.timeZone}
                 nowMs={nowMs}
               />
@@ -72,7 +73,7 @@ export default async function CohortPage({ params }: CohortPageProps) {
             {cohort.archived && <NoBoard />}
           </div>
           <div className="cohort-side">
-            {works && <CohortWork cohort={cohort} board={board} atWork={atWork} nowMs={nowMs} />}
+            {works && <CohortWork cohort={cohort} board={board} side={side} nowMs={nowMs} />}
             <CohortDetails cohort={cohort} own={actor.id} />
           </div>
         </div>

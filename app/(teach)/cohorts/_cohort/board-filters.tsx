@@ -2,32 +2,35 @@
 import { CircleHelp } from 'lucide-react';
 import type { RefObject } from 'react';
 import { stuckRules } from '../../../../content/trouble/stuck-words.ts';
+import type { BoardTable, ColumnSet } from '../../../_server/cohort/board.ts';
 import { smallIcon } from '../../../_ui/icon.ts';
-import { RequirementGlyph } from '../../../_ui/standing/requirement-state.tsx';
 import { Tip } from '../../../_ui/tip.tsx';
-import { type BoardView, type ColumnSet, columnSets, type Show, shows } from './board-view.ts';
-import { stateWord } from './cell-words.ts';
+import { type BoardView, columnSets, type Show, shows } from './board-view.ts';
 
 const showTitles: Record<Show, string> = {
   all: 'All',
   stuck: 'Stuck',
   late: 'Late',
   'at-work': 'Working',
+  'not-started': 'Not started',
   complete: 'Complete',
 };
 
-const setTitles: Record<ColumnSet, string> = { standard: 'Standard', variants: 'Variants' };
-
 interface BoardFiltersProps {
+  table: BoardTable;
   view: BoardView;
   counts: Record<Show, number>;
   field: RefObject<HTMLInputElement | null>;
   onChange: (part: Partial<BoardView>) => void;
 }
 
-export function BoardFilters({ view, counts, field, onChange }: BoardFiltersProps) {
-  // In most cohorts nobody is late, and many have no dates.
-  const isOffered = (show: Show) => show !== 'late' || counts.late > 0 || view.show === 'late';
+export function BoardFilters({ table, view, counts, field, onChange }: BoardFiltersProps) {
+  // In most cohorts nobody is late. "Who needs you" links to those who have not started.
+  const isOffered = (show: Show) => view.show === show || (show === 'late' ? counts.late > 0 : show !== 'not-started');
+  const setTitles: Record<ColumnSet, string> = {
+    standard: table.isStandard ? 'Standard' : 'Katas',
+    variants: 'Variants',
+  };
   return (
     <div className="board-filters">
       <span role="group" aria-label="Show" className="segmented">
@@ -54,18 +57,20 @@ export function BoardFilters({ view, counts, field, onChange }: BoardFiltersProp
       >
         <CircleHelp {...smallIcon} />
       </Tip>
-      <span role="group" aria-label="Columns" className="segmented board-columns">
-        {columnSets.map((columns) => (
-          <button
-            key={columns}
-            type="button"
-            aria-pressed={view.columns === columns}
-            onClick={() => onChange({ columns })}
-          >
-            {setTitles[columns]}
-          </button>
-        ))}
-      </span>
+      {table.columns.some(({ set }) => set === 'variants') && (
+        <span role="group" aria-label="Columns" className="segmented board-columns">
+          {columnSets.map((columns) => (
+            <button
+              key={columns}
+              type="button"
+              aria-pressed={view.columns === columns}
+              onClick={() => onChange({ columns })}
+            >
+              {setTitles[columns]}
+            </button>
+          ))}
+        </span>
+      )}
       <input
         ref={field}
         type="search"
@@ -79,28 +84,5 @@ export function BoardFilters({ view, counts, field, onChange }: BoardFiltersProp
         onChange={({ target }) => onChange({ find: target.value })}
       />
     </div>
-  );
-}
-
-/** Explains the symbols in the cells. */
-export function BoardLegend({ columns }: { columns: ColumnSet }) {
-  const states =
-    columns === 'standard' ? (['met', 'in-review', 'partly', 'open'] as const) : (['met', 'open'] as const);
-  return (
-    <p className="board-legend" aria-hidden="true">
-      {states.map((state) => (
-        <span key={state}>
-          <RequirementGlyph state={state} />
-          {stateWord(state, columns)}
-        </span>
-      ))}
-      <span>11:04 best time (min:s)</span>
-      <span>
-        <small>×3</small> tries
-      </span>
-      <span>
-        <u>11:04</u> pasted
-      </span>
-    </p>
   );
 }

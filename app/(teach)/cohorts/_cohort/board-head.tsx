@@ -1,33 +1,36 @@
 /** The board's header row: each column's name, how many have met it, and its sort button. */
 import { ArrowDown, ArrowUp } from 'lucide-react';
+import { counted } from '../../../../contract/text/counted.ts';
 import type { BoardRow } from '../../../_server/cohort/board.ts';
 import { smallIcon } from '../../../_ui/icon.ts';
-import type { DueWords } from './board-dues.tsx';
-import { type BoardView, cellIn, type Column, type ColumnSet, columnsIn } from './board-view.ts';
+import { dueWords } from './board-dues.tsx';
+import type { RowLayout } from './board-row.tsx';
+import type { BoardView } from './board-view.ts';
 
 type Sort = BoardView['sort'];
 
 interface BoardHeadProps {
   rows: readonly BoardRow[];
-  columns: ColumnSet;
-  /** One per requirement and variant. */
-  dues: readonly (DueWords | null)[];
+  layout: RowLayout;
+  /** The cohort's. */
+  timeZone: string;
+  nowMs: number;
   sort: Sort;
   onSort: (sort: Sort) => void;
 }
 
-export function BoardHead({ rows, columns, dues, sort, onSort }: BoardHeadProps) {
+export function BoardHead({ rows, layout: { columns, points: total }, timeZone, nowMs, sort, onSort }: BoardHeadProps) {
   const shared = rows.flatMap(({ work }) => (work === null ? [] : [work]));
   const head = { sort, onSort };
-  const hasDues = columnsIn(columns).some(({ index }) => dues[index]);
+  const hasDues = columns.some(({ due }) => due !== null);
   return (
     <thead>
       <tr>
         <SortHead column="name" title="Learner" {...head} />
-        {columnsIn(columns).map((column) => {
-          const { id, title, index } = column;
-          const met = shared.filter((work) => cellIn(work, column).state === 'met').length;
-          const due = dues[index];
+        {columns.map((column) => {
+          const { id, title, index, points } = column;
+          const met = shared.filter((work) => work.cells[index]!.state === 'met').length;
+          const due = column.due && dueWords(column.due, timeZone, nowMs);
           const hint = [column.hint, due && `due ${due.whole}`].filter(Boolean).join(', ');
           return (
             <SortHead key={id} column={id} title={title} hint={hint} {...head}>
@@ -36,13 +39,18 @@ export function BoardHead({ rows, columns, dues, sort, onSort }: BoardHeadProps)
                   <i style={{ width: `${shared.length === 0 ? 0 : Math.round((100 * met) / shared.length)}%` }} />
                 </span>
                 {met}
-                <span className="sr-only"> {columns === 'standard' ? 'met' : 'passed'} it</span>
+                <span className="sr-only"> {column.counts ? 'met' : 'passed'} it</span>
               </span>
+              {total !== null && (
+                <span className="board-due">{points === null ? '\u00a0' : counted(points, 'point')}</span>
+              )}
               {hasDues && <span className="board-due">{due ? `due ${due.day}` : '\u00a0'}</span>}
             </SortHead>
           );
         })}
-        <SortHead column="met" title="Met" end {...head} />
+        <SortHead column="met" title={total === null ? 'Met' : 'Points'} end {...head}>
+          {total !== null && <span className="board-due">of {total}</span>}
+        </SortHead>
         <SortHead column="seen" title="Seen" end {...head} />
       </tr>
     </thead>
@@ -50,7 +58,7 @@ export function BoardHead({ rows, columns, dues, sort, onSort }: BoardHeadProps)
 }
 
 interface SortHeadProps extends Pick<BoardHeadProps, 'sort' | 'onSort'> {
-  column: Column;
+  column: string;
   title: string;
   hint?: string | undefined;
   /** Right-aligned, above numbers. */

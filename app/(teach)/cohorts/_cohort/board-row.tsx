@@ -3,15 +3,24 @@ import { memo } from 'react';
 import { visibleText } from '../../../../content/words/visible-text.ts';
 import type { BoardCell, BoardRow as Row } from '../../../_server/cohort/board.ts';
 import { Link } from '../../../_ui/link.tsx';
-import { RequirementGlyph } from '../../../_ui/standing/requirement-state.tsx';
 import { RequirementRing } from '../../../_ui/standing/ring.tsx';
 import { Tip } from '../../../_ui/tip.tsx';
-import { cellIn, type ColumnSet, columnsIn, type WorkColumn } from './board-view.ts';
-import { agoText, cellWords, lineWords } from './cell-words.ts';
+import type { ShownColumn } from './board-view.ts';
+import { CellGlyph } from './cell-glyph.tsx';
+import { agoText, cellWords, lateWords, lineWords } from './cell-words.ts';
+
+/** What all rows have in common. */
+export interface RowLayout {
+  columns: readonly ShownColumn[];
+  /** How many columns count, shown or not. They come first in a row's cells. */
+  needed: number;
+  /** The course's points. Null if it has none. */
+  points: number | null;
+}
 
 interface BoardRowProps {
   row: Row;
-  columns: ColumnSet;
+  layout: RowLayout;
   /** Their page. */
   href: string;
   nowMs: number;
@@ -24,27 +33,25 @@ interface BoardRowProps {
 /** Every refresh brings new objects, most of which equal the old ones. */
 export const BoardRow = memo(PlainRow, ({ row: before, ...old }, { row, ...next }) => {
   const alike =
-    old.href === next.href && old.tabbable === next.tabbable && old.ring === next.ring && old.columns === next.columns;
+    old.href === next.href && old.tabbable === next.tabbable && old.ring === next.ring && old.layout === next.layout;
   const seenAlike = agoOf(before, old.nowMs) === agoOf(row, next.nowMs);
   return alike && seenAlike && (before === row || JSON.stringify(before) === JSON.stringify(row));
 });
 
 const agoOf = ({ work }: Row, nowMs: number): string => (work === null ? '' : agoText(work.seenMs, nowMs));
 
-function PlainRow({ row, columns, href, nowMs, tabbable, ring }: BoardRowProps) {
+function PlainRow({ row, layout: { columns, needed, points }, href, nowMs, tabbable, ring }: BoardRowProps) {
   const { name, work } = row;
   const [reason, ...others] = work?.stuck ?? [];
   const ago = agoOf(row, nowMs);
-  const cells = columnsIn(columns).flatMap((column) =>
-    work === null ? [] : { column, cell: cellIn(work, column), late: work.late.includes(column.index) },
-  );
-  const lateOn = cells.flatMap(({ column, late }) => (late ? column.title : []));
+  const cells = work === null ? [] : columns.map((column) => ({ column, cell: work.cells[column.index]! }));
+  const late = cells.map(({ cell, column }) => lateWords(cell, column)).join('');
   return (
     <tr data-learner={row.id} data-href={href}>
       {ring && (
         <td className="board-ring" aria-hidden="true">
           <RequirementRing
-            states={work?.cells.map(({ state }) => state) ?? columnsIn('standard').map(() => 'open' as const)}
+            states={Array.from({ length: needed }, (_, index) => work?.cells[index]!.state ?? 'open')}
             label=""
             size="small"
           />
@@ -72,12 +79,7 @@ function PlainRow({ row, columns, href, nowMs, tabbable, ring }: BoardRowProps) 
         </span>
       </th>
       {work === null ? (
-        <td
-          colSpan={columnsIn(columns).length + 2}
-          className="board-private"
-          data-stop={columnsIn(columns)[0]?.id}
-          tabIndex={-1}
-        >
+        <td colSpan={columns.length + 2} className="board-private" data-stop={columns[0]?.id} tabIndex={-1}>
           not shared
         </td>
       ) : (
@@ -86,8 +88,8 @@ function PlainRow({ row, columns, href, nowMs, tabbable, ring }: BoardRowProps) 
             <RequirementCell key={one.column.id} {...one} />
           ))}
           <td className="num board-met" data-stop="met" tabIndex={-1}>
-            {work.met === work.cells.length ? <b>{work.met}</b> : work.met}
-            <span className="unit wide:hidden">of {work.cells.length}</span>
+            {work.met === needed ? <b>{work.points ?? work.met}</b> : (work.points ?? work.met)}
+            <span className="unit wide:hidden">of {points ?? needed}</span>
           </td>
           <td className="num board-seen" data-stop="seen" tabIndex={-1}>
             {ago === '' ? (
@@ -100,7 +102,7 @@ function PlainRow({ row, columns, href, nowMs, tabbable, ring }: BoardRowProps) 
               </>
             )}
             <span className="wide:hidden">{cells.map(({ cell, column }) => lineWords(cell, column)).join('')}</span>
-            {lateOn.length > 0 && <span className="board-late wide:hidden">, late on {lateOn.join(', ')}</span>}
+            {late !== '' && <span className="board-late wide:hidden">{late}</span>}
           </td>
         </>
       )}
@@ -108,21 +110,18 @@ function PlainRow({ row, columns, href, nowMs, tabbable, ring }: BoardRowProps) 
   );
 }
 
-interface RequirementCellProps {
-  cell: BoardCell;
-  late: boolean;
-  column: WorkColumn;
-}
-
-function RequirementCell({ cell, late, column }: RequirementCellProps) {
-  const { figure, aside, spoken } = cellWords(cell, late, column.set);
+function RequirementCell({ cell, column }: { cell: BoardCell; column: ShownColumn }) {
+  const { figure, aside, spoken } = cellWords(cell, column.counts);
+  const { state, lateness, pasted } = cell;
+  const tone = lateness === 'overdue' ? 'board-late' : state === 'open' ? 'text-ink-3' : undefined;
   return (
     <td className="board-cell" data-stop={column.id} tabIndex={-1}>
-      <RequirementGlyph state={cell.state} />
-      <span aria-hidden="true" className={cell.state === 'open' ? 'text-ink-3' : undefined}>
-        {cell.pasted ? <u>{figure}</u> : figure}
-        {aside && <small>{aside}</small>}
-        {late && <small className={`board-late ${figure === '' ? 'ml-0' : ''}`}>late</small>}
+      <CellGlyph state={state} lateness={lateness} />
+      <span aria-hidden="true" className={tone} title={lateness === 'not-late' ? undefined : spoken}>
+        {pasted && figure.includes(':') ? <u>{figure}</u> : figure}
+        {aside && (
+          <small className={`${lateness === 'late' ? 'board-late' : ''} ${figure === '' ? 'ml-0' : ''}`}>{aside}</small>
+        )}
       </span>
       <span className="sr-only">{spoken}</span>
     </td>

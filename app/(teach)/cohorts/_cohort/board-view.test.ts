@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { courseOf } from '../../../../content/course/course.ts';
+import { syllabusOf } from '../../../../content/course/syllabus.ts';
+import { columnsOf } from '../../../_server/cohort/board-columns.ts';
 import type { BoardCell, BoardRow } from '../../../_server/cohort/board.ts';
 import { countShown, queryOf, rowsOf, viewOf } from './board-view.ts';
+import { packRows, unpackRows } from './packed-rows.ts';
 
 const cell = (over: Partial<BoardCell> = {}): BoardCell => ({
   state: 'open',
@@ -10,20 +14,25 @@ const cell = (over: Partial<BoardCell> = {}): BoardCell => ({
   stages: null,
   tries: 0,
   pasted: false,
+  lateness: 'not-late',
   ...over,
 });
 
-const learner = (name: string, clocks: Partial<BoardCell> = {}, over: object = {}): BoardRow => ({
+const learner = (
+  name: string,
+  clocks: Partial<BoardCell> = {},
+  over: object = {},
+  etcd: Partial<BoardCell> = {},
+): BoardRow => ({
   id: name,
   name,
   atWork: name === 'Novák',
   work: {
-    cells: [cell(clocks), cell(), cell(), cell(), cell()],
-    variants: [cell(), cell()],
+    cells: [cell(clocks), cell(), cell(), cell(), cell(), cell(etcd), cell()],
+    points: null,
     met: clocks.state === 'met' ? 5 : 0,
     seenMs: 1,
     stuck: [],
-    late: [],
     ...over,
   },
 });
@@ -31,12 +40,14 @@ const learner = (name: string, clocks: Partial<BoardCell> = {}, over: object = {
 const stuck = [{ mark: '4 tries, same rule', why: 'Each of the last 4 tries broke one-leader.' }];
 const rows: BoardRow[] = [
   learner('Aiko', { state: 'met', bestMs: 900 }),
-  learner('Ben', { tries: 4 }, { stuck, seenMs: 9, late: [0] }),
+  learner('Ben', { tries: 4, lateness: 'overdue', stages: '1 of 4' }, { stuck, seenMs: 9 }),
   learner('Clara', { state: 'met', bestMs: 500 }, { seenMs: null }),
   { id: 'Dan', name: 'Dan', atWork: false, work: null },
-  learner('Novák', { state: 'in-review' }, { variants: [cell({ state: 'met' }), cell()], late: [6] }),
+  learner('Novák', { state: 'in-review' }, {}, { state: 'met', lateness: 'excused', pasted: true }),
 ];
-const names = (query: string) => rowsOf(rows, viewOf(new URLSearchParams(query))).map(({ name }) => name);
+const columns = columnsOf(syllabusOf(courseOf({ languages: [], incidents: [], assignments: [] })), 'UTC');
+const names = (query: string, table = { columns, rows }) =>
+  rowsOf(table, viewOf(new URLSearchParams(query))).map(({ name }) => name);
 
 describe('the board', () => {
   it('shows everybody by name, and the other way round', () => {
@@ -49,12 +60,34 @@ describe('the board', () => {
     expect(names('show=late')).toEqual(['Ben']);
     expect(names('show=at-work')).toEqual(['Novák']);
     expect(names('show=complete')).toEqual(['Aiko', 'Clara']);
-    expect(countShown(rows, 'standard')).toEqual({ all: 5, stuck: 1, late: 1, 'at-work': 1, complete: 2 });
+    expect(countShown({ columns, rows }, 'standard')).toEqual({
+      all: 5,
+      'not-started': 1,
+      stuck: 1,
+      late: 1,
+      'at-work': 1,
+      complete: 2,
+    });
   });
 
   it('sorts by a variant, and counts as late only those who are late in the columns shown', () => {
     expect(names('columns=variants&sort=election-on-etcd')[0]).toBe('Novák');
     expect(names('columns=variants&show=late')).toEqual(['Novák']);
+  });
+
+  it('sorts by points if the course has them', () => {
+    const scored = [learner('Aiko', { state: 'met' }, { points: 10 }), learner('Ben', {}, { points: 40 })];
+    expect(names('sort=met', { columns, rows: scored })).toEqual(['Ben', 'Aiko']);
+  });
+
+  it('opens an old link to columns that the course no longer has', () => {
+    const table = { columns: columns.slice(0, 1), rows };
+    expect(names('columns=variants&sort=raft', table)).toEqual(['Aiko', 'Ben', 'Clara', 'Novák', 'Dan']);
+    expect(names('columns=variants&show=late', table)).toEqual(['Ben']);
+  });
+
+  it('reaches the browser unchanged', () => {
+    expect(unpackRows(packRows(rows))).toEqual(rows);
   });
 
   it('finds a name without its accents and by any of its parts', () => {

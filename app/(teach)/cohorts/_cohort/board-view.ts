@@ -2,46 +2,35 @@
  * Which learners of a cohort's board are shown, and in which order. Pure, and the same on the server, in the browser
  * and in a link.
  */
-import { variants } from '../../../../content/catalogue.ts';
+import { catalogue } from '../../../../content/catalogue.ts';
 import { standard } from '../../../../content/standing/standard.ts';
-import type { BoardCell, BoardRow } from '../../../_server/cohort/board.ts';
+import type { BoardCell, BoardColumn, BoardRow, BoardTable, ColumnSet } from '../../../_server/cohort/board.ts';
 
-export const shows = ['all', 'stuck', 'late', 'at-work', 'complete'] as const;
+export const shows = ['all', 'stuck', 'late', 'at-work', 'not-started', 'complete'] as const;
 export type Show = (typeof shows)[number];
 
-/** There is no room for both, so the board shows either the requirements or the variants. */
-export const columnSets = ['standard', 'variants'] as const;
-export type ColumnSet = (typeof columnSets)[number];
+export const columnSets: readonly ColumnSet[] = ['standard', 'variants'];
 
-export interface WorkColumn {
-  id: string;
-  title: string;
-  /** The requirement's or the variant's whole title. */
-  hint: string;
-  set: ColumnSet;
-  /** Its place in a board's `dues`, and its number in a row's `late`. */
+type Table = Pick<BoardTable, 'columns' | 'rows'>;
+
+export interface ShownColumn extends BoardColumn {
+  /** Its place in a row's `cells`. */
   index: number;
 }
 
-const workColumns: readonly WorkColumn[] = [
-  ...standard.map(({ column, title }) => ({ ...column, hint: title, set: 'standard' as const })),
-  ...variants.map(({ slug, shortTitle, title }) => ({
-    id: slug,
-    title: shortTitle,
-    hint: title,
-    set: 'variants' as const,
-  })),
-].map((column, index) => ({ ...column, index }));
+/** An address may ask for variants that the board does not show apart. It then gets all the columns. */
+export function columnsIn(columns: readonly BoardColumn[], set: ColumnSet): ShownColumn[] {
+  const all = columns.map((column, index) => ({ ...column, index }));
+  const own = all.filter((column) => column.set === set);
+  return own.length > 0 ? own : all;
+}
 
-export const columnsIn = (set: ColumnSet): WorkColumn[] => workColumns.filter((column) => column.set === set);
-
-type Work = NonNullable<BoardRow['work']>;
-
-export const cellIn = ({ cells, variants }: Work, { index }: WorkColumn): BoardCell =>
-  cells[index] ?? variants[index - cells.length]!;
-
-const columnIds = ['name', ...workColumns.map(({ id }) => id), 'met', 'seen'] as const;
-export type Column = (typeof columnIds)[number];
+/** Every column that a course can have. In a course with points, `met` is their total. */
+const columnIds = [
+  ...['name', 'met', 'seen'],
+  ...standard.map(({ column }) => column.id),
+  ...catalogue.map(({ slug, requirement }) => requirement?.column.id ?? slug),
+];
 
 export interface BoardView {
   show: Show;
@@ -49,7 +38,7 @@ export interface BoardView {
   /** As it was typed. */
   find: string;
   /** Best, fastest, most and latest come first, unless `reversed`. */
-  sort: { by: Column; reversed: boolean };
+  sort: { by: string; reversed: boolean };
 }
 
 const findLengthMax = 100;
@@ -77,29 +66,35 @@ export function queryOf({ show, columns, find, sort: { by, reversed } }: BoardVi
   return text === '' ? '' : `?${text}`;
 }
 
-const isShown: Record<Show, (row: BoardRow, columns: ColumnSet) => boolean> = {
-  all: () => true,
-  stuck: ({ work }) => work !== null && work.stuck.length > 0,
-  late: ({ work }, columns) => work !== null && work.late.some((index) => workColumns[index]?.set === columns),
-  'at-work': ({ atWork }) => atWork,
-  complete: ({ work }) => work !== null && work.met === work.cells.length,
-};
+function filtersOf(columns: readonly BoardColumn[], set: ColumnSet): Record<Show, (row: BoardRow) => boolean> {
+  const shown = columnsIn(columns, set);
+  const needed = columns.filter(({ counts }) => counts).length;
+  return {
+    all: () => true,
+    stuck: ({ work }) => work !== null && work.stuck.length > 0,
+    late: ({ work }) => work !== null && shown.some(({ index }) => work.cells[index]!.lateness !== 'not-late'),
+    'at-work': ({ atWork }) => atWork,
+    'not-started': ({ work }) => work?.seenMs === null,
+    complete: ({ work }) => needed > 0 && work?.met === needed,
+  };
+}
 
 /** How many learners each filter shows, before any search. */
-export function countShown(rows: readonly BoardRow[], columns: ColumnSet): Record<Show, number> {
-  const counts = shows.map((show) => [show, rows.filter((row) => isShown[show](row, columns)).length]);
-  return Object.fromEntries(counts) as Record<Show, number>;
+export function countShown({ columns, rows }: Table, set: ColumnSet): Record<Show, number> {
+  const filters = filtersOf(columns, set);
+  return Object.fromEntries(shows.map((show) => [show, rows.filter(filters[show]).length])) as Record<Show, number>;
 }
 
 /** A view's rows in order. `rows` arrive sorted by name, which breaks ties. */
-export function rowsOf(rows: readonly BoardRow[], { show, columns, find, sort }: BoardView): readonly BoardRow[] {
-  const words = plain(find).split(/\s+/).filter(Boolean);
-  const found = rows.filter(
-    (row) => isShown[show](row, columns) && words.every((word) => plain(row.name).includes(word)),
-  );
-  if (sort.by === 'name') return sort.reversed ? found.toReversed() : found;
-  const { by, reversed } = sort;
-  const ranked = found.map((row) => ({ row, rank: rankOf(row, by) }));
+export function rowsOf({ columns, rows }: Table, view: BoardView): readonly BoardRow[] {
+  const { by, reversed } = view.sort;
+  const words = plain(view.find).split(/\s+/).filter(Boolean);
+  const found = rows
+    .filter(filtersOf(columns, view.columns)[view.show])
+    .filter((row) => words.every((word) => plain(row.name).includes(word)));
+  if (by === 'name') return reversed ? found.toReversed() : found;
+  const index = columns.findIndex(({ id }) => id === by);
+  const ranked = found.map((row) => ({ row, rank: rankOf(row, by, index) }));
   // Learners who do not share their work come last in either direction.
   const [placed, unplaced] = [ranked.filter(({ rank }) => rank !== null), ranked.filter(({ rank }) => rank === null)];
   placed.sort((one, other) => compare(one.rank!, other.rank!) * (reversed ? -1 : 1));
@@ -115,16 +110,13 @@ const plain = (text: string): string =>
 
 const stateRanks: Record<BoardCell['state'], number> = { met: 0, 'in-review': 1, partly: 2, open: 3 };
 
-/** Ranks are compared number by number, lowest first. */
-function rankOf({ work }: BoardRow, by: Exclude<Column, 'name'>): readonly number[] | null {
+/** Ranks are compared number by number, lowest first. A column that the course no longer has leaves all equal. */
+function rankOf({ work }: BoardRow, by: string, index: number): readonly number[] | null {
   if (work === null) return null;
-  if (by === 'met') return [-work.met];
+  if (by === 'met') return [-(work.points ?? 0), -work.met];
   if (by === 'seen') return [work.seenMs === null ? 0 : -work.seenMs];
-  const cell = cellIn(
-    work,
-    workColumns.find(({ id }) => id === by)!,
-  );
-  return [stateRanks[cell.state], -cell.have, cell.bestMs ?? Infinity, -cell.tries];
+  const cell = work.cells[index];
+  return cell ? [stateRanks[cell.state], -cell.have, cell.bestMs ?? Infinity, -cell.tries] : [];
 }
 
 function compare(one: readonly number[], other: readonly number[]): number {

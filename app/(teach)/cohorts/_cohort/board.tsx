@@ -1,6 +1,6 @@
 'use client';
 /** People by requirements: each learner's standing, who is stuck, and on what. */
-import { useRouter } from 'next/navigation';
+import { useRouter, useSearchParams } from 'next/navigation';
 import {
   type MouseEvent,
   startTransition,
@@ -11,34 +11,37 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react';
-import type { BoardDue, BoardRow as Row } from '../../../_server/cohort/board.ts';
+import type { BoardColumn, ColumnSet } from '../../../_server/cohort/board.ts';
 import { isWriting } from '../../../_ui/shell/keys.ts';
 import { isShortcut } from '../../../_ui/shell/shortcut.ts';
-import { BoardFilters, BoardLegend } from './board-filters.tsx';
-import { DuesLine, dueWords } from './board-dues.tsx';
+import { BoardFilters } from './board-filters.tsx';
+import { DuesLine } from './board-dues.tsx';
 import { BoardHead } from './board-head.tsx';
-import { BoardRow } from './board-row.tsx';
-import { countShown, queryOf, rowsOf } from './board-view.ts';
+import { BoardLegend } from './board-legend.tsx';
+import { BoardRow, type RowLayout } from './board-row.tsx';
+import { columnsIn, countShown, queryOf, rowsOf } from './board-view.ts';
 import { moveInGrid } from './grid-keys.ts';
+import { unpackRows } from './packed-rows.ts';
 import { useBoardView } from './use-board-view.ts';
 
 /** The server renders this many rows, which is more than fit a window. The browser renders the rest. */
-const firstRows = 60;
+const firstRows = 40;
 
 interface BoardProps {
   cohort: string;
-  /** The rows as JSON, because React takes several times as long to serialise hundreds of objects. */
+  isStandard: boolean;
+  columns: readonly BoardColumn[];
+  /** From `packRows`. */
   rows: string;
-  /** When the kata of each requirement, and each variant, is due. */
-  dues: readonly (BoardDue | null)[];
   /** The cohort's time zone. */
   timeZone: string;
   /** The server's time. */
   nowMs: number;
 }
 
-export function Board({ cohort, rows: json, dues, timeZone, nowMs }: BoardProps) {
-  const rows = useMemo(() => JSON.parse(json) as readonly Row[], [json]);
+export function Board({ cohort, isStandard, columns, rows: packed, timeZone, nowMs }: BoardProps) {
+  const rows = useMemo(() => unpackRows(packed), [packed]);
+  const table = { isStandard, columns, rows };
   const router = useRouter();
   const [view, change] = useBoardView();
   const field = useRef<HTMLInputElement>(null);
@@ -49,8 +52,8 @@ export function Board({ cohort, rows: json, dues, timeZone, nowMs }: BoardProps)
 
   // Typed text shows at once, and the hundreds of rows follow when they can.
   const shownView = useDeferredValue(view);
-  const { columns } = shownView;
-  const found = rowsOf(rows, shownView);
+  const layout = useLayout(columns, shownView.columns);
+  const found = rowsOf(table, shownView);
   const shown = all ? found : found.slice(0, firstRows);
   const stop = shown.some(({ id }) => id === tabStop) ? tabStop : shown[0]?.id;
   const query = queryOf(shownView);
@@ -59,14 +62,25 @@ export function Board({ cohort, rows: json, dues, timeZone, nowMs }: BoardProps)
     if (row && currentTarget.contains(row) && row.dataset['href']) router.push(row.dataset['href']);
   };
   return (
-    <section className="board" data-columns={columns} aria-label="Progress towards the completion standard">
-      <BoardFilters view={view} counts={countShown(rows, view.columns)} field={field} onChange={change} />
-      <DuesLine dues={dues} columns={columns} />
+    <section
+      className="board"
+      data-columns={layout.columns[0]?.set}
+      aria-label={isStandard ? 'Progress towards the completion standard' : 'Progress in the course'}
+    >
+      <BoardFilters
+        table={table}
+        view={view}
+        counts={countShown(table, view.columns)}
+        field={field}
+        onChange={change}
+      />
+      <DuesLine columns={layout.columns} />
       <table role="grid" className="ledger ledger-dense" aria-label="Learners">
         <BoardHead
           rows={rows}
-          columns={columns}
-          dues={dueWords(dues, timeZone, nowMs)}
+          layout={layout}
+          timeZone={timeZone}
+          nowMs={nowMs}
           sort={view.sort}
           onSort={(sort) => change({ sort })}
         />
@@ -79,7 +93,7 @@ export function Board({ cohort, rows: json, dues, timeZone, nowMs }: BoardProps)
             <BoardRow
               key={row.id}
               row={row}
-              columns={columns}
+              layout={layout}
               href={`/cohorts/${cohort}/learners/${row.id}${query}`}
               nowMs={nowMs}
               tabbable={row.id === stop}
@@ -93,14 +107,35 @@ export function Board({ cohort, rows: json, dues, timeZone, nowMs }: BoardProps)
           {view.find.trim() === '' ? 'No learners to show.' : 'No learners match that name.'}
         </p>
       )}
-      <BoardLegend columns={columns} />
+      {shown.length < found.length && (
+        <noscript>
+          <a className="block py-3 text-13" href={`${query === '' ? '?' : `${query}&`}rows=all`}>
+            Show all {found.length}
+          </a>
+        </noscript>
+      )}
+      <BoardLegend columns={layout.columns} />
     </section>
   );
 }
 
-/** Whether the page has hydrated, so that all rows may render. */
+/** The same object until the course or the choice of columns changes, so that a refresh redraws only changed rows. */
+function useLayout(given: readonly BoardColumn[], set: ColumnSet): RowLayout {
+  const json = JSON.stringify(given);
+  return useMemo(() => {
+    const columns = JSON.parse(json) as BoardColumn[];
+    const points = columns.flatMap((column) => column.points ?? []);
+    return {
+      columns: columnsIn(columns, set),
+      needed: columns.filter(({ counts }) => counts).length,
+      points: points.length > 0 ? points.reduce((sum, one) => sum + one) : null,
+    };
+  }, [json, set]);
+}
+
+/** Whether all rows may render: the page has hydrated, or a browser without scripts has asked for them. */
 function useAllRows(): boolean {
-  const [all, setAll] = useState(false);
+  const [all, setAll] = useState(useSearchParams().get('rows') === 'all');
   useEffect(() => startTransition(() => setAll(true)), []);
   return all;
 }

@@ -1,5 +1,5 @@
 'use client';
-/** The rules that most of a cohort broke, each with who broke it and how they went on. */
+/** The rules that most of a cohort still breaks, each with how many ever did and how long it took them to fix it. */
 import { useState } from 'react';
 import { variants } from '../../../../content/catalogue.ts';
 import { onService } from '../../../../content/variants.ts';
@@ -11,39 +11,34 @@ import { WithCode } from '../../../_ui/prose/with-code.tsx';
 /** As many as one lesson can cover. */
 const firstRules = 4;
 
-export function BrokenRules({
-  cohort,
-  rules,
-  learners,
-}: {
-  cohort: string;
-  rules: readonly BrokenRule[];
-  learners: number;
-}) {
+export function BrokenRules({ cohort, rules }: { cohort: string; rules: readonly BrokenRule[] }) {
   const [all, setAll] = useState(false);
   if (rules.length === 0) return <p className="py-3 text-13 text-ink-3">No learner has broken a rule yet.</p>;
+  const most = Math.max(...rules.map(({ learners }) => learners));
   return (
     <>
       <ol className="broken-rules">
-        {(all ? rules : rules.slice(0, firstRules)).map(({ kata, rule, title, learners: broke, triesUntilMended }) => (
-          <li key={`${kata} ${rule}`}>
-            <Link href={`/cohorts/${cohort}/rules/${kata}/${rule}`} className="quiet wrap-anywhere">
-              <WithCode>{title}</WithCode>
-              <Service kata={kata} />
-            </Link>
-            <span className="meter">
-              <i style={{ width: `${Math.round((100 * broke) / Math.max(learners, broke))}%` }} />
-            </span>
-            <span className="num">
-              {broke}
-              <span className="sr-only"> {broke === 1 ? 'learner' : 'learners'} broke it,</span>
-            </span>
-            <span className="num text-ink-3">
-              {triesUntilMended ?? '–'}
-              <span className="sr-only"> {triesUntilMended === 1 ? 'try' : 'tries'} to fix</span>
-            </span>
-          </li>
-        ))}
+        {(all ? rules : rules.slice(0, firstRules)).map(
+          ({ kata, rule, title, learners: broke, still, triesUntilMended }) => (
+            <li key={`${kata} ${rule}`}>
+              <Link href={`/cohorts/${cohort}/rules/${kata}/${rule}`} className="quiet wrap-anywhere">
+                <WithCode>{title}</WithCode>
+                <Service kata={kata} />
+              </Link>
+              <span className="meter">
+                <i style={{ width: `${Math.round((100 * still) / most)}%` }} />
+              </span>
+              <span className="num">
+                {still} <span className="text-ink-3">of {broke}</span>
+                <span className="sr-only"> still {still === 1 ? 'breaks' : 'break'} it,</span>
+              </span>
+              <span className="num text-ink-3">
+                {triesUntilMended ?? '–'}
+                <span className="sr-only"> {triesUntilMended === 1 ? 'try' : 'tries'} to fix</span>
+              </span>
+            </li>
+          ),
+        )}
       </ol>
       {rules.length > firstRules && (
         <Button look="ghost" className="-ml-3" aria-expanded={all} onClick={() => setAll(!all)}>

@@ -1,10 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import type { BoardCell } from '../../../_server/cohort/board.ts';
-import { columnsIn } from './board-view.ts';
-import { agoText, cellWords, lineWords } from './cell-words.ts';
+import { agoText, cellWords, lateWords, lineWords } from './cell-words.ts';
 
-const words = (cell: Partial<BoardCell>) =>
-  cellWords({ state: 'open', have: 0, need: 2, bestMs: null, tries: 0, stages: null, pasted: false, ...cell });
+const blank: BoardCell = {
+  state: 'open',
+  have: 0,
+  need: 2,
+  bestMs: null,
+  tries: 0,
+  stages: null,
+  pasted: false,
+  lateness: 'not-late',
+};
+const words = (cell: Partial<BoardCell>) => cellWords({ ...blank, ...cell });
 
 describe('a cell', () => {
   it('says the fastest time of what is met, and how many tries it took', () => {
@@ -36,9 +44,30 @@ describe('a cell', () => {
   });
 });
 
-it('a cell that is late says so in the place of its tries', () => {
-  const half = { state: 'partly', have: 1, need: 2, bestMs: null, tries: 3, stages: null, pasted: false } as const;
-  expect(cellWords(half, true)).toEqual({ figure: '1 of 2', aside: '', spoken: 'partly met, late, 1 of 2, 3 tries' });
+it('a cell tells overdue, late and excused work apart in words', () => {
+  const met = { state: 'met', have: 2, bestMs: 664_000, tries: 3 } as const;
+  expect(words({ state: 'partly', have: 1, tries: 3, lateness: 'overdue' })).toEqual({
+    figure: 'overdue',
+    aside: '×3',
+    spoken: 'partly met, overdue, 1 of 2, 3 tries',
+  });
+  expect(words({ ...met, lateness: 'late' })).toEqual({
+    figure: '11:04',
+    aside: 'late',
+    spoken: 'met, submitted late, 11:04, 3 tries',
+  });
+  expect(words({ ...met, lateness: 'excused' })).toMatchObject({ figure: '11:04', aside: 'excused' });
+  expect(words({ lateness: 'excused' })).toEqual({ figure: '', aside: 'excused', spoken: 'not met, lateness excused' });
+  expect(lateWords({ ...blank, lateness: 'overdue' }, { title: 'Raft' })).toBe(', Raft overdue');
+});
+
+it('a cell says that a kata’s points only wait for its explanation', () => {
+  const passed = { have: 2, bestMs: 664_000, tries: 1 };
+  expect(words({ ...passed, state: 'partly' })).toMatchObject({
+    figure: 'to explain',
+    spoken: 'partly met, 11:04, 1 try, explanation missing',
+  });
+  expect(words({ ...passed, state: 'in-review' }).spoken).toBe('in review, 11:04, 1 try, explanation in review');
 });
 
 it('says roughly when somebody was last seen', () => {
@@ -48,10 +77,11 @@ it('says roughly when somebody was last seen', () => {
 });
 
 it('a phone’s line gives a variant’s time or tries, which its ring cannot show', () => {
-  const cell: BoardCell = { state: 'open', have: 0, need: 1, bestMs: null, tries: 0, stages: null, pasted: false };
+  const cell: BoardCell = { ...blank, need: 1 };
   const cells: BoardCell[] = [cell, { ...cell, tries: 3 }, { ...cell, state: 'met', have: 1, bestMs: 664_000 }];
-  const [[etcd], [clocks]] = [columnsIn('variants'), columnsIn('standard')];
-  expect(cells.map((one) => lineWords(one, etcd!))).toEqual(['', ', etcd: 3 tries', ', etcd: 11:04']);
-  expect(cells.map((one) => lineWords(one, clocks!))).toEqual(['', '', '']);
-  expect(lineWords({ ...cell, stages: '2 of 4' }, clocks!)).toBe(', Clocks at 2 of 4 stages');
+  const etcd = { title: 'etcd', set: 'variants' } as const;
+  const clocks = { title: 'Clocks', set: 'standard' } as const;
+  expect(cells.map((one) => lineWords(one, etcd))).toEqual(['', ', etcd: 3 tries', ', etcd: 11:04']);
+  expect(cells.map((one) => lineWords(one, clocks))).toEqual(['', '', '']);
+  expect(lineWords({ ...cell, stages: '2 of 4' }, clocks)).toBe(', Clocks at 2 of 4 stages');
 });

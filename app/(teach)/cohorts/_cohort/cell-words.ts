@@ -1,7 +1,7 @@
 /** The text of the cells on a cohort's board. Pure. */
-import type { BoardCell } from '../../../_server/cohort/board.ts';
+import type { Lateness } from '../../../../content/course/credit.ts';
+import type { BoardCell, BoardColumn } from '../../../_server/cohort/board.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
-import type { ColumnSet, WorkColumn } from './board-view.ts';
 
 const stateWords: Record<BoardCell['state'], string> = {
   met: 'met',
@@ -10,53 +10,68 @@ const stateWords: Record<BoardCell['state'], string> = {
   open: 'not met',
 };
 
-/** A variant is no requirement, so nobody meets it. */
-export const stateWord = (state: BoardCell['state'], set: ColumnSet): string =>
-  set === 'standard' ? stateWords[state] : state === 'met' ? 'passed in time' : 'not passed in time';
+/** An optional variant is no requirement, so nobody meets it. */
+export const stateWord = (state: BoardCell['state'], counts: boolean): string =>
+  counts ? stateWords[state] : state === 'met' ? 'passed in time' : 'not passed in time';
+
+const latenessWords: Record<Lateness, string> = {
+  'not-late': '',
+  overdue: 'overdue',
+  late: 'submitted late',
+  excused: 'lateness excused',
+};
 
 export interface CellWords {
   /** The fastest time, the progress, the stages that hold, or the number of tries. Empty if nothing was done. */
   figure: string;
-  /** In small print after the figure: "stages" if it counts those, or else the tries that it does not show, as "×3". */
+  /** In small print after the figure: its lateness, "stages" if it counts those, or else its tries, as "×3". */
   aside: string;
-  /** The whole cell, for screen readers. */
+  /** The whole cell, for screen readers and as a tooltip. */
   spoken: string;
 }
 
-/** `late`: the kata is past due and not finished. */
-export function cellWords(
-  { state, have, need, bestMs, tries, stages, pasted }: BoardCell,
-  late = false,
-  set: ColumnSet = 'standard',
-): CellWords {
-  const amount = `${have} of ${need}`;
+/** `counts`: its column is a requirement. */
+export function cellWords(cell: BoardCell, counts = true): CellWords {
+  const { state, have, need, bestMs, tries, stages, pasted, lateness } = cell;
   const triesText = tries === 0 ? '' : `${tries} ${tries === 1 ? 'try' : 'tries'}`;
-  // There is room for the stages or for "late".
-  if (state === 'open' && stages !== null && !late)
-    return { figure: stages, aside: 'stages', spoken: `${stateWord(state, set)}, ${stages} stages, ${triesText}` };
-  const figure =
-    state === 'met' && bestMs !== null ? clockText(bestMs) : state === 'open' && have === 0 ? triesText : amount;
+  const staged = state === 'open' && stages !== null;
+  // The kata's own work is done, and its points wait for the explanation.
+  const unexplained = state !== 'met' && have >= need;
+  const timed = have >= need && bestMs !== null;
+  const progress = timed
+    ? clockText(bestMs)
+    : staged
+      ? stages
+      : state === 'open' && have === 0
+        ? ''
+        : `${have} of ${need}`;
   const spoken = [
-    stateWord(state, set),
-    late ? 'late' : '',
-    figure === triesText ? '' : figure,
+    stateWord(state, counts),
+    latenessWords[lateness],
+    staged ? `${stages} stages` : progress,
     triesText,
-    pasted && figure !== triesText ? 'pasted' : '',
+    pasted && progress !== '' ? 'pasted' : '',
+    unexplained ? (state === 'in-review' ? 'explanation in review' : 'explanation missing') : '',
   ];
-  return {
-    figure,
-    // There is room for one of the two.
-    aside: late || figure === triesText || tries < 2 ? '' : `×${tries}`,
-    spoken: spoken.filter(Boolean).join(', '),
-  };
+  const times = tries < 2 ? '' : `×${tries}`;
+  const words = (figure: string, aside: string) => ({ figure, aside, spoken: spoken.filter(Boolean).join(', ') });
+  // There is room for two things, and lateness goes before the tries.
+  if (lateness === 'overdue') return words('overdue', tries === 1 ? '×1' : times);
+  if (lateness !== 'not-late') return words(timed ? progress : '', lateness);
+  if (unexplained && state === 'partly') return words('to explain', '');
+  return progress === '' ? words(triesText, '') : words(progress, staged ? 'stages' : times);
 }
 
 /** What a phone's line says in place of a cell. Its ring shows the requirements' states, but not the variants'. */
-export function lineWords(cell: BoardCell, { title, set }: WorkColumn): string {
+export function lineWords(cell: BoardCell, { title, set }: Pick<BoardColumn, 'title' | 'set'>): string {
   if (cell.state === 'open' && cell.stages !== null) return `, ${title} at ${cell.stages} stages`;
-  const { figure } = cellWords(cell);
+  const { figure } = cellWords({ ...cell, lateness: 'not-late' });
   return set === 'variants' && figure !== '' ? `, ${title}: ${figure}` : '';
 }
+
+/** What a phone's line says of lateness: ", Clocks late, Raft overdue". */
+export const lateWords = ({ lateness }: BoardCell, { title }: Pick<BoardColumn, 'title'>): string =>
+  lateness === 'not-late' ? '' : `, ${title} ${lateness}`;
 
 const minuteMs = 60_000;
 

@@ -4,6 +4,7 @@ import type { Notice } from '../../../../contract/announcements.ts';
 import { counted } from '../../../../contract/text/counted.ts';
 import { showJoinCode } from '../../../../records/cohort/join-code.ts';
 import type { CohortDetail } from '../../../_server/cohort/queries.ts';
+import { queueAddress } from '../../../_server/review/queue-filter.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { Link } from '../../../_ui/link.tsx';
 import { NoticeButton } from '../_announce/notice-button.tsx';
@@ -12,7 +13,7 @@ import { ExportMenu } from './export-menu.tsx';
 interface CohortHeadProps {
   cohort: CohortDetail;
   notice: Notice | null;
-  /** How many texts await this instructor's review. */
+  /** How many of this cohort's texts await this instructor's review. */
   waiting: number;
 }
 
@@ -59,7 +60,7 @@ export function CohortHead({ cohort, notice, waiting }: CohortHeadProps) {
         </>
       )}
       {waiting > 0 && (
-        <Link href="/reviews" className={buttonClass({ look: 'primary' })}>
+        <Link href={queueAddress({ cohort: id })} className={buttonClass({ look: 'primary' })}>
           Review {waiting}
         </Link>
       )}

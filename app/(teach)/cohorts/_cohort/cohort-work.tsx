@@ -9,42 +9,50 @@ import type { CohortDetail } from '../../../_server/cohort/queries.ts';
 import { incidentName } from '../../../_ui/prose/incident-name.ts';
 import { AtWork } from './at-work.tsx';
 import { BrokenRules } from './broken-rules.tsx';
+import { needsOf } from './needs.ts';
 import { NeedsYou } from './needs-you.tsx';
+import type { Side } from './select-side.ts';
 import { TimesStrip } from './times-strip.tsx';
 
 interface CohortWorkProps {
   cohort: CohortDetail;
   board: Board;
-  atWork: readonly OpenAttempt[];
+  side: Side;
   nowMs: number;
 }
 
 /** Rules beyond these are too rare to concern the whole class. */
 const commonRules = 8;
 
-export function CohortWork({ cohort: { id, members }, board, atWork, nowMs }: CohortWorkProps) {
+export function CohortWork({ cohort: { id, members }, board, side, nowMs }: CohortWorkProps) {
+  const { atWork, requests, unjoined, titles } = side;
   const nameOf = new Map(members.map((member) => [member.id, member.name]));
   // The earliest deadline comes first.
   const byDeadline = atWork.toSorted((one, other) => timeOf(one) - timeOf(other));
   const entries = byDeadline.map(({ accountId, kata, incident, deadlineAt, attempt, mode, minutesGranted }) => ({
     ...{ attempt, mode, minutesGranted },
     name: nameOf.get(accountId) ?? '',
-    title: incident === null ? (findKata(kata)?.title ?? kata) : incidentName(incident),
+    title: incident === null ? (findKata(kata)?.title ?? kata) : incidentName(incident, titles),
     deadlineMs: deadlineAt?.getTime() ?? null,
   }));
   return (
     <>
       <section className="cohort-now">
-        <SideHead title="Who needs you" note="stuck learners" />
-        <NeedsYou cohort={id} rows={board.rows} />
+        <h2 className="side-head">Who needs you</h2>
+        <NeedsYou
+          cohort={id}
+          needs={needsOf(board, requests, nowMs)}
+          unjoined={board.begun ? unjoined : 0}
+          nowMs={nowMs}
+        />
       </section>
       <section className="cohort-now">
         <SideHead title="Open attempts" note="live" />
         <AtWork entries={entries} serverMs={nowMs} />
       </section>
       <section className="cohort-now">
-        <SideHead title="Rules to show in class" note="learners, tries to fix" />
-        <BrokenRules cohort={id} rules={board.rules.slice(0, commonRules)} learners={board.rows.length} />
+        <SideHead title="Rules to show in class" note="still break it, tries to fix" />
+        <BrokenRules cohort={id} rules={board.rules.slice(0, commonRules)} />
       </section>
       <section>
         <SideHead title="Time to pass" note="median, one dot per learner" />

@@ -1,37 +1,107 @@
-/** Says in a sentence each who is stuck and on what, which is an instructor's first question. */
+/** An instructor's first question: who has asked for help, who is stuck and since when, and who never started. */
+import { Fragment, type ReactNode } from 'react';
+import { findKata } from '../../../../content/catalogue.ts';
 import { visibleText } from '../../../../content/words/visible-text.ts';
-import type { BoardRow } from '../../../_server/cohort/board.ts';
 import { Link } from '../../../_ui/link.tsx';
+import { agoText } from './cell-words.ts';
+import { NeedLine } from './need-line.tsx';
+import type { Needs, StuckLearner } from './needs.ts';
+import { Requests } from './requests.tsx';
 
-/** As many as one instructor can attend to. The table has the rest. */
-const shownLearners = 6;
+interface NeedsYouProps {
+  cohort: string;
+  needs: Needs;
+  /** How many people on the roster should have joined by now, and have not. */
+  unjoined: number;
+  nowMs: number;
+}
 
-export function NeedsYou({ cohort, rows }: { cohort: string; rows: readonly BoardRow[] }) {
-  const stuck = rows
-    .flatMap(({ id, name, atWork, work }) =>
-      work?.stuck[0] ? [{ id, name, atWork, work, why: work.stuck[0].why }] : [],
-    )
-    // Learners who are at work now can be helped now.
-    .toSorted(
-      (one, other) => Number(other.atWork) - Number(one.atWork) || (other.work.seenMs ?? 0) - (one.work.seenMs ?? 0),
-    );
-  if (stuck.length === 0) return <p className="py-3 text-13 text-ink-3">No one is stuck.</p>;
-  return (
+/** As many as one instructor can attend to. A group's heading links to the rest. */
+const shownNow = 4;
+const shownOthers = 3;
+
+export function NeedsYou({ cohort, needs, unjoined, nowMs }: NeedsYouProps) {
+  const { asking, now, thisWeek, earlier, notStarted } = needs;
+  if (unjoined === 0 && [asking, now, thisWeek, earlier, notStarted].every(({ length }) => length === 0))
+    return <p className="py-3 text-13 text-ink-3">No one is stuck.</p>;
+  const page = `/cohorts/${cohort}`;
+  const [newestFirst, oldestFirst] = ['?show=stuck&sort=seen', '?show=stuck&sort=-seen'];
+  const lines = (learners: readonly StuckLearner[]) => (
     <ul className="lines">
-      {stuck.slice(0, shownLearners).map(({ id, name, why }) => (
-        <li key={id} className="block!" data-stuck={id}>
-          <Link href={`/cohorts/${cohort}/learners/${id}?show=stuck`} className="font-semibold">
+      {learners.map(({ id, name, why, seenMs }) => (
+        <NeedLine key={id} name={name} href={`${page}/learners/${id}${newestFirst}`} ago={agoText(seenMs, nowMs)}>
+          {why}
+        </NeedLine>
+      ))}
+    </ul>
+  );
+  const names = (learners: readonly { id: string; name: string; seenMs?: number }[], query: string) => (
+    <p className="needs-names">
+      {learners.slice(0, shownOthers).map(({ id, name, seenMs }, index) => (
+        <Fragment key={id}>
+          {index > 0 && ', '}
+          <Link href={`${page}/learners/${id}${query}`} className="font-semibold">
             <bdi>{visibleText(name)}</bdi>
           </Link>
-          <span className="block text-12 wrap-anywhere text-ink-2">{why}</span>
-        </li>
+          {seenMs !== undefined && (
+            <span className="text-12 whitespace-nowrap text-ink-3"> {agoText(seenMs, nowMs)}</span>
+          )}
+        </Fragment>
       ))}
-      {stuck.length > shownLearners && (
-        <li>
-          {/* A full page load, because the page reads its filter from the URL. */}
-          <a href={`/cohorts/${cohort}?show=stuck`}>Show all {stuck.length}</a>
-        </li>
-      )}
-    </ul>
+    </p>
+  );
+  const requests = asking.map(({ id, name, href, since, kata, question }) => ({
+    ...{ id, name, href, question },
+    ago: agoText(since.getTime(), nowMs),
+    title: findKata(kata)?.shortTitle ?? kata,
+  }));
+  return (
+    <>
+      <Group title="Asking for help" count={asking.length}>
+        <Requests entries={requests} />
+      </Group>
+      <Group title="Stuck now" count={now.length} shown={shownNow} all={page + newestFirst}>
+        {lines(now.slice(0, shownNow))}
+      </Group>
+      <Group title="Stuck this week" count={thisWeek.length} shown={shownOthers} all={page + newestFirst}>
+        {lines(thisWeek.slice(0, shownOthers))}
+      </Group>
+      <Group title="Away for a week or more" count={earlier.length} shown={shownOthers} all={page + oldestFirst}>
+        {names(earlier, oldestFirst)}
+      </Group>
+      <Group title="Not started" count={notStarted.length} shown={shownOthers} all={`${page}?show=not-started`}>
+        {names(notStarted, '?show=not-started')}
+      </Group>
+      <Group title="Not joined" count={unjoined}>
+        <p className="needs-names">
+          <Link href={`${page}/people`}>See who has not used their link</Link>
+        </p>
+      </Group>
+    </>
+  );
+}
+
+interface GroupProps {
+  title: string;
+  count: number;
+  /** How many of them `children` names, and the address of the table that has them all. */
+  shown?: number;
+  all?: string;
+  children: ReactNode;
+}
+
+function Group({ title, count, shown = count, all, children }: GroupProps) {
+  if (count === 0) return null;
+  return (
+    <div role="group" aria-label={title}>
+      <div className="needs-head">
+        <h3>
+          {title} <span className="count">{count}</span>
+        </h3>
+        {/* A full page load, because the page reads its filter from the URL. */}
+        {count > shown && <a href={all}>Show in table</a>}
+      </div>
+      {children}
+    </div>
   );
 }

@@ -73,7 +73,7 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
         <aside className="learner-side" aria-label="Standing, written work and help">
           <ConversationsPanel place={place} />
           {work.course && <CoursePanel place={place} course={work.course} nowMs={time.getTime()} />}
-          <StandingPanel standing={work.standing} />
+          <StandingPanel standing={work.standing} besideCourse={work.course !== null} />
           <VariantsPanel attempts={attempts} set={work.course?.grades ?? []} />
           {texts}
           <HelpPanel attempts={attempts} hintTitles={await hintTitlesOf(attempts)} />

@@ -1,7 +1,7 @@
 /** Finds the previous and next learner, using the order and filter of the cohort's page. Server only. */
 import type { Actor } from '../../../../../../_server/account/session.ts';
 import { listLearnerNames } from '../../../../../../_server/cohort/learner-names.ts';
-import { selectOptionalBoard } from '../../../../../../_server/cohort/select-board.ts';
+import { selectOptionalTable } from '../../../../../../_server/cohort/select-board.ts';
 import { rowsOf, viewOf } from '../../../../_cohort/board-view.ts';
 import { neighboursIn, type Neighbours } from './neighbours.ts';
 import type { SheetQuery } from './sheet-address.ts';
@@ -14,9 +14,10 @@ interface Place {
 export async function selectNeighbours(actor: Actor, { id, cohort }: Place, query: SheetQuery): Promise<Neighbours> {
   const view = viewOf(new URLSearchParams(query));
   // Sorting by name needs only names, and loading the whole board takes longer than the rest of this page.
-  const rows =
-    view.show === 'all' && view.sort.by === 'name'
-      ? (await listLearnerNames(cohort.id)).map((learner) => ({ ...learner, atWork: false, work: null }))
-      : ((await selectOptionalBoard(actor, cohort.id))?.rows ?? []);
-  return neighboursIn(rowsOf(rows, view), id);
+  if (view.show === 'all' && view.sort.by === 'name') {
+    const rows = (await listLearnerNames(cohort.id)).map((learner) => ({ ...learner, atWork: false, work: null }));
+    return neighboursIn(rowsOf({ columns: [], rows }, view), id);
+  }
+  const found = await selectOptionalTable(actor, cohort.id);
+  return neighboursIn(found ? rowsOf(found.table, view) : [], id);
 }

@@ -14,12 +14,13 @@ import { StandingRing } from '../../../../../../_ui/standing/ring.tsx';
 /** Evidence that does not count also appears in the list of attempts. */
 const shownMax = 6;
 
-export function StandingPanel({ standing }: { standing: Standing }) {
+/** `besideCourse`: the page also shows the cohort's course, which may ask for other work. */
+export function StandingPanel({ standing, besideCourse }: { standing: Standing; besideCourse: boolean }) {
   const { met, requirements } = standing;
   return (
     <section aria-labelledby="standing">
       <h2 id="standing" className="side-head">
-        Standing
+        {besideCourse ? 'Completion standard' : 'Standing'}
       </h2>
       <div className="flex items-center gap-4 py-3">
         <StandingRing standing={standing} size="small" />

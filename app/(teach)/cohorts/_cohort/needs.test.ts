@@ -1,0 +1,51 @@
+import { expect, it } from 'vitest';
+import type { BoardRow } from '../../../_server/cohort/board.ts';
+import { needsOf } from './needs.ts';
+
+const hourMs = 3_600_000;
+const nowMs = 1000 * hourMs;
+
+function learner(name: string, hoursAgo: number | null, { stuck = hoursAgo !== null, atWork = false } = {}): BoardRow {
+  const seenMs = hoursAgo === null ? null : nowMs - hoursAgo * hourMs;
+  const reasons = stuck ? [{ mark: '6 tries', why: 'The last 6 tries failed.' }] : [];
+  return { id: name, name, atWork, work: { cells: [], met: 0, points: null, seenMs, stuck: reasons } };
+}
+
+const rows = [
+  learner('Ash', 9),
+  learner('Beech', 0.5),
+  learner('Cedar', 1.5, { atWork: true }),
+  learner('Elm', 8 * 24),
+  learner('Fir', 0.1),
+  learner('Hickory', null),
+  learner('Oak', 0, { stuck: false }),
+  { id: 'Pine', name: 'Pine', atWork: false, work: null },
+];
+const request = {
+  id: 'one',
+  accountId: 'Fir',
+  kata: 'raft-election',
+  since: new Date(nowMs),
+  question: '?',
+  href: '/',
+};
+
+function namesOf(begun: boolean, requests = [request]): Record<string, string[]> {
+  const groups: Record<string, readonly { name: string }[]> = { ...needsOf({ rows, begun }, requests, nowMs) };
+  return Object.fromEntries(Object.entries(groups).map(([group, all]) => [group, all.map(({ name }) => name)]));
+}
+
+it('sets those who are stuck now apart from older trouble, and lists a learner who asked only as asking', () => {
+  expect(namesOf(true)).toEqual({
+    asking: ['Fir'],
+    now: ['Beech', 'Cedar'],
+    thisWeek: ['Ash'],
+    earlier: ['Elm'],
+    notStarted: ['Hickory'],
+  });
+  expect(namesOf(true, [])['now']).toEqual(['Fir', 'Beech', 'Cedar']);
+});
+
+it('expects nobody to start before the course has begun', () => {
+  expect(namesOf(false)['notStarted']).toEqual([]);
+});

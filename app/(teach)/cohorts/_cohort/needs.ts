@@ -1,0 +1,53 @@
+/** Sorts the learners who need an instructor by how soon. Each of them is in one group. Pure. */
+import { stuckThresholds } from '../../../../content/trouble/stuck.ts';
+import type { Board, BoardRow } from '../../../_server/cohort/board.ts';
+import type { OpenRequest } from '../../../_server/conversation/open-requests.ts';
+
+export interface Asking extends OpenRequest {
+  name: string;
+}
+
+export interface StuckLearner {
+  id: string;
+  name: string;
+  why: string;
+  /** ms since 1970. */
+  seenMs: number;
+}
+
+export interface Needs {
+  /** One per request, the longest wait first. */
+  asking: readonly Asking[];
+  /** These three have the learner who was seen last first. */
+  now: readonly StuckLearner[];
+  thisWeek: readonly StuckLearner[];
+  earlier: readonly StuckLearner[];
+  /** By name. Empty until the course has begun. */
+  notStarted: readonly Pick<BoardRow, 'id' | 'name'>[];
+}
+
+/** A learner who was seen this recently is probably still in the room. */
+const nowMsMax = 60 * 60_000;
+
+export function needsOf(board: Pick<Board, 'rows' | 'begun'>, requests: readonly OpenRequest[], nowMs: number): Needs {
+  const names = new Map(board.rows.map(({ id, name }) => [id, name]));
+  const asked = new Set(requests.map(({ accountId }) => accountId));
+  const stuck = board.rows
+    .flatMap(({ id, name, atWork, work }) =>
+      work?.stuck[0] && !asked.has(id)
+        ? { id, name, atWork, why: work.stuck[0].why, seenMs: work.seenMs ?? nowMs }
+        : [],
+    )
+    .toSorted((one, other) => other.seenMs - one.seenMs);
+  const { now, thisWeek, earlier } = Object.groupBy(stuck, ({ atWork, seenMs }) => {
+    if (atWork || nowMs - seenMs < nowMsMax) return 'now';
+    return nowMs - seenMs < stuckThresholds.idleMs ? 'thisWeek' : 'earlier';
+  });
+  return {
+    asking: requests.map((request) => ({ ...request, name: names.get(request.accountId) ?? '' })),
+    now: now ?? [],
+    thisWeek: thisWeek ?? [],
+    earlier: earlier ?? [],
+    notStarted: board.begun ? board.rows.filter(({ work }) => work?.seenMs === null) : [],
+  };
+}

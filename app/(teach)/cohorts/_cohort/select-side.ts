@@ -1,0 +1,25 @@
+/** Reads what the panels beside the board need, apart from the board itself. Server only. */
+import type { IncidentTitles } from '../../../../content/katas/outage-postmortem/own-incident.ts';
+import type { Actor } from '../../../_server/account/actor.ts';
+import { listAtWork, type AtWork } from '../../../_server/cohort/at-work.ts';
+import { countUnjoined } from '../../../_server/cohort/unjoined.ts';
+import { listOpenRequests, type OpenRequest } from '../../../_server/conversation/open-requests.ts';
+import { selectIncidentTitles } from '../../../_server/incident/titles.ts';
+
+export interface Side {
+  atWork: readonly AtWork[];
+  requests: readonly OpenRequest[];
+  unjoined: number;
+  titles: IncidentTitles;
+}
+
+/** The caller must have checked that the actor manages the cohort. */
+export async function selectSide(actor: Actor, cohortId: string): Promise<Side> {
+  const [atWork, requests, unjoined, titles] = await Promise.all([
+    listAtWork(actor, cohortId),
+    listOpenRequests(cohortId),
+    countUnjoined(cohortId),
+    selectIncidentTitles(actor),
+  ]);
+  return { atWork, requests, unjoined, titles };
+}

@@ -1,0 +1,76 @@
+/** A learner's row on a cohort's board. Points and lateness come from the same credits as the gradebook's. Pure. */
+import { isPasted } from '../../../content/attempt/arrival.ts';
+import { hasPoints } from '../../../content/course/course.ts';
+import { creditsOf, duePartsOf, latenessOf, type Due } from '../../../content/course/credit.ts';
+import type { Measured } from '../../../content/course/measure.ts';
+import { kataOf, type Syllabus } from '../../../content/course/syllabus.ts';
+import { isWhole } from '../../../content/standing/evidence.ts';
+import type { RequirementStanding, RequirementState } from '../../../content/standing/standing.ts';
+import { stagesHeld } from '../../../content/trouble/progress.ts';
+import type { TryInLanguage } from '../../../content/trouble/rule-language.ts';
+import { sincePass, type Stuck } from '../../../content/trouble/stuck.ts';
+import type { StuckWords } from '../../../content/trouble/stuck-words.ts';
+import type { BoardCell, BoardWork } from './board.ts';
+
+export interface RowTerms {
+  syllabus: Syllabus;
+  dueOf: (kata: string) => Due;
+  /** Says why the learner is stuck. */
+  wordsOf: (stuck: Stuck) => StuckWords;
+  /** It decides what is overdue. */
+  nowMs: number;
+}
+
+export function workOf(learner: Measured, { syllabus, dueOf, wordsOf, nowMs }: RowTerms): BoardWork {
+  const forPoints = hasPoints(syllabus.course);
+  const credits = creditsOf(learner.records, syllabus.course);
+  const cells = learner.standings.map((standing): BoardCell => {
+    const cell = cellOf(standing, learner);
+    const credit = credits.find(({ kata }) => kata === kataOf(standing.requirement));
+    if (credit === undefined) return cell;
+    cell.lateness = latenessOf(duePartsOf(credit, syllabus.course), dueOf(credit.kata), nowMs);
+    if (forPoints && cell.state === 'met' && credit.metMs === null) cell.state = withoutSentence(credit.kata, learner);
+    return cell;
+  });
+  return {
+    cells,
+    met: cells.slice(0, syllabus.requirements.length).filter(({ state }) => state === 'met').length,
+    points: forPoints ? credits.reduce((sum, { points }) => sum + points, 0) : null,
+    seenMs: learner.seenAt?.getTime() ?? null,
+    stuck: learner.stuck.map(wordsOf),
+  };
+}
+
+/** The state of a kata that lacks only an accepted explanation. */
+function withoutSentence(kata: string, { standings }: Measured): RequirementState {
+  const { evidence } = standings.find(({ requirement }) => requirement.demand === 'explanations')!;
+  const waits = evidence.some(
+    (one) => one.kind === 'explanation' && one.kata === kata && one.counting.kind === 'waits',
+  );
+  return waits ? 'in-review' : 'partly';
+}
+
+function cellOf(standing: RequirementStanding, learner: Measured): BoardCell {
+  const { requirement, state, have, need, evidence } = standing;
+  const tries = triesAt(kataOf(requirement), learner);
+  const best = evidence[0]?.counting.kind === 'counts' && isWhole(evidence[0]) ? evidence[0] : null;
+  return {
+    state,
+    have,
+    need,
+    bestMs: best?.kind === 'attempt' ? best.submission.usedMs : best?.kind === 'analysis' ? best.usedMs : null,
+    tries: textsFor(standing, learner) ?? tries.length,
+    stages: stagesHeld(sincePass(tries).findLast(({ progress }) => progress)?.progress),
+    pasted: best?.kind === 'attempt' && isPasted(best.submission.pastedPercent),
+    lateness: 'not-late',
+  };
+}
+
+/** How many texts the learner submitted for a requirement. Null if it asks for code. */
+function textsFor({ requirement: { demand, katas } }: RequirementStanding, { records }: Measured): number | null {
+  const kind = demand === 'explanations' ? 'explanation' : demand === 'two-analyses' ? 'analysis' : null;
+  return kind && records.filter((record) => record.kind === kind && katas.includes(record.kata)).length;
+}
+
+export const triesAt = (kata: string | null, { katas }: Measured): readonly TryInLanguage[] =>
+  katas.find((tried) => tried.kata === kata)?.tries ?? [];

@@ -1,0 +1,78 @@
+/** Measures a learner's work against their cohort's syllabus. The cohort's page and the learner's share it. Pure. */
+import { catalogue } from '../catalogue.ts';
+import { isOwed } from '../standing/next-best-step.ts';
+import { passesThatCount } from '../standing/evidence.ts';
+import { standingOn } from '../standing/standard.ts';
+import type { StandingRecord } from '../standing/standing-record.ts';
+import type { RequirementStanding } from '../standing/standing.ts';
+import type { TryInLanguage } from '../trouble/rule-language.ts';
+import { isSetAside, stuckOn, type OpenAttempt, type Stuck } from '../trouble/stuck.ts';
+import { inCourse, type Course } from './course.ts';
+import { kataOf, type Syllabus } from './syllabus.ts';
+
+/** All of one learner's judged submissions for a kata. */
+export interface Tried {
+  kata: string;
+  /** The time of the last try, and below it the time of the last pass. */
+  triedAt: Date;
+  passedAt: Date | null;
+  /** Oldest first. */
+  tries: readonly TryInLanguage[];
+}
+
+/** What a learner has done and is doing. */
+export interface Activity {
+  /** Their passes with a clock and their texts, as a cohort counts them. */
+  records: readonly StandingRecord[];
+  katas: readonly Tried[];
+  open: readonly OpenAttempt[];
+  /** When their work last reached the server. Null if they haven't started. */
+  seenAt: Date | null;
+}
+
+/** Its `records`, `katas` and `open` hold only work that belongs to the course. */
+export interface Measured extends Activity {
+  /** One for each of the syllabus's requirements, and then one for each optional variant. */
+  standings: readonly RequirementStanding[];
+  /** The most urgent first. */
+  stuck: readonly Stuck[];
+}
+
+/** `locked`: the katas that learners cannot start yet. Waiting for those does not make anyone idle. */
+export function measure(activity: Activity, syllabus: Syllabus, locked: readonly string[], at: Date): Measured {
+  const { course, isStandard, requirements, optional } = syllabus;
+  const belongs = ({ kata }: { kata: string }): boolean => isStandard || course.katas.some((set) => set.kata === kata);
+  const records = inCourse(activity.records, course);
+  const counted = requirements.map((requirement) => standingOn(requirement, records, catalogue));
+  const isDone = ({ kata, triedAt }: Tried): boolean => {
+    const own = counted.find(({ requirement }) => kataOf(requirement) === kata);
+    return own ? !isOwed(own) : isSetAside(triedAt, at) || passesThatCount(records, kata).length > 0;
+  };
+  const katas = activity.katas.filter(belongs).flatMap((tried) => triedIn(course, tried) ?? []);
+  const [open, seenAt] = [activity.open.filter(belongs), activity.seenAt];
+  const left = counted.some((standing) => canAdvance(standing, locked));
+  return {
+    records,
+    katas,
+    open,
+    seenAt,
+    standings: [...counted, ...optional.map((requirement) => standingOn(requirement, records, catalogue))],
+    stuck: stuckOn({ left, katas: katas.map((tried) => ({ ...tried, done: isDone(tried) })), open, seenAt }, at),
+  };
+}
+
+/** Drops the tries in other languages than the course's. Null if none remain. */
+export function triedIn<T extends Tried>({ languages }: Course, tried: T): T | null {
+  if (languages === null) return tried;
+  const tries = tried.tries.filter(({ language }) => languages.includes(language));
+  return tries.length > 0 ? { ...tried, tries } : null;
+}
+
+/** Whether the learner could work on it now, rather than wait for a review or for a kata to open. */
+function canAdvance(standing: RequirementStanding, locked: readonly string[]): boolean {
+  const kata = kataOf(standing.requirement);
+  if (kata !== null) return isOwed(standing) && !locked.includes(kata);
+  return standing.evidence.some(
+    (one) => one.kind === 'explanation' && one.counting.kind === 'does-not-count' && !locked.includes(one.kata),
+  );
+}
