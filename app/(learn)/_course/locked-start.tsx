@@ -21,8 +21,7 @@ export function LockedStart({ lock: { until, leftMs } }: { lock: Lock }) {
   return (
     <>
       <p className="mt-2 text-13 wrap-anywhere text-ink-2">
-        This kata is locked until {listedNames([until.cohort])} opens it. You can read it now, but you can’t start an
-        attempt.
+        This kata is locked for {listedNames([until.cohort])}. You can read it now, and start once it opens.
       </p>
       <div className="start-actions">
         <p className="note w-full text-14" data-date="locked">

@@ -3,6 +3,8 @@ import { catalogue } from '../../../content/catalogue.ts';
 import { hasPoints } from '../../../content/course/course.ts';
 import { creditsOf, duePartsOf, latenessOf, partsOf, type Credit } from '../../../content/course/credit.ts';
 import type { StandingRecord } from '../../../content/standing/standing-record.ts';
+import type { Language } from '../../../contract/languages.ts';
+import { bestLanguages } from './earning-languages.ts';
 import { lockedUntil } from './lock.ts';
 import { nextDateOf, type DatedWork, type NextDate } from './next-date.ts';
 import { setting, type OwnCourse } from './own-course.ts';
@@ -11,7 +13,7 @@ export interface KataPoints {
   kata: string;
   /** What the kata is worth. */
   points: number;
-  /** `unaccepted`: all is submitted, but a text awaits review or was returned. `unexplained`: only the sentence lacks. */
+  /** `unaccepted`: all is submitted, but a text awaits review or was returned. `unexplained`: the sentence is missing. */
   state: 'earned' | 'unaccepted' | 'unexplained' | 'open';
 }
 
@@ -28,6 +30,8 @@ export interface CourseProgress {
   set: readonly string[];
   /** Whether the cohorts leave out a required kata or give points. Otherwise their course reads as the standard. */
   tailored: boolean;
+  /** By slug: the languages in which to do each kata. */
+  languages: Readonly<Record<string, readonly Language[]>>;
   /** By slug, for the katas with a date that concerns the learner. */
   dates: Readonly<Record<string, NextDate>>;
   /** Whether several cohorts have dates. */
@@ -54,6 +58,7 @@ export function courseProgressOf(
   return {
     set,
     tailored: narrowed || scores.length > 0,
+    languages: Object.fromEntries(catalogue.map((kata) => [kata.slug, bestLanguages(courses, kata)])),
     dates: Object.fromEntries(dates),
     mixed: dated.filter(({ length }) => length > 0).length > 1,
     scores,

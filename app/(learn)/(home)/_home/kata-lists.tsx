@@ -67,5 +67,13 @@ function rowOf({ summaries, steps, course, cohorts }: Home, kata: Kata): Row {
       {date && <KataDate date={date} mixed={course.mixed} />}
     </>
   );
-  return { kata, summary: summaries[slug]!, needed: steps[slug] ?? null, optional: !kata.required && !isSet, terms };
+  const optional = !kata.required && !isSet && !course.tailored;
+  return {
+    kata,
+    summary: summaries[slug]!,
+    needed: steps[slug] ?? null,
+    languages: course.languages[slug]!,
+    optional,
+    terms,
+  };
 }

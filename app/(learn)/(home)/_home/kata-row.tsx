@@ -3,8 +3,7 @@ import { CornerDownRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import type { RequirementStep } from '../../../../content/standing/next-best-step.ts';
-import { isVariant } from '../../../../content/variants.ts';
-import { languageRecords } from '../../../../contract/languages.ts';
+import { languageRecords, type Language } from '../../../../contract/languages.ts';
 import { clockText } from '../../../_ui/attempt/countdown.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { smallIcon } from '../../../_ui/icon.ts';
@@ -21,7 +20,9 @@ export interface Row {
   summary: KataSummary;
   /** The step that the course or the standard still needs for this kata. */
   needed: RequirementStep | null;
-  /** Neither the standard nor a course asks for it. */
+  /** The kata's, or those of them that earn a course's points. */
+  languages: readonly Language[];
+  /** Whether to say that nobody asks for it. */
   optional: boolean;
   /** A cohort's points and date, shown below the row. */
   terms: ReactNode;
@@ -66,7 +67,7 @@ const VariantRow = (row: Row) => (
       </h3>
       <About {...row} />
     </div>
-    <Progress {...row} />
+    <Progress {...row} nested />
   </li>
 );
 
@@ -79,9 +80,9 @@ const Title = ({ kata }: Pick<Row, 'kata'>) =>
     <span className="text-ink-2">{kata.title}</span>
   );
 
-const About = ({ kata, summary, optional }: Row) => (
+const About = ({ kata, summary, languages, optional }: Row) => (
   <p className="mt-0.5 text-12 text-ink-3">
-    {kata.languages.length > 0 ? kata.languages.map((one) => languageRecords[one].name).join(', ') : 'Prose'}
+    {languages.length > 0 ? languages.map((one) => languageRecords[one].name).join(', ') : 'Prose'}
     {optional && ' · Optional'}
     {kata.languages.length > 0 && summary.solved && !summary.running && (
       <>
@@ -94,12 +95,12 @@ const About = ({ kata, summary, optional }: Row) => (
   </p>
 );
 
-/** The cells after the title. */
-function Progress({ kata, summary, needed, terms }: Row) {
+/** The cells after the title. `nested`: the row above already names the facts. */
+function Progress({ kata, summary, needed, terms, nested }: Row & { nested?: boolean }) {
   const open = kata.status === 'open';
   return (
     <>
-      <Facts kata={kata} summary={summary} />
+      <Facts kata={kata} summary={summary} nested={nested} />
       <div className="flex flex-col text-13 max-wide:col-start-2 max-wide:row-start-3">
         {open ? <ProgressCell summary={summary} needed={needed} /> : <span className="text-ink-3">Coming</span>}
       </div>
@@ -124,7 +125,7 @@ function Way({ kata, summary, needed }: Pick<Row, 'kata' | 'summary' | 'needed'>
   );
 }
 
-function Facts({ kata, summary }: { kata: Kata; summary: KataSummary }) {
+function Facts({ kata, summary, nested }: Pick<Row, 'kata' | 'summary'> & { nested?: boolean }) {
   const facts: [string, ReactNode][] = [
     [
       'Limit',
@@ -144,7 +145,7 @@ function Facts({ kata, summary }: { kata: Kata; summary: KataSummary }) {
     <dl className="grid grid-cols-[3.25rem_3.25rem_3.5rem] gap-x-2 text-right max-wide:col-[2/-1] max-wide:row-start-2 max-wide:text-left">
       {facts.map(([term, value]) => (
         <div key={term}>
-          <dt className={`text-12 text-ink-3 ${isVariant(kata) ? 'wide:sr-only' : ''}`}>{term}</dt>
+          <dt className={`text-12 text-ink-3 ${nested ? 'wide:sr-only' : ''}`}>{term}</dt>
           <dd>{value}</dd>
         </div>
       ))}

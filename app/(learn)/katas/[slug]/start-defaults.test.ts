@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { firstMode, hasFreshVerdict } from './start-defaults.ts';
+import { firstMode, hasFreshVerdict, usualLanguage } from './start-defaults.ts';
 
 const endedAt = new Date('2026-03-02T10:00:00Z');
 const failed = { passed: null };
@@ -23,4 +23,11 @@ test('the last verdict is unfolded for ten minutes after its attempt has ended',
   expect(hasFreshVerdict(last, after(10))).toBe(false);
   expect(hasFreshVerdict({ ...last, submissions: 0 }, after(0))).toBe(false);
   expect(hasFreshVerdict(undefined, after(0))).toBe(false);
+});
+
+test('the page offers the language last used, unless it earns no points', () => {
+  const offered = ([null, 'python', 'typescript'] as const).map((last) =>
+    usualLanguage(last, ['javascript', 'python']),
+  );
+  expect(offered).toEqual(['javascript', 'python', 'javascript']);
 });

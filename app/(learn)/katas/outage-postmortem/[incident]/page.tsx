@@ -3,6 +3,7 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '../../../../../content/catalogue.ts';
 import { requireActor } from '../../../../_server/account/session.ts';
+import { selectStartTerms } from '../../../../_server/assignment/start-terms.ts';
 import { listAttempts } from '../../../../_server/attempt/history.ts';
 import { selectOpenAttempt } from '../../../../_server/attempt/queries.ts';
 import { selectExtraMinutes } from '../../../../_server/extra-time/queries.ts';
@@ -46,16 +47,19 @@ export default async function AnalysisPage({ params }: AnalysisPageProps) {
   const [{ incident }, actor] = await Promise.all([params, requireActor()]);
   const [kata, shown] = [findKata(slug), await selectOptionalShown(actor, incident)];
   if (kata?.status !== 'open' || shown === null) notFound();
-  const [texts, attempt, attempts, writings, extraMinutes, stored, titles, withoutPoints] = await Promise.all([
-    readKataTexts(slug),
-    selectOpenAttempt(actor, slug),
-    listAttempts(actor, { kata: slug, limit: attemptsMax }),
-    listWritings(actor, { kind: 'analysis' }),
-    selectExtraMinutes(actor, kata),
-    isStored(actor, incident),
-    selectIncidentTitles(actor),
-    listWithoutPoints(actor, incident),
-  ]);
+  const [texts, attempt, attempts, writings, extraMinutes, { lock }, stored, titles, withoutPoints] = await Promise.all(
+    [
+      readKataTexts(slug),
+      selectOpenAttempt(actor, slug),
+      listAttempts(actor, { kata: slug, limit: attemptsMax }),
+      listWritings(actor, { kind: 'analysis' }),
+      selectExtraMinutes(actor, kata),
+      selectStartTerms(actor, kata),
+      isStored(actor, incident),
+      selectIncidentTitles(actor),
+      listWithoutPoints(actor, incident),
+    ],
+  );
   const here = attempt?.incident === incident ? attempt : null;
   const elsewhere = attempt !== null && here === null && attempt.state.kind === 'open' ? attempt : null;
   const attemptsHere = attempts.filter(({ state, incident: of }) => of === incident && state.kind === 'ended');
@@ -77,6 +81,7 @@ export default async function AnalysisPage({ params }: AnalysisPageProps) {
       attempts={attemptsHere}
       latest={attempts[0]}
       extraMinutes={extraMinutes}
+      lock={lock}
       handedIn={writings.find(({ attemptId }) => attemptId === (here ?? last)?.id) ?? null}
       step={step?.kind === 'begin' && step.kata === slug ? null : step}
       countsAlready={countsAlready(howFar(incident, writings, null))}

@@ -38,10 +38,10 @@ export default async function CoursePage({ params, searchParams }: CoursePagePro
           </Link>
         </p>
         <h1 className="mt-1">Course</h1>
-        <p className="mt-1 max-w-[68ch] text-ink-2">
+        <p className="mt-1 max-w-[80ch] text-ink-2">
           {cohort.archived
             ? 'This cohort is archived. Until you restore it, learners don’t see this course, and it locks nothing.'
-            : 'A kata earns all its points or none, and needs its one-sentence explanation too. Learners can submit late, and start early unless you lock a kata. They can always read its prompt.'}
+            : 'Points are all or nothing, and include a kata’s one-sentence explanation. Learners can submit late, and start early unless you lock the kata. They can always read it.'}
         </p>
         <CourseForm
           cohort={cohort.id}

@@ -18,13 +18,15 @@ export const stepsAfterPass = (
 export function achievement(
   requirements: readonly RequirementStanding[],
   passed: string,
+  isSet = false,
 ): { figure: string; caption: string } {
   const met = requirements.filter(({ state }) => state === 'met').length;
   if (met > 0) return { figure: `${met} of ${requirements.length}`, caption: 'requirements met' };
   const own = requirements.find(
     ({ requirement }) => requirement.demand !== 'explanations' && requirement.katas.includes(passed),
   );
-  return own && own.have > 0
-    ? { figure: `${own.have} of ${own.need}`, caption: `towards requirement ${own.requirement.number}` }
-    : { figure: 'Your code works', caption: own ? 'Timed passes count towards the standard' : 'This kata is optional' };
+  if (own && own.have > 0)
+    return { figure: `${own.have} of ${own.need}`, caption: `towards requirement ${own.requirement.number}` };
+  const goal = own ? 'the standard' : isSet ? 'your course' : null;
+  return { figure: 'Your code works', caption: goal ? `Timed passes count towards ${goal}` : 'This kata is optional' };
 }

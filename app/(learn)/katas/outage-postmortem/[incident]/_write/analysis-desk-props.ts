@@ -5,6 +5,7 @@ import type { IncidentTitles } from '../../../../../../content/katas/outage-post
 import type { NextBestStep } from '../../../../../../content/standing/standing.ts';
 import type { Mode } from '../../../../../../contract/attempt.ts';
 import type { Work } from '../../../../../../contract/newest-draft.ts';
+import type { Lock } from '../../../../../_server/assignment/start-terms.ts';
 import type { AttemptRow } from '../../../../../_server/attempt/history.ts';
 import type { WritingRow } from '../../../../../_server/review/queries.ts';
 import type { PageAttempt } from '../../../../../_ui/attempt/page-attempt.ts';
@@ -32,6 +33,8 @@ export interface AnalysisDeskProps {
   latest: Pick<AttemptRow, 'number'> | undefined;
   /** Time granted to this learner in advance, on top of the kata's limit. */
   extraMinutes: number;
+  /** Null unless the learner's cohorts have locked the kata. */
+  lock: Lock | null;
   /** The analysis that the expired attempt submitted, or else the last attempt. */
   handedIn: Pick<WritingRow, 'id' | 'state' | 'words'> | null;
   /** The standard's next step after an attempt, unless that is another analysis. */

@@ -23,6 +23,7 @@ import { Fold, PromptView } from '../../../../../_ui/prompt/prompt-view.tsx';
 import { ConceptList } from '../../../../../_ui/prose/concept-list.tsx';
 import { incidentInSentence } from '../../../../../_ui/prose/incident-name.ts';
 import { NextStepNote } from '../../../../../_ui/standing/next-step-note.tsx';
+import { LockedStart } from '../../../../_course/locked-start.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { howItEnded } from './how-it-ended.ts';
 
@@ -82,6 +83,7 @@ function Form({ page, controls, start }: StartPageProps & { start: ReturnType<ty
         </Link>
       </>
     );
+  if (page.lock) return <LockedStart lock={page.lock} />;
   if (!mayStartClock(page)) return <p className="mt-2 text-ink-2">End your open analysis before you start another.</p>;
   return (
     <StartChoice
@@ -113,8 +115,8 @@ function Form({ page, controls, start }: StartPageProps & { start: ReturnType<ty
   );
 }
 
-const mayStartClock = ({ elsewhere }: AnalysisDeskProps): boolean =>
-  elsewhere === null || elsewhere.mode === 'practice';
+const mayStartClock = ({ elsewhere, lock }: AnalysisDeskProps): boolean =>
+  lock === null && (elsewhere === null || elsewhere.mode === 'practice');
 
 function Notes({ page }: { page: AnalysisDeskProps }) {
   const { kata, elsewhere, step, countsAlready } = page;

@@ -43,7 +43,7 @@ export function KataTerms({ kata, faults, refused, children, ...surroundings }: 
         {children}
       </div>
       <label className="course-points">
-        <span className="text-13 text-ink-2 wide:sr-only">
+        <span className="text-12 text-ink-3 max-wide:w-7 wide:sr-only">
           <span className="sr-only">{title}: </span>Points
         </span>
         <input
