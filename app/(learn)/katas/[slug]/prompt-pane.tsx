@@ -38,7 +38,7 @@ export function PromptPane({ shown, contentChanged, note, kata, solutions, onSho
       <span className="grow truncate">{kata.source}</span>
       {/* These open in a new tab, so the attempt stays in view. Hidden during an attempt from memory. */}
       {solutions && (
-        <Link href={`/katas/${kata.slug}/passed#solutions`} target="_blank">
+        <Link href={`/katas/${kata.slug}/passed`} target="_blank">
           Solutions
         </Link>
       )}

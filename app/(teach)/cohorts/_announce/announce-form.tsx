@@ -46,7 +46,7 @@ export function AnnounceForm({
     <form onSubmit={save}>
       <textarea
         data-first-focus
-        className="input mt-3 min-h-24! resize-y py-2"
+        className="input mt-3 field-sizing-content max-h-72 min-h-24! py-2"
         rows={4}
         dir="auto"
         spellCheck

@@ -35,7 +35,10 @@ export function useAnnouncing(
       });
     });
   };
-  const type = (next: string) => setTyped(next);
+  const type = (next: string) => {
+    setTyped(next);
+    setRefusal(null);
+  };
   return { text, type, refusal, refuse: setRefusal, sending, store, isSaved: saved !== '' };
 }
 

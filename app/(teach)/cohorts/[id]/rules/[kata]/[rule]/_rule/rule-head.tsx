@@ -22,7 +22,7 @@ export function RuleHead({ cohort, kata, rule, solutions, children }: RuleHeadPr
         {solutions && (
           <>
             {' · '}
-            <Link href={`/katas/${kata.slug}/passed#solutions`}>Solutions</Link>
+            <Link href={`/katas/${kata.slug}/passed`}>Solutions</Link>
           </>
         )}
       </p>
