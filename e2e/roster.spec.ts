@@ -47,7 +47,7 @@ test('a roster with two bad rows is imported after correction, and a learner joi
   await page.goto(`/cohorts/${cohort}`);
   await page.getByRole('main').getByRole('listitem').getByRole('link', { name: 'Invite people' }).click();
   await page
-    .getByLabel('CSV file', { exact: true })
+    .getByLabel('Roster file', { exact: true })
     .setInputFiles({ name: 'roster.csv', mimeType: 'text/csv', buffer: roster });
   const mistyped = page.getByLabel('Email in row 3');
   await expect(mistyped).toHaveAccessibleDescription('The email is missing an @.');
@@ -161,4 +161,42 @@ test('a list that comes again corrects an address and marks who has left it, and
   await learner.goto(link);
   await expect(learner.getByRole('main').getByRole('alert')).toContainText('This link was replaced');
   await elsewhere.close();
+});
+
+test('an instructor says which column holds the address, edits and skips rows, and includes a dropped student', async ({
+  signedIn: page,
+  account,
+  database,
+}) => {
+  const cohortId = await makeCohort(database, account);
+  await page.goto(`/cohorts/${cohortId}/people`);
+  const rows = [
+    'Student ID,Last Name,First Name,Email 1,Email 2,Section,Lab,Status',
+    '0041,Lovelace,Ada,annabella@home.test,ada@example.test,A,L1,Enrolled',
+    '0042,Hopper,Grace,mary@home.test,grace@example.test,A,L2,Dropped',
+    '0043,Turing,Alan,ethel@home.test,alan@example.test,B,L1,Enrolled',
+    '0044,Liskov,Barbara,jane@home.test,barbara@example.test,B,L2,Enrolled',
+  ];
+  await paste(page, rows.join('\n'));
+  await expect(page.getByRole('button', { name: 'Import 0 people' })).toHaveAttribute('aria-disabled', 'true');
+  await page.getByRole('button', { name: 'Email 2 ada@example.test' }).click();
+  await expect(page.getByRole('table', { name: 'Set aside' })).toContainText('Dropped');
+  await page.getByRole('button', { name: 'Edit row 2' }).click();
+  await expect(page.getByLabel('Name in row 2')).toBeFocused();
+  await page.getByLabel('Name in row 2').fill('Ada King');
+  await page.getByRole('button', { name: 'Skip row 4' }).click();
+  await takeScreenshots(page, 'roster-columns', expectAccessible);
+
+  // The list and its edits survive both a reload and another choice of columns.
+  await page.reload();
+  await page.getByLabel('Section from').selectOption('Lab');
+  await expect(page.getByLabel('Section in row 2')).toHaveValue('L1');
+  await page.getByRole('button', { name: 'Include row 3' }).click();
+  await page.getByRole('button', { name: 'Import 3 people' }).click();
+  await expect(page.getByRole('row', { name: 'Ada King' })).toContainText('0041');
+  expect(await database.invitation.findMany({ where: { cohortId }, orderBy: { name: 'asc' } })).toMatchObject([
+    { name: 'Ada King', email: 'ada@example.test', studentId: '0041', section: 'L1' },
+    { name: 'Barbara Liskov', email: 'barbara@example.test', studentId: '0044', section: 'L2' },
+    { name: 'Grace Hopper', email: 'grace@example.test', studentId: '0042', section: 'L2' },
+  ]);
 });

@@ -82,6 +82,7 @@ export const serverActions = {
   'roster/readRoster': doneBy(managers),
   'roster/inviteRoster': doneBy(managers),
   'roster/correctInvitationByForm': formOf(managers),
+  'roster/matchLearnerByForm': formOf(managers),
   'roster/replaceLinkByForm': formOf(managers),
   'roster/removeInvitationByForm': formOf(managers),
   'roster/signUpByLink': doneBy(roles),

@@ -24,6 +24,11 @@ export const ownRecords: Readonly<Record<string, (accountId: string) => Rows>> =
         ...{ role: true, joinedAt: true, leftAt: true, sharesSince: true, extraPercent: true, extraMinutes: true },
       },
     }),
+  rosterEntries: (accountId) =>
+    database().invitation.findMany({
+      where: { accountId },
+      select: { cohort: { select: { name: true } }, name: true, email: true, studentId: true, section: true },
+    }),
   excusedLateness: (accountId) =>
     database().excuse.findMany({
       where: { accountId },

@@ -14,9 +14,10 @@ import { importRoster } from './import-roster.ts';
 import type { Imported } from './import-roster.ts';
 import { removeInvitation, replaceLink, selectOptionalInvitation } from './invitation.ts';
 import type { Invitation } from './invitation.ts';
+import { matchLearner } from './match-learner.ts';
 import { readApart } from './reading/read-apart.ts';
 import type { Read } from './reading/read-roster.ts';
-import { fileBytesMax, legacyEncodings, rowsMax, textTooLarge } from './row.ts';
+import { columnsMax, fileBytesMax, legacyEncodings, namePartsMax, rowsMax, textTooLarge } from './row.ts';
 
 const managedCohort = {
   subject: (actor: Actor, { cohort }: { cohort: string }) => selectManagedCohort(actor, cohort),
@@ -24,12 +25,25 @@ const managedCohort = {
 };
 
 const encodingSchema = z.enum(Object.keys(legacyEncodings) as [keyof typeof legacyEncodings]);
+const column = z
+  .int()
+  .min(0)
+  .max(columnsMax - 1);
+const choiceSchema = z.object({
+  encoding: encodingSchema,
+  sheet: z.int().min(0),
+  name: z.array(column).max(namePartsMax),
+  email: column.or(z.literal('each')),
+  studentId: column.nullable(),
+  section: column.nullable(),
+});
 const readingSchema = z.object({
   cohort: z.string(),
   list: z.discriminatedUnion('kind', [
     z.object({ kind: z.literal('text'), text: z.string().max(fileBytesMax, textTooLarge) }),
-    z.object({ kind: z.literal('file'), base64: z.string(), encoding: encodingSchema.optional() }),
+    z.object({ kind: z.literal('file'), base64: z.string() }),
   ]),
+  choice: choiceSchema.partial().optional(),
 });
 
 /** Reads the people in `list`, a file or pasted text, for the instructor to check. Stores nothing. */
@@ -40,25 +54,28 @@ export async function readRoster(given: unknown): Promise<Read> {
       signedOutFirst: true,
       find: managedCohort,
       limit: 'rosters',
-      act: (_actor, { list }) => readApart(list),
+      act: (_actor, { list, choice }) => readApart(list, choice),
     },
     await currentActor(),
     given,
   );
 }
 
-const field = z.string().max(1000, 'A name or email address is too long.');
-const rowSchema = z.object({ row: z.int(), name: field, email: field, namesake: z.boolean().optional() });
-const rosterSchema = z.object({
-  cohort: z.string(),
-  // Counted first, because zod would describe every fault in every row before it looked at their number.
-  rows: z
-    .array(z.unknown())
-    .min(1, 'There’s no one to invite.')
-    .max(rowsMax, `A roster can have at most ${rowsMax} rows.`)
-    .pipe(z.array(rowSchema)),
-  gone: z.array(z.uuid()),
-});
+const field = z.string().max(1000, 'A name, email address, student id or section is too long.');
+const personFields = { name: field, email: field, studentId: field.optional(), section: field.optional() };
+const rowSchema = z.object({ row: z.int(), ...personFields, namesake: z.boolean().optional() });
+const rosterSchema = z
+  .object({
+    cohort: z.string(),
+    // Counted first, because zod would describe every fault in every row before it looked at their number.
+    rows: z.array(z.unknown()).max(rowsMax, `A roster can have at most ${rowsMax} rows.`).pipe(z.array(rowSchema)),
+    gone: z.array(z.uuid()),
+    dropped: z
+      .array(field)
+      .max(2 * rowsMax)
+      .default([]),
+  })
+  .refine(({ rows, dropped }) => rows.length + dropped.length > 0, 'There’s no one to invite.');
 
 /** Invites everyone on a roster, or nobody if any row has a problem. */
 export async function inviteRoster(given: unknown): Promise<Imported> {
@@ -67,7 +84,7 @@ export async function inviteRoster(given: unknown): Promise<Imported> {
       schema: rosterSchema,
       signedOutFirst: true,
       find: managedCohort,
-      act: (actor, { cohort, rows, gone }) => importRoster(actor.id, { cohortId: cohort, rows, gone }),
+      act: (actor, { cohort, ...roster }) => importRoster(actor.id, { cohortId: cohort, ...roster }),
     },
     await currentActor(),
     given,
@@ -117,7 +134,13 @@ export async function removeInvitationByForm(_state: FormState, data: FormData):
   );
 }
 
-/** Fields `invitation`, `name` and `email`. The link stays the same. */
+/** Fields `invitation`, `name` and `email`, and optionally `studentId` and `section`. The link stays the same. */
 export async function correctInvitationByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return changeInvitation(invitationSchema.extend({ name: field, email: field }), data, correctInvitation);
+  return changeInvitation(invitationSchema.extend(personFields), data, correctInvitation);
+}
+
+/** Fields `invitation` and `learner`, the account of a member who is on no row of the roster. */
+export async function matchLearnerByForm(_state: FormState, data: FormData): Promise<FormState> {
+  const schema = invitationSchema.extend({ learner: z.uuid('Choose a learner.') });
+  return changeInvitation(schema, data, (by, invitation, { learner }) => matchLearner(by, invitation, learner));
 }

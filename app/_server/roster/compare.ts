@@ -11,26 +11,53 @@ export interface Comparison {
 }
 
 /**
- * Matches by the email on the previous roster, then by the account's email, then by name. The name catches a mistyped
- * email that the new roster corrects.
+ * Matches by the email on the previous roster, then by the account's email, then by student id, then by name. The last
+ * two catch an email that the new roster changes or corrects.
  */
 export function compareRoster(rows: readonly RosterRow[], people: readonly Person[]): Comparison {
-  const byAccount = new Map(people.flatMap((person) => (person.account ? [[person.account.email, person]] : [])));
-  const byRoster = new Map(people.map((person) => [person.email, person]));
-  const addressed = rows.map(({ email }) => {
-    const address = plainEmail(email);
-    return byRoster.get(address) ?? byAccount.get(address) ?? null;
-  });
-  const strangers = byOwnName(rows.filter((_, index) => addressed[index] === null));
-  const elsewhere = byOwnName(people.filter((person) => mayHaveMoved(person) && !addressed.includes(person)));
-  const known = rows.map((row, index) => {
-    const named = strangers.get(plainName(row.name)) === row && !row.namesake;
-    return addressed[index] ?? (named ? elsewhere.get(plainName(row.name)) : null) ?? null;
-  });
+  const addressed = rows.map(byAddress(people));
+  const taken = new Set(addressed);
+  const left = people.filter((person) => !taken.has(person));
+  const strangers = rows.filter((row, index) => addressed[index] === null && !row.namesake);
+  const matches = new Map<RosterRow, Person>();
+
+  const byId = byOwn(left, ({ studentId }) => studentId ?? '');
+  for (const [id, row] of byOwn(strangers, ({ studentId }) => studentId?.trim() ?? '')) {
+    const person = byId.get(id);
+    // Two lists may each number their rows from 1.
+    if (person && shareWord(person.name, row.name)) matches.set(row, person);
+  }
+  const numbered = new Set(matches.values());
+  const unaddressed = rows.filter((row, index) => addressed[index] === null && !matches.has(row));
+  const byName = byOwn(
+    left.filter((person) => mayHaveMoved(person) && !numbered.has(person)),
+    nameOf,
+  );
+  for (const [name, row] of byName.size === 0 ? [] : byOwn(unaddressed, nameOf)) {
+    const person = byName.get(name);
+    const differs = row.studentId && person?.studentId && row.studentId.trim() !== person.studentId;
+    if (person && !differs && !row.namesake) matches.set(row, person);
+  }
+
+  const known = rows.map((row, index) => addressed[index] ?? matches.get(row) ?? null);
   const found = new Set(known);
   const missing = people.filter((person) => person.invitation !== null && person.listed && !found.has(person));
   return { known, missing };
 }
+
+/** Finds a person by the email on the previous roster, or else by their account's. */
+export function byAddress(people: readonly Person[]): (row: Pick<RosterRow, 'email'>) => Person | null {
+  const byAccount = new Map(people.flatMap((person) => (person.account ? [[person.account.email, person]] : [])));
+  const byRoster = new Map(people.flatMap((person) => (person.invitation ? [[person.email, person]] : [])));
+  return ({ email }) => {
+    const address = plainEmail(email);
+    return byRoster.get(address) ?? byAccount.get(address) ?? null;
+  };
+}
+
+/** Whether a list that calls this person dropped changes anything. `known` holds those whom another row keeps. */
+export const mayDrop = (person: Person | null, known: ReadonlySet<Person | null>): person is Person =>
+  person !== null && person.listed && person.place !== 'instructor' && !known.has(person);
 
 /** Someone who joined with the roster's exact email cannot have had it mistyped. */
 const mayHaveMoved = ({ place, invitation, email, account, listed }: Person): boolean =>
@@ -44,21 +71,29 @@ export const plainName = (name: string): string =>
     .trim()
     .toLowerCase();
 
-/** Omits any name that two people share. */
-function byOwnName<One extends { name: string }>(all: readonly One[]): ReadonlyMap<string, One> {
-  const found = Map.groupBy(all, ({ name }) => plainName(name));
+const nameOf = ({ name }: { name: string }): string => plainName(name);
+
+const shareWord = (one: string, other: string): boolean =>
+  plainName(one)
+    .split(' ')
+    .some((word) => plainName(other).split(' ').includes(word));
+
+/** Omits any key that two of them share. */
+function byOwn<One>(all: readonly One[], keyOf: (one: One) => string): ReadonlyMap<string, One> {
+  const found = Map.groupBy(all, keyOf);
   return new Map(
-    [...found].flatMap(([name, [first, ...others]]) => (name && first && others.length === 0 ? [[name, first]] : [])),
+    [...found].flatMap(([key, [first, ...others]]) => (key && first && others.length === 0 ? [[key, first]] : [])),
   );
 }
 
-export type RowState = 'new' | 'moved' | 'renamed' | 'invited' | 'here' | 'left';
+export type RowState = 'new' | 'moved' | 'renamed' | 'updated' | 'invited' | 'here' | 'left';
 
 /** What the import will do with a row. */
-export function stateOf({ name, email }: RosterRow, person: Person | null): RowState {
+export function stateOf({ name, email, studentId, section }: RosterRow, person: Person | null): RowState {
   if (person === null) return 'new';
   if (![person.email, person.account?.email].includes(plainEmail(email))) return 'moved';
   if (person.place === 'left') return 'left';
-  if (person.place !== 'invited') return 'here';
-  return name !== '' && name !== person.name ? 'renamed' : 'invited';
+  if (person.place === 'invited' && name !== '' && name !== person.name) return 'renamed';
+  if ((studentId && studentId !== person.studentId) || (section && section !== person.section)) return 'updated';
+  return person.place === 'invited' ? 'invited' : 'here';
 }

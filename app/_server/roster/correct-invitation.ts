@@ -1,19 +1,23 @@
-/** Corrects one person's mistyped name or email. Their link stays the same. */
+/** Corrects one person's name, email, student id or section. Their link stays the same. */
 import { plainEmail } from '../../../records/account/email-address.ts';
 import { nameSchema } from '../account/fields.ts';
 import { keepChange } from '../../../records/change/keep-change.ts';
 import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';
+import { refused } from '../refusal.ts';
+import { detailsOf } from './details.ts';
 import { isOpen } from './invitation.ts';
 import type { Invitation } from './invitation.ts';
+import { isUnmatched } from './person.ts';
 import { findProblems } from './problems.ts';
 import { listPeople } from './queries.ts';
+import type { RosterRow } from './row.ts';
 
 /** `by` is the correcting account. The caller must have checked the policy. */
 export const correctInvitation = (
   by: string,
   invitation: Invitation,
-  typed: { name: string; email: string },
+  typed: Omit<RosterRow, 'row'>,
 ): Promise<Outcome> =>
   database().$transaction(async (transaction) => {
     const { id, cohortId } = invitation;
@@ -21,16 +25,26 @@ export const correctInvitation = (
     await transaction.$queryRaw`select id from "Cohort" where id = ${cohortId}::uuid for no key update`;
     const others = (await listPeople(cohortId, transaction)).filter((person) => person.invitation !== id);
     const [problem] = findProblems([{ row: 1, ...typed }], new Set());
-    if (problem) return { kind: 'refused', ...problem };
+    if (problem) return refused(problem.message);
     const email = plainEmail(typed.email);
     const owner = others.find((person) => person.email === email || person.account?.email === email);
     // Someone who joined by the join code, under a different email from their invitation's, now becomes one person.
-    const isSame = owner !== undefined && owner.place === 'learner' && owner.invitation === null;
+    const isSame = owner !== undefined && isUnmatched(owner);
     if (owner && !isSame) return { kind: 'refused', field: 'email', message: `${owner.name} already uses this email.` };
     const name = typed.name.trim() === '' ? invitation.name : nameSchema.parse(typed.name);
     const joined = owner && { accountId: owner.account!.id, joinedAt: new Date(owner.sinceMs) };
-    const data = { name, email, ...joined };
-    const { count } = await transaction.invitation.updateMany({ where: isOpen(invitation), data });
+    const { studentId, section } = detailsOf(typed, null);
+    const holder =
+      studentId === null ? undefined : others.find((person) => person.listed && person.studentId === studentId);
+    if (holder) return refused(`${holder.name} already has this student id.`);
+    // An empty field erases a detail, and a form without the field leaves it.
+    const details = {
+      ...(typed.studentId !== undefined && { studentId }),
+      ...(typed.section !== undefined && { section }),
+    };
+    // Someone who joined with this email keeps it, but the rest can still be corrected.
+    const where = email === invitation.email && !owner ? { id } : isOpen(invitation);
+    const { count } = await transaction.invitation.updateMany({ where, data: { name, email, ...details, ...joined } });
     if (count === 0) return { kind: 'refused', message: `${invitation.name} has already joined.` };
     const detail = { from: invitation.email, to: email };
     await keepChange(transaction, { kind: 'invitation-corrected', detail, by, cohort: cohortId });
@@ -38,6 +52,8 @@ export const correctInvitation = (
       kind: 'done',
       message: owner
         ? `Matched ${name} to the learner who joined as ${email}.`
-        : `${name} is invited as ${email}. Their link hasn’t changed.`,
+        : email === invitation.email
+          ? `Saved the details for ${name}.`
+          : `${name} is invited as ${email}. Their link hasn’t changed.`,
     };
   });

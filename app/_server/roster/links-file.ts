@@ -14,9 +14,16 @@ export async function selectOptionalLinks(actor: Actor, cohortId: string, header
   if (cohort === null) return null;
   const site = siteOf(headers);
   const people = (await listPeople(cohort.id)).filter(awaited);
-  const rows = people.map(({ name, email, code }) => [name, email, `${site}/invited/${code}`]);
+  const rows = people.map(({ name, email, code, studentId, section }) => [
+    name,
+    email,
+    `${site}/invited/${code}`,
+    studentId,
+    section,
+  ]);
   let file = '';
-  for await (const piece of formats.csv.write(['name', 'email', 'link'], inOnePiece(rows))) file += piece;
+  for await (const piece of formats.csv.write(['name', 'email', 'link', 'student_id', 'section'], inOnePiece(rows)))
+    file += piece;
   return file;
 }
 

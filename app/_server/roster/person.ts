@@ -7,6 +7,9 @@ export interface Person {
   /** The name and email from the roster, or else from their account. */
   name: string;
   email: string;
+  /** From the roster. Null if no list has given them. */
+  studentId: string | null;
+  section: string | null;
   /** Their account, once they have joined. */
   account: { id: string; email: string } | null;
   place: 'invited' | 'learner' | 'instructor' | 'left';
@@ -23,3 +26,6 @@ export interface Person {
  * again.
  */
 export const awaited = ({ place, listed }: Person): boolean => place === 'invited' && listed;
+
+/** Whether they joined by the join code, and no row of the roster is known to be theirs. */
+export const isUnmatched = ({ place, invitation }: Person): boolean => place === 'learner' && invitation === null;

@@ -1,28 +1,51 @@
 /** Finds what stops a row from being imported. The browser shows it during editing, and the server checks again. */
-import { plainEmail } from '../../../records/account/email-address.ts';
+import { isEmailAddress, plainEmail } from '../../../records/account/email-address.ts';
 import { emailSchema, nameSchema } from '../account/fields.ts';
+import { sectionSchema, studentIdSchema } from './details.ts';
 import type { RosterRow } from './row.ts';
 
 export interface Problem {
-  field: 'name' | 'email';
+  field: 'name' | 'email' | 'studentId' | 'section';
   message: string;
 }
 
 /**
- * Returns one entry per row, null if the row is fine. If two rows share an email, the later one is at fault.
- * `instructors` holds the instructors' emails.
+ * Returns one entry per row, null if the row is fine. If two rows share an email or a student id, the later one is
+ * at fault. `instructors` holds the instructors' emails.
  */
 export function findProblems(rows: readonly RosterRow[], instructors: ReadonlySet<string>): (Problem | null)[] {
-  const rowOf = new Map<string, number>();
-  const typos = new Set(rows.flatMap(({ email }) => dotlessTypos(plainEmail(email).split('@')[1] ?? '')));
-  return rows.map(({ row, name, email }) => {
-    const address = plainEmail(email);
+  const [rowOf, rowOfId] = [new Map<string, number>(), new Map<string, number>()];
+  const addresses = rows.map(({ email }) => plainEmail(email));
+  const typos = new Set([...new Set(addresses.map((address) => address.split('@')[1] ?? ''))].flatMap(dotlessTypos));
+  return rows.map((given, index) => {
+    const address = addresses[index]!;
     const wrong = addressProblem(address, typos) ?? takenProblem(rowOf.get(address), instructors.has(address));
     if (wrong !== null) return { field: 'email', message: wrong };
-    rowOf.set(address, row);
-    const odd = nameProblem(name);
-    return odd === null ? null : { field: 'name', message: odd };
+    rowOf.set(address, given.row);
+    const id = given.studentId?.trim() ?? '';
+    const earlier = id === '' ? undefined : rowOfId.get(id);
+    if (earlier === undefined) rowOfId.set(id, given.row);
+    return (
+      ownProblem(given) ??
+      (earlier === undefined ? null : { field: 'studentId', message: `Same student id as row ${earlier}.` })
+    );
   });
+}
+
+/** The preview checks 2,000 rows at each keystroke, and all but one are the same objects as before. */
+const checked = new WeakMap<RosterRow, Problem | null>();
+
+/** A problem that does not depend on other rows. */
+function ownProblem(row: RosterRow): Problem | null {
+  if (checked.has(row)) return checked.get(row) ?? null;
+  const messages = [
+    ['name', nameProblem(row.name)],
+    ['studentId', studentIdSchema.safeParse(row.studentId ?? '').error?.issues[0]?.message],
+    ['section', sectionSchema.safeParse(row.section ?? '').error?.issues[0]?.message],
+  ] as const;
+  const [problem = null] = messages.flatMap(([field, message]) => (message ? { field, message } : []));
+  checked.set(row, problem);
+  return problem;
 }
 
 /** `ada@campus` is a valid address, but next to `grace@campus.edu` it is a typo, and so is `ada@campusedu`. */
@@ -41,6 +64,7 @@ function addressProblem(address: string, typos: ReadonlySet<string>): string | n
   const [odd] = /[^a-z0-9.!#$%&'*+/=?^_`{|}~@-]/u.exec(address) ?? [];
   if (odd !== undefined)
     return odd === '\ufffd' ? 'The email has an unreadable character.' : `The email can’t contain “${odd}”.`;
+  if (address.length <= 254 && isEmailAddress(address)) return null;
   return emailSchema.safeParse(address).error?.issues[0]?.message ?? null;
 }
 

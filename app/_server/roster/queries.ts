@@ -25,9 +25,9 @@ export async function listPeople(cohortId: string, from: Reader = database()): P
     }),
   ];
   const places = new Map(memberships.map((membership) => [membership.accountId, membership]));
-  const invited = invitations.map(({ id, name, email, code, ...invitation }): Person => {
+  const invited = invitations.map(({ id, name, email, studentId, section, code, ...invitation }): Person => {
     const membership = places.get(invitation.accountId ?? '');
-    const known = { invitation: id, name, email, listed: invitation.unlistedAt === null };
+    const known = { invitation: id, name, email, studentId, section, listed: invitation.unlistedAt === null };
     if (membership === undefined)
       return { ...known, account: null, place: 'invited', code: showJoinCode(code), sinceMs: +invitation.invitedAt };
     return { ...known, ...placeOf(membership) };
@@ -35,9 +35,11 @@ export async function listPeople(cohortId: string, from: Reader = database()): P
   const onRoster = new Set(invitations.map(({ accountId }) => accountId));
   const others = memberships
     .filter(({ accountId, leftAt }) => !onRoster.has(accountId) && leftAt === null)
-    .map((one): Person => ({ invitation: null, ...one.account, listed: true, ...placeOf(one) }));
+    .map((one): Person => ({ invitation: null, ...one.account, ...noDetails, listed: true, ...placeOf(one) }));
   return [...invited, ...others].toSorted((one, other) => byName.compare(one.name, other.name));
 }
+
+const noDetails = { studentId: null, section: null };
 
 const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
 

@@ -9,6 +9,7 @@ export const guides = {
   judge: 'The judge',
   reviewing: 'Reviewing',
   teaching: 'Teaching',
+  rosters: 'Rosters',
   courses: 'Courses',
   incidents: 'Incidents',
   accounts: 'Accounts',

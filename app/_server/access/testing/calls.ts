@@ -144,6 +144,8 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
     roster.inviteRoster({ cohort: id, rows: [{ row: 1, name: 'New', email: 'new@example.test' }], gone: [] }),
   'roster/correctInvitationByForm': ({ invitation }) =>
     post(roster.correctInvitationByForm, { invitation, name: 'Grace', email: `${randomUUID()}@example.test` }),
+  'roster/matchLearnerByForm': ({ invitation, owner }) =>
+    post(roster.matchLearnerByForm, { invitation, learner: owner }),
   'roster/replaceLinkByForm': ({ invitation }) => post(roster.replaceLinkByForm, { invitation }),
   'roster/removeInvitationByForm': ({ invitation }) => post(roster.removeInvitationByForm, { invitation }),
   'roster/signUpByLink': ({ code }) => post(invited.signUpByLink, { ...somebodyNew(), token: code }),

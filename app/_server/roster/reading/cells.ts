@@ -22,17 +22,18 @@ export function trimEnd(text: string, marks: string): string {
   return text.slice(0, end);
 }
 
-/** Strips what mail programs put around an address. For a mistyped address, returns what is there. */
+/** Strips what mail programs put around an address, and Brightspace's leading `#`. For a mistyped address, returns what is there. */
 export const bareAddress = (cell: string): string =>
   trimEnd(
     tidy(cell)
       .normalize('NFKC')
-      .replace(/^[<([{"':\s]*(mailto:)?/i, ''),
+      .replace(/^[<([{"':#\s]*(mailto:)?/i, ''),
     '>)]}"\',;.: ',
   );
 
 /** Whether the cell is exactly one address. The test is only strict enough to tell an address from a name. */
-export const isAddress = (cell: string): boolean => /^[^\s@:;,|<>()[\]"]+@[^\s@:;,|<>()[\]"]+$/.test(bareAddress(cell));
+export const isAddress = (cell: string): boolean =>
+  /[@＠]/.test(cell) && /^[^\s@:;,|<>()[\]"]+@[^\s@:;,|<>()[\]"]+$/.test(bareAddress(cell));
 
 /**
  * Whether a text holds nothing of a person: an empty row, whatever separates its cells, a divider of dashes, or a row's
@@ -48,3 +49,28 @@ export function maybeAddress(word: string): boolean {
   const address = bareAddress(word);
   return !address.includes(' ') && /@|[a-z\d]{2}\.[a-z\d]{2}/.test(address);
 }
+
+/** The words of a cell, in lower case and without accents. Splits "StudentEmail2" too. */
+export const plainWords = (cell: string): string[] =>
+  cell
+    .normalize('NFKD')
+    .replaceAll(/\p{M}/gu, '')
+    .replaceAll(/(\p{Ll})(?=\p{Lu})/gu, '$1 ')
+    .toLowerCase()
+    .replaceAll('ı', 'i')
+    .replaceAll('đ', 'd')
+    .match(/\p{L}+|\p{N}+/gu) ?? [];
+
+/** Keeps only letters and digits, so that "E-Mail-Adresse" equals "e-mailadresse". */
+export const plain = (cell: string): string => plainWords(cell).join('');
+
+/** Turns a list that white space separates into plain words. */
+export const wordSet = (list: string): ReadonlySet<string> => new Set(list.trim().split(/\s+/).map(plain));
+
+/** The cells of one column that are not empty. */
+export const filledIn = (rows: readonly (readonly string[])[], column: number): string[] =>
+  rows.map((row) => row[column] ?? '').filter((cell) => cell !== '');
+
+/** Whether more than half of `all` pass the test. */
+export const mostly = <One>(all: readonly One[], is: (one: One) => boolean): boolean =>
+  all.filter(is).length > all.length / 2;

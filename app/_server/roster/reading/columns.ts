@@ -1,99 +1,105 @@
-/** Finds the columns that hold people, by their headings or else by their contents. */
-import { bareAddress, holdsAddress, isAddress } from './cells.ts';
-import { headingOf, isAllHeadings, isHeading } from './headings.ts';
-import type { Heading } from './headings.ts';
+/** Finds the columns that hold people. The instructor's choice comes first, then the headings, then the contents. */
+import { type Choice, columnsMax, type Taken } from '../row.ts';
+import { findAddressColumn, isShared, type Table } from './address-column.ts';
+import { filledIn, holdsAddress, isAddress, mostly, plain, wordSet } from './cells.ts';
+import { type Heading, headingOf, type Kind, nameKinds } from './headings.ts';
+import { findNameColumns } from './name-columns.ts';
 
-export interface Columns {
-  email: number;
-  /** The columns that form a name, in spoken order: either one column, or given name, particle and family name. */
-  name: { whole: number } | { given: number | null; particle: number | null; family: number | null };
-  /** Whether the headings identified these columns. */
-  headed: boolean;
-  /** Columns that hold someone else's address, such as a tutor's. */
+export interface Columns extends Taken {
+  /** Empty unless the table has headings that fit its rows. */
+  headings: readonly Heading[];
+  /** Whether headings or the instructor identified the columns, so that a row cannot overrule them. */
+  certain: boolean;
+  /** Columns whose addresses are not the person's, such as a tutor's. */
   others: ReadonlySet<number>;
-  /** Columns with a heading. If a row already has the person's address, an address in one of these is only a note. */
-  labelled: ReadonlySet<number>;
+  /** The columns that could be the address, if no heading decides. */
+  rivals: number[];
 }
 
-/** Columns beyond this are not searched. A list of addresses on one line has a column per person. */
-const widthMax = 100;
-
-/**
- * `headings` is the heading row, if any. Returns null if neither the headings nor a cell with just an address
- * identifies the columns.
- */
-export function findColumns(rows: readonly string[][], headings: readonly string[]): Columns | null {
-  const width = rows.reduce((most, row) => Math.min(widthMax, Math.max(most, row.length)), 0);
-  const counts = Array.from({ length: width }, (_, column) => distinct(rows, column, isAddress));
-  const kinds = headings.map(headingOf);
-  const addressed = counts.map((_, column) => (kinds[column] === 'email' ? distinct(rows, column, holdsAddress) : 0));
-  const stands = Math.max(0, ...counts) > 0;
-  if (!stands && !kinds.includes('email')) return null;
-  const told = Math.max(...addressed) > 0;
-  const headed = headings.length > 0 && (told || !stands || !kinds.includes('email'));
-  const email = told ? best(addressed) : stands ? best(counts) : kinds.indexOf('email');
-  const people = rows.filter((row) => isAddress(row[email] ?? ''));
-  const name = (headed ? nameByHeadings(kinds) : null) ?? nameByCells(people, width, email);
-  const others = counts.flatMap((_, column) =>
-    column !== email && (headed ? kinds[column] === 'email' : isShared(people, column)) ? [column] : [],
+/** `rows` are those under the headings, `titles`. Returns null if nothing identifies the columns. */
+export function findColumns(rows: readonly string[][], titles: readonly string[], choice: Choice): Columns | null {
+  const width = Math.min(
+    columnsMax,
+    rows.reduce((most, row) => Math.max(most, row.length), titles.length),
   );
-  const labelled = headings.flatMap((heading, column) => (headed && heading !== '' ? [column] : []));
-  return { email, name, headed, others: new Set(others), labelled: new Set(labelled) };
+  const columns = Array.from({ length: width }, (_, at) => at);
+  const given = titles.slice(0, width).map(headingOf);
+  const address = findAddressColumn({ rows, titles, headings: given, columns });
+  if (address.kind === 'none') return null;
+  const found = address.kind === 'found' ? address.at : null;
+  const email = choice.email ?? found;
+  // The lines below "Name, E-mail" may each begin with the address.
+  const misleading =
+    found !== null &&
+    nameKinds.has(given[found]?.kind ?? null) &&
+    given.some(({ kind, whose }) => kind === 'email' && whose !== 'other');
+  const headings = misleading ? [] : given;
+  const addressed = rows.filter((row) => row.length > 1 && row.some(holdsAddress));
+  const table = { rows: addressed.length > 0 ? addressed : rows, titles, headings, columns };
+
+  const nameIn = (some: Table['rows']) =>
+    findNameColumns({ ...table, rows: some }, typeof email === 'number' ? email : null);
+  const guess = nameIn(table.rows);
+  // Everyone who has a name may lack an address.
+  const name = choice.name ?? (guess.length === 0 && headings.length > 0 ? nameIn(rows) : guess);
+  const chosen = choice.email !== undefined || choice.name !== undefined;
+  const isNamed = (at: number) => nameKinds.has(headings[at]!.kind) && headings[at]!.whose !== 'other';
+  const isOther = (at: number) =>
+    headings.length > 0
+      ? at < titles.length && !(name.includes(at) || (name.length === 0 && isNamed(at)))
+      : choice.email !== undefined || isShared(rows, at) || repeats(rows, at, email);
+  return {
+    name,
+    email,
+    studentId: choice.studentId === undefined ? findId(table) : choice.studentId,
+    section: choice.section === undefined ? findSection(table) : choice.section,
+    headings,
+    certain: headings.length > 0 || chosen,
+    others: new Set(columns.filter((at) => at !== email && isOther(at))),
+    rivals: address.kind === 'doubt' ? address.rivals : [],
+  };
 }
 
-/** Finds rows that hold headings and no people. Rows with the most recognised headings come first. */
-export function findHeadings(rows: readonly string[][]): number[] {
-  const first = rows.findIndex((row) => row.some(holdsAddress));
-  // "Ann Lee; by e-mail" has the word in a column without addresses.
-  const isAddressed = (column: number) => rows.some((row) => holdsAddress(row[column] ?? ''));
-  const isAbove = (row: readonly string[]) =>
-    row.some((cell, column) => isHeading(cell) && (headingOf(cell) !== 'email' || isAddressed(column)));
-  return rows
-    .flatMap((row, index) => (isAllHeadings(row) || (index < first && isAbove(row)) ? [index] : []))
-    .toSorted((one, other) => known(rows[other]!) - known(rows[one]!));
+const repeats = (rows: Table['rows'], at: number, email: Taken['email']): boolean =>
+  typeof email === 'number' && rows.some((row) => isAddress(row[at] ?? '') && row[at] === row[email]);
+
+/** The columns with such a heading that hold anything. */
+const headed = ({ rows, headings }: Table, kind: Kind, ...whose: Heading['whose'][]): number[] =>
+  whose.flatMap((one) =>
+    headings.flatMap((heading, at) =>
+      heading.kind === kind && heading.whose === one && filledIn(rows, at).length > 0 ? at : [],
+    ),
+  );
+
+function findId(table: Table): number | null {
+  const { rows, titles, headings, columns } = table;
+  const cells = (at: number) => filledIn(rows, at);
+  const identifies = (at: number) => !cells(at).some(holdsAddress) && new Set(cells(at)).size > cells(at).length / 2;
+  if (headings.length === 0) {
+    const numbers = columns.filter(
+      (at) => cells(at).length > 1 && cells(at).every((cell) => /^[A-Z]?\d{5,9}$/i.test(cell)),
+    );
+    return numbers.length === 1 && identifies(numbers[0]!) ? numbers[0]! : null;
+  }
+  // Under a bare "ID", Canvas has a key of its own and a form counts its answers.
+  const isCanvas = titles.some((title) => plain(title) === 'sisloginid');
+  const isCount = (at: number) =>
+    cells(at).every((cell) => /^\d{1,4}$/.test(cell)) && cells(at).some((cell) => /^[1-9]\d?$/.test(cell));
+  const any = isCanvas ? [] : headed(table, 'anyId', 'own', 'plain', 'unknown');
+  const likely = any.filter((at) => !isCount(at) && mostly(cells(at), (cell) => /\d/.test(cell)));
+  // A spreadsheet may have rounded them all to the same number, which the preview then points out.
+  const isRounded = (at: number) => cells(at).some((cell) => /\dE\+\d/i.test(cell));
+  return (
+    [...headed(table, 'id', 'own', 'plain', 'unknown'), ...likely].find((at) => identifies(at) || isRounded(at)) ?? null
+  );
 }
 
-const known = (row: readonly string[]): number => new Set(row.map(headingOf)).size;
+/** Banner's "Class" is a year of study. */
+const years = wordSet('freshman sophomore junior senior graduate undergraduate fr so jr sr gr');
 
-function nameByHeadings(headings: readonly (Heading | null)[]): Columns['name'] | null {
-  const at = (heading: Heading) => (headings.includes(heading) ? headings.indexOf(heading) : null);
-  const [given, family, name, full] = [at('given'), at('family'), at('name'), at('full')];
-  const parts = { given: given ?? name, particle: at('particle'), family: family ?? name };
-  if (given !== null && family !== null) return parts;
-  if (full !== null) return { whole: full };
-  if ((given ?? family) !== null) return parts;
-  return name === null ? null : { whole: name };
+function findSection(table: Table): number | null {
+  const isSection = (at: number) =>
+    !mostly(filledIn(table.rows, at), (cell) => years.has(plain(cell)) || holdsAddress(cell));
+  const found = [...headed(table, 'section', 'own', 'plain', 'unknown'), ...headed(table, 'group', 'own', 'plain')];
+  return found.find(isSection) ?? null;
 }
-
-/**
- * A name column has letters, no digits, and mostly distinct values. An adjacent second column of single words is the
- * other half of the name.
- */
-function nameByCells(rows: readonly string[][], width: number, email: number): Columns['name'] {
-  const isName = (cell: string) => /\p{L}/u.test(cell) && !/[\d@]/.test(cell);
-  const counts = Array.from({ length: width }, (_, column) => (column === email ? 0 : distinct(rows, column, isName)));
-  const most = Math.max(0, ...counts);
-  const enough = (column: number) => (counts[column] ?? 0) > most * 0.6;
-  const first = counts.findIndex((_, column) => enough(column));
-  // A value that most rows share names a group, not a person.
-  if (most <= rows.filter((row) => isName(row[first] ?? '')).length / 2)
-    return { given: null, particle: null, family: null };
-  const single = rows.filter((row) => !/[\s,]/.test(row[first] ?? '')).length > rows.length / 2;
-  return single && enough(first + 1) ? { given: first, particle: null, family: first + 1 } : { whole: first };
-}
-
-/** One address that appears next to several people's is their tutor's. */
-function isShared(people: readonly string[][], column: number): boolean {
-  const beside = people.filter((row) => isAddress(row[column] ?? '')).length;
-  return beside > 2 && distinct(people, column, isAddress) <= beside / 2;
-}
-
-const distinct = (rows: readonly string[][], column: number, is: (cell: string) => boolean): number =>
-  new Set(
-    rows
-      .map((row) => row[column] ?? '')
-      .filter(is)
-      .map((cell) => bareAddress(cell).toLowerCase()),
-  ).size;
-
-const best = (counts: readonly number[]): number => counts.indexOf(Math.max(...counts));

@@ -13,10 +13,18 @@ export interface Decoded {
 }
 
 /** `chosen` applies only to a file that is not Unicode. Strips byte-order marks. */
-export function decode(bytes: Uint8Array, chosen: LegacyEncoding = 'windows-1252'): Decoded {
+export function decode(bytes: Uint8Array, chosen?: LegacyEncoding): Decoded {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const unicode = evidentUnicode(buffer) ?? (isUtf8(buffer) ? 'utf-8' : null);
-  return { text: iconv.decode(buffer, unicode ?? chosen), guessed: unicode === null ? chosen : null };
+  const known = unicode ?? (chosen === undefined ? declaredIn(buffer) : null);
+  const guess = chosen ?? 'windows-1252';
+  return { text: iconv.decode(buffer, known ?? guess), guessed: known === null ? guess : null };
+}
+
+/** The encoding that a web page names. Unicode was ruled out, and pages that say Latin 1 mean windows-1252. */
+function declaredIn(buffer: Buffer): string | null {
+  const [, name = ''] = /<meta[^<>]+charset=["']?([\w-]+)/i.exec(buffer.toString('latin1', 0, 4096)) ?? [];
+  return !/^(utf|ucs|unicode|us-ascii|latin1|iso-8859-1$)/i.test(name) && iconv.encodingExists(name) ? name : null;
 }
 
 /** A stray byte among valid letters still counts as UTF-8. That letter becomes U+FFFD, and its row is flagged. */

@@ -1,24 +1,29 @@
-/** Recognises files that people mistake for CSV, and explains how to get a CSV from each. */
+/** Recognises the files that the site cannot read as a roster, and explains how to get one that it can. */
 import { type Format, formatOf } from '../../../../records/file/format.ts';
 
 const copyInstead = 'Or copy the columns and paste them here.';
-const save = (program: string, what: string, how: string) => `This is ${what}. In ${program}, ${how}. ${copyInstead}`;
+const save = (program: string, what: string, how: string) =>
+  `This is ${what}. In ${program}, ${how}, then import that file. ${copyInstead}`;
+const asWorkbook = 'choose File > Save As > Excel Workbook (.xlsx)';
 
 const messages = {
-  xlsx: save('Excel', 'an Excel workbook', 'choose File > Save As > CSV UTF-8, then import that file'),
-  xls: save('Excel', 'an old Excel workbook', 'choose File > Save As > CSV, then import that file'),
-  ods: save('LibreOffice', 'an OpenDocument spreadsheet', 'choose File > Save As > Text CSV, then import that file'),
-  numbers: save('Numbers', 'a Numbers spreadsheet', 'choose File > Export To > CSV, then import that file'),
+  xls: save('Excel', 'an old Excel workbook', asWorkbook),
+  xlsb: save('Excel', 'a binary Excel workbook', asWorkbook),
+  xml: save('Excel', 'a spreadsheet in an XML format', asWorkbook),
+  locked: save('Excel', 'a file with a password', 'remove the password under File > Info > Protect Workbook and save'),
+  ods: save('LibreOffice', 'an OpenDocument spreadsheet', 'choose File > Save As > Excel 2007-365 (.xlsx)'),
+  numbers: save('Numbers', 'a Numbers spreadsheet', 'choose File > Export To > Excel'),
+  page: save('Excel', 'a web page whose table is stored elsewhere or packed', `open it and ${asWorkbook}`),
   document: `This is a text document. Copy the names and email addresses and paste them here.`,
-  pdf: `This is a PDF. Copy the names and email addresses and paste them here, or ask for the list as CSV.`,
-  page: `This is a web page, even if its name ends in .xls. Open it in a spreadsheet app, save it as CSV, and import that file. ${copyInstead}`,
-  archive: 'This is a ZIP archive. Unzip it and import the CSV file inside.',
-  other: `This isn’t a text file. Save the roster as CSV and import that file.`,
+  pdf: `This is a PDF. Copy the names and email addresses and paste them here, or ask for the list as a workbook or CSV.`,
+  archive: 'This is a ZIP archive. Unzip it and import the workbook or CSV file inside.',
+  other: `This isn’t a workbook or a text file. Save the roster as .xlsx or CSV and import that file.`,
 };
 
-const { xlsx, xls, ods, pdf, document } = messages;
+export const pageWithoutTable = messages.page;
+
+const { xls, ods, pdf, document } = messages;
 const byFormat: Partial<Record<Format, string>> = {
-  xlsx,
   xls,
   ods,
   pdf,
@@ -30,15 +35,24 @@ const byFormat: Partial<Record<Format, string>> = {
   rtf: document,
 };
 
-/** Returns the advice for this kind of file, or null if it may be text. */
-export function foreignFile(bytes: Uint8Array): string | null {
+export type FileKind = { kind: 'workbook' } | { kind: 'text' } | { kind: 'foreign'; advice: string };
+
+export function kindOfFile(bytes: Uint8Array): FileKind {
   const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const format = formatOf(file);
-  if (format !== null) return byFormat[format] ?? messages.other;
-  return /^\W{0,3}\s*<(!doctype html|html|table|\?xml)/i.test(file.toString('latin1', 0, 200)) ? messages.page : null;
+  if (format === null) return { kind: 'text' };
+  if (format === 'xlsx')
+    return file.includes('xl/workbook.bin') ? { kind: 'foreign', advice: messages.xlsb } : { kind: 'workbook' };
+  // Office wraps an encrypted workbook in its old container.
+  const locked = format === 'xls' && file.includes(Buffer.from('EncryptedPackage', 'utf16le'));
+  return { kind: 'foreign', advice: locked ? messages.locked : (byFormat[format] ?? messages.other) };
 }
 
-/** Returns advice if decoded text contains control characters, as a binary file does, or else null. */
-export const notText = (text: string): string | null =>
+/** Returns advice if decoded text is binary, or a spreadsheet's own markup. Otherwise returns null. */
+export function foreignText(text: string): string | null {
   // eslint-disable-next-line no-control-regex -- the search is for control characters
-  /[\u0000-\u0008\u000e-\u001a]/.test(text) ? messages.other : null;
+  if (/[\u0000-\u0008\u000e-\u001a]/.test(text)) return messages.other;
+  const head = text.slice(0, 2000);
+  if (/^\s*(<\?xml|<Workbook)/.test(head) && !/<(!doctype html|html)/i.test(head)) return messages.xml;
+  return /^MIME-Version:/im.test(head) && /multipart\/related/i.test(head) ? messages.page : null;
+}

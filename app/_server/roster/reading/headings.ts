@@ -1,88 +1,92 @@
-/** Recognises column headings in the languages that student systems use. */
+/** Says what a column's heading means: what the column holds, and whose that is. */
+import { holdsAddress, plainWords, wordSet } from './cells.ts';
+import { alsoValues, fillerWords, issuedWords, kindWords, otherWords, ownWords, spareWords } from './heading-words.ts';
 
-/** `name` is the whole name, or the other half if one half has its own heading, as in "Name; Vorname". */
-export type Heading = 'email' | 'full' | 'name' | 'given' | 'particle' | 'family';
+export type Kind = keyof typeof kindWords;
 
-/** Keeps only letters, in lower case and without accents, so that "E-Mail-Adresse" equals "e-mailadresse". */
-const plain = (cell: string): string =>
-  cell
-    .normalize('NFKD')
-    .toLowerCase()
-    .replaceAll(/[^\p{L}\p{N}]/gu, '');
-
-const words: Readonly<Record<Heading, string>> = {
-  email: `mail courriel adressecourriel adresseelectronique correo correoelectronico correoinstitucional
-    postaelettronica indirizzodipostaelettronica eposta epost epostadress epostadresse sahkoposti surel baruapepe
-    studentemail schoolemail useremail primaryemail studentenmail schulmail hochschulmail unimail почта электроннаяпочта
-    электронныйадрес пошта електроннапошта メール メールアドレス 邮箱 电子邮件 電子郵件 電子メール 이메일 البريدالإلكتروني ईमेल`,
-  full: `fullname displayname studentname learnername student learner participant namesurname surnamename firstlast
-    firstandlastname firstnamelastname lastnamefirstname surnamefirstname surnamegivenname familynamegivenname
-    volledigenaam vollstandigername namevorname vornamename vornamenachname nachnamevorname teilnehmer
-    nomcomplet nomprenom nometprenom prenomnom prenometnom etudiant participante alumno estudiante
-    nombrecompleto nombreyapellidos nombreapellidos apellidosynombre apellidosnombre nomecompleto nomeecognome
-    nomecognome cognomeenome cognomenome nominativo studente nomeapelido aluno imieinazwisko nazwiskoiimie
-    jmenoaprijmeni prijmeniajmeno adsoyad adivesoyadi numecomplet numesiprenume ονοματεπωνυμο фио имяфамилия
-    фамилияимя фамилияимяотчество піб 氏名 姓名 이름 성명 الاسمالكامل`,
-  name: 'name names naam nom nombre nome namn navn nimi jmeno nume ime имя імя ad adi 名前 名字 الاسم नाम nev',
-  given: `firstname firstnames givenname givennames forename forenames first given preferredname preferredfirstname
-    vorname vornamen rufname prenom prenoms nombres primernombre nomeproprio voornaam voornamen roepnaam fornamn
-    fornavn etunimi etunimet imie imiona prenume keresztnev utonev krestnijmeno 名`,
-  particle: 'tussenvoegsel tussenvoegsels voorvoegsel voorvoegsels infix nameprefix namenszusatz',
-  family: `lastname lastnames surname surnames familyname last family nachname familienname zuname nomdefamille
-    nomdusage apellido apellidos primerapellido cognome apelido apelidos sobrenome achternaam familienaam efternamn
-    etternavn efternavn sukunimi nazwisko prijmeni soyad soyadi vezeteknev prezime фамилия прізвище επωνυμο 姓 성`,
-};
-
-const headings = new Map(
-  Object.entries(words).flatMap(([heading, list]) =>
-    list.split(/\s+/).map((word) => [plain(word), heading as Heading] as const),
-  ),
-);
-
-/** Splits "StudentEmail" and "E-Mail (Uni)" into words. */
-const phrase = (cell: string): string =>
-  cell
-    .replaceAll(/(\p{Ll})(?=\p{Lu})/gu, '$1 ')
-    .replaceAll(/[^\p{L}]+/gu, ' ')
-    .trim()
-    .toLowerCase();
-
-/** Ismail, Maillard and Demailly are people, so "mail" counts only as a separate word. */
-const mail = /(^| )(e ?mails?|e ?mail ?(id|addr\p{L}*|adres\p{L}*)|mail ?(addr|adres)\p{L}*|adresse mail)( |$)/u;
-
-/** Classifies a heading. Returns null for any other kind of column. */
-export function headingOf(cell: string): Heading | null {
-  if (cell.length > 60) return null;
-  return headings.get(plain(cell)) ?? (mail.test(phrase(cell)) ? 'email' : null);
+export interface Heading {
+  /** Null for any other kind of column. */
+  kind: Kind | null;
+  /**
+   * `own` is "Student email", `plain` "Email", `spare` "Personal email" and `other` "Parent email". `unknown` has a
+   * word that could mean any of these.
+   */
+  whose: 'own' | 'plain' | 'spare' | 'other' | 'unknown';
 }
 
-/**
- * Headings that also occur as values: Ad, Adi, Nev and Mr Last are people, and many columns say "student" in every row.
- */
-const alsoValues = new Set(
-  `ad adi nev ime imie nimi nome first last given family mail student learner participant teilnehmer etudiant participante
-  alumno estudiante studente aluno`.split(/\s+/),
+const kinds = new Map(
+  Object.entries(kindWords).flatMap(([kind, list]) => [...wordSet(list)].map((word) => [word, kind as Kind] as const)),
 );
 
-/** Words that may accompany "e-mail" in a heading. "No e-mail" is a note about a person. */
-const besideMail =
-  /(^| )(your|the|students?|learner|school|university|uni|college|institution(al)?|official|work|primary|personal|private|contact|required)(?= |$)/g;
+const qualifiers = [ownWords, issuedWords, spareWords, otherWords];
+const unspacedMail =
+  /メールアドレス|メール|电子邮件地址|电子邮件|电子邮箱|邮箱|電子郵件(信箱)?|電子メール|이메일( ?주소)?/g;
 
-/**
- * Whether a cell can only be a heading. It must be certain: a person mistaken for a heading is silently not invited.
- */
+/** Splits "Elternmail", but not Ismail, who is a person. */
+const wordsOf = (cell: string): string[] =>
+  plainWords(cell.replaceAll(unspacedMail, ' email ')).flatMap((word) => {
+    const [, owner = ''] = /^(.+?)e?mail(?:address|adresse|adres)?$/.exec(word) ?? [];
+    return qualifiers.some((words) => words.has(owner)) ? [owner, 'email'] : word;
+  });
+
+/** A known phrase within a heading, and the words around it. */
+interface Phrase extends Heading {
+  text: string;
+}
+
+function phrasesIn(words: readonly string[]): Phrase[] {
+  return words.flatMap((_, start) =>
+    words.slice(start, start + 6).flatMap((_, more) => {
+      const text = words.slice(start, start + more + 1).join('');
+      const kind = kinds.get(text);
+      return kind === undefined ? [] : { text, kind, whose: whoseOf(words.toSpliced(start, more + 1), kind) };
+    }),
+  );
+}
+
+function whoseOf(around: readonly string[], kind: Kind | null): Heading['whose'] {
+  const issued = kind === 'email' || kind === 'login' || kind === 'id' || kind === 'anyId';
+  const numbered = (word: string) => kind === 'email' && /^\d$/.test(word);
+  const words = around.filter((word) => !fillerWords.has(word) && !numbered(word));
+  if (words.length === 0) return 'plain';
+  // "Course section" is the learner's, and "School name" is not.
+  const isOther = (word: string) => otherWords.has(word) || (kind === 'name' && issuedWords.has(word));
+  if (kind !== 'section' && words.some(isOther)) return 'other';
+  if (words.some((word) => spareWords.has(word))) return 'spare';
+  return words.every((word) => ownWords.has(word) || (issued && issuedWords.has(word))) ? 'own' : 'unknown';
+}
+
+export function headingOf(cell: string): Heading {
+  const words = cell.length > 200 ? [] : wordsOf(cell);
+  const explains = ({ whose }: Phrase) => whose === 'own' || whose === 'plain';
+  // "Last" alone is a name, but "Last access" is not.
+  const phrases = phrasesIn(words).filter(
+    (phrase) => explains(phrase) || !alsoValues.has(phrase.text) || phrase.text === 'mail',
+  );
+  const weight = (phrase: Phrase) =>
+    (phrase.kind === 'email' ? 1000 : 0) + (ownWords.has(phrase.text) ? 0 : 100) + phrase.text.length;
+  const [best] = phrases.toSorted((one, other) => weight(other) - weight(one));
+  if (best) return { kind: best.kind, whose: best.whose };
+  return { kind: null, whose: words.some((word) => otherWords.has(word)) ? 'other' : 'unknown' };
+}
+
+export const nameKinds: ReadonlySet<Kind | null> = new Set(['full', 'name', 'given', 'preferred', 'family'] as const);
+const personKinds = new Set<Kind | null>([...nameKinds, 'email', 'login', 'id', 'anyId']);
+
+/** Whether a cell can only be a heading. "No e-mail" is a note about a person, and so is "Active". */
 export function isHeading(cell: string): boolean {
-  const known = headings.has(plain(cell));
-  return known ? !alsoValues.has(plain(cell)) : mail.test(phrase(cell)) && isMail(phrase(cell));
+  if (holdsAddress(cell)) return false;
+  const { kind, whose } = headingOf(cell);
+  return personKinds.has(kind) && whose !== 'unknown' && !alsoValues.has(plainWords(cell).join(''));
 }
-
-const isMail = (words: string): boolean => words.replaceAll(besideMail, '').trim().replace(mail, '') === '';
 
 /** Whether a row consists only of two or more column headings. Such a row holds no person, at any position. */
 export function isAllHeadings(row: readonly string[]): boolean {
+  if (row.some(holdsAddress)) return false;
   const cells = row.flatMap((cell) => cell.split(/[;,|]/)).filter((cell) => cell.trim() !== '');
-  const kinds = new Set(cells.map(headingOf));
-  if (kinds.has(null) || kinds.size < 2) return false;
+  const headings = cells.map(headingOf);
+  const found = new Set(headings.map(({ kind }) => kind));
+  if (found.has(null) || found.size < 2 || headings.some(({ whose }) => whose === 'unknown')) return false;
   // Matches "First; Last", but not Ad, who is a student.
-  return cells.some(isHeading) || (kinds.has('given') && kinds.has('family'));
+  return cells.some(isHeading) || (found.has('given') && found.has('family'));
 }

@@ -4,7 +4,7 @@ import { readApart } from './read-apart.ts';
 it('reads a file in the chosen encoding, and a pasted text', async () => {
   const base64 = Buffer.from('Zo\xeb;zoe@example.test', 'latin1').toString('base64');
   const reads = await Promise.all([
-    readApart({ kind: 'file', base64, encoding: 'windows-1251' }),
+    readApart({ kind: 'file', base64 }, { encoding: 'windows-1251' }),
     readApart({ kind: 'text', text: 'Zoë <zoe@example.test>' }),
   ]);
   expect(reads).toMatchObject([
@@ -15,7 +15,7 @@ it('reads a file in the chosen encoding, and a pasted text', async () => {
 
 it('gives up on a list that takes too long, and still reads the next', async () => {
   const list = { kind: 'text', text: 'ada@example.test' } as const;
-  expect(await Promise.all([readApart(list, 1), readApart(list)])).toMatchObject([
+  expect(await Promise.all([readApart(list, {}, 1), readApart(list)])).toMatchObject([
     { kind: 'refused', message: expect.stringContaining('too complex') },
     { kind: 'read' },
   ]);

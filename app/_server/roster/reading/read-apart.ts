@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { runReader } from '../../../../records/file/run-reader.ts';
 import { refused } from '../../refusal.ts';
-import type { GivenList } from '../row.ts';
+import type { Choice, GivenList } from '../row.ts';
 import type { Read } from './read-roster.ts';
 
 const tooComplex = refused('This list is too complex to read. Keep only the names and emails, then try again.');
@@ -10,11 +10,11 @@ const tooComplex = refused('This list is too complex to read. Keep only the name
 /** Lists take turns, so that many at once cost no more than one core and one heap. */
 let previous: Promise<unknown> = Promise.resolve();
 
-export async function readApart(list: GivenList, timeLimitMs = 15_000): Promise<Read> {
+export async function readApart(list: GivenList, choice: Choice = {}, timeLimitMs = 15_000): Promise<Read> {
   // The child runs from source, also beside a built site.
   const reader = join(/* turbopackIgnore: true */ process.cwd(), 'app/_server/roster/reading/reader.ts');
   const limits = { timeLimitMs, heapLimitMiB: 512, outputLimitBytes: 64 * 2 ** 20 };
-  const turn = previous.then(() => runReader([reader], JSON.stringify(list), limits));
+  const turn = previous.then(() => runReader([reader], JSON.stringify({ list, choice }), limits));
   previous = turn.catch(() => undefined);
   const printed = await turn;
   return printed === null ? tooComplex : (JSON.parse(printed) as Read);

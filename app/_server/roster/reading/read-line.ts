@@ -1,7 +1,7 @@
 /** Reads people from a typed line, or from a list of addresses copied from a mail program. */
 import type { RosterRow } from '../row.ts';
 import { bareAddress, holdsAddress, maybeAddress, tidy, trimEnd } from './cells.ts';
-import { sayName } from './names.ts';
+import { isAffix, sayName } from './names.ts';
 import { splitLine } from './separate.ts';
 
 export type Entry = Pick<RosterRow, 'name' | 'email'>;
@@ -32,7 +32,7 @@ export function readLine(cells: readonly string[], separator: string): Entry[] {
       continue;
     }
     // "Hopper, Grace <grace@example.test>"
-    const family = name !== '' && /[,，、]/.test(mark) ? names.pop() : undefined;
+    const family = name !== '' && /[,，、]/.test(mark) ? takeFamily(names, name) : undefined;
     const halved = family !== undefined && family !== name;
     const whole = name === '' ? takeName(names, leads) : halved ? sayName(`${family}, ${name}`) : name;
     leave();
@@ -41,6 +41,10 @@ export function readLine(cells: readonly string[], separator: string): Entry[] {
   leave();
   return leads ? found.toReversed() : found;
 }
+
+/** Takes what stands before the last comma of a name. In "Moss, Pat, Dr." that is two parts. */
+const takeFamily = (names: string[], last: string): string | undefined =>
+  names.length > 1 && (isAffix(last) || isAffix(names.at(-1)!)) ? names.splice(-2).join(', ') : names.pop();
 
 /**
  * Takes the last name in the list, or all of them if they are single words: a given and a family name in separate

@@ -20,28 +20,28 @@ it.each([
   ['UTF-16, big end first', iconv.encode(german, 'utf-16be')],
   ['Windows-1252', iconv.encode(german, 'windows-1252')],
   ['a file of an old Mac', iconv.encode(german.replaceAll('\r\n', '\r'), 'windows-1252')],
-])('reads the same people from %s', (_, bytes) => {
-  expect(people(readFile(bytes))).toEqual(germans);
+])('reads the same people from %s', async (_, bytes) => {
+  expect(people(await readFile(bytes))).toEqual(germans);
 });
 
-it('reads the upper half of Windows-1252, in which other encodings have no letters', () => {
-  const read = readFile(iconv.encode('name,email\n“Žofie” Šœ€,zofie@example.test\n', 'windows-1252'));
+it('reads the upper half of Windows-1252, in which other encodings have no letters', async () => {
+  const read = await readFile(iconv.encode('name,email\n“Žofie” Šœ€,zofie@example.test\n', 'windows-1252'));
   expect(people(read)).toEqual(['2 “Žofie” Šœ€ <zofie@example.test>']);
 });
 
-it('says which encoding it assumed, and reads the file in another one when asked', () => {
+it('says which encoding it assumed, and reads the file in another one when asked', async () => {
   const bytes = iconv.encode('Nazwisko;Imię;E-mail\nŻółkiewska;Łucja;lucja@example.test\n', 'windows-1250');
-  expect(how(readFile(bytes))).toBe(
+  expect(how(await readFile(bytes))).toBe(
     '1 row, separated by semicolons. Headings in row 1. Read as Western European text.',
   );
   const polish: LegacyEncoding = 'windows-1250';
-  expect(people(readFile(bytes, polish))).toEqual(['2 Łucja Żółkiewska <lucja@example.test>']);
+  expect(people(await readFile(bytes, { encoding: polish }))).toEqual(['2 Łucja Żółkiewska <lucja@example.test>']);
 });
 
-it('stays with UTF-8 if a single byte is broken', () => {
+it('stays with UTF-8 if a single byte is broken', async () => {
   const text = Buffer.from('name,email\nZoë Ünal Çağrı Şöğüt Ñandú Ölmez,zoe@example.test\nIn#s,ines@example.test\n');
   text[text.indexOf('#')] = 0xea;
-  expect(people(readFile(text))).toEqual([
+  expect(people(await readFile(text))).toEqual([
     '2 Zoë Ünal Çağrı Şöğüt Ñandú Ölmez <zoe@example.test>',
     '3 In\ufffds <ines@example.test>',
   ]);
@@ -175,9 +175,7 @@ it.each([
   }
 });
 
-it('leaves out a title only above headings that it knows, and says so', () => {
-  const text = 'Distributed systems 8\nLecturer: turing@example.test\nName,E-mail\nAda Lovelace,ada@example.test';
-  expect(people(readText(text))).toContain('2 Lecturer <turing@example.test>');
+it('leaves out a title above the headings, and says so', () => {
   const read = readText('Distributed systems 8\nName,E-mail\nAda Lovelace,ada@example.test');
   expect(people(read)).toEqual([`3 ${ada}`]);
   expect(how(read)).toContain('Title and headings in rows 1 to 2.');
@@ -226,21 +224,26 @@ it('keeps an address without its @ in a list of addresses', () => {
 });
 
 it.each([
-  ['an Excel workbook', 'PK\u0003\u0004 xl/workbook.xml'],
+  ['a binary Excel workbook', 'PK\u0003\u0004 xl/workbook.bin'],
+  [
+    'a file with a password',
+    `\u00d0\u00cf\u0011\u00e0${Buffer.from('EncryptedPackage', 'utf16le').toString('latin1')}`,
+  ],
+  ['a spreadsheet in an XML format', '<?xml version="1.0"?><Workbook><Table>'],
   ['an OpenDocument spreadsheet', 'PK\u0003\u0004mimetypeapplication/vnd.oasis.opendocument.spreadsheet'],
   ['a Numbers spreadsheet', 'PK\u0003\u0004 Index/Document.iwa'],
   ['an old Excel workbook', '\u00d0\u00cf\u0011\u00e0\u00a1\u00b1'],
   ['a PDF', '%PDF-1.7'],
-  ['a web page', '<html><table>'],
-])('calls %s what it is', (what, content) => {
-  expect(how(readFile(Buffer.from(content, 'latin1')))).toContain(`This is ${what}`);
+  ['a web page', '<html><frameset><frame src="list_files/sheet001.htm">'],
+])('calls %s what it is', async (what, content) => {
+  expect(how(await readFile(Buffer.from(content, 'latin1')))).toContain(`This is ${what}`);
 });
 
-it('says what is missing or too much', () => {
+it('says what is missing or too much', async () => {
   expect(how(readText(' \n'))).toBe('The list is empty.');
   expect(how(readText('name,town\nAda,London'))).toContain('No email addresses found.');
   expect(how(readText('ada@example.test\n'.repeat(2001)))).toContain('A roster can have at most 2000.');
-  expect(how(readFile(new Uint8Array(1_000_001)))).toContain('larger than 1 MB');
+  expect(how(await readFile(new Uint8Array(1_000_001)))).toContain('larger than 1 MB');
 });
 
 it.each([',', ';;;', '\t\t', '"",""', '', ' , ', '2,,', ',,,0'])(

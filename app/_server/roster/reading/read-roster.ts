@@ -1,13 +1,18 @@
-/** Reads a roster from a file's bytes or from pasted text. Pure: the same bytes give the same people. */
+/** Reads a roster from a file's bytes or from pasted text. Pure: the same bytes and choice give the same people. */
+import { counted } from '../../../../contract/text/counted.ts';
 import { refused, type Refused } from '../../refusal.ts';
 import { fileBytesMax, fileTooLarge, legacyEncodings, rowsMax } from '../row.ts';
-import type { LegacyEncoding, Reading } from '../row.ts';
-import { isBlank } from './cells.ts';
+import type { Choice, Reading } from '../row.ts';
+import { asideByLabel } from './aside.ts';
+import { holdsAddress, isBlank } from './cells.ts';
 import { decode } from './decode.ts';
-import { foreignFile, notText } from './foreign-file.ts';
+import { foreignText, kindOfFile, pageWithoutTable } from './foreign-file.ts';
+import type { Grid, NamedGrid } from './grid.ts';
+import { headingOf } from './headings.ts';
+import { readMailHeader } from './mail-header.ts';
 import { pairLines } from './pair-lines.ts';
-import { readTable } from './read-table.ts';
-import type { TableRead } from './read-table.ts';
+import { readTable, type TableRead } from './read-table.ts';
+import { separate } from './separate.ts';
 
 export type Read = { kind: 'read'; reading: Reading } | Refused;
 
@@ -15,26 +20,36 @@ export type Read = { kind: 'read'; reading: Reading } | Refused;
 const bullet = /^ *(?:[-*•–—☐☑✓]|\[[ x]?\]|\d{1,4}[.)]) +(?=[^ ;,|\t])/gm;
 
 const atMost = `A roster can have at most ${rowsMax}.`;
-const tooMany = (rows: number) => `This list has ${rows} rows. ${atMost}`;
+const tooMany = (rows: number) => refused(`This list has ${rows} rows. ${atMost}`);
+const noAddresses = refused('No email addresses found. A roster needs one for each person.');
 
 /** A mail program puts everyone on one line, but nobody takes ten cells. */
 const isOverfull = (line: string): boolean => (line.match(/[^;,|\t]+/g)?.length ?? 0) > 10 * rowsMax;
 
-/** `encoding` is the user's choice for a file that is not Unicode and whose letters came out wrong. */
-export function readFile(bytes: Uint8Array, encoding?: LegacyEncoding): Read {
+/** Each list starts a process, so the libraries load only for the files that need them. */
+export async function readFile(bytes: Uint8Array, choice: Choice = {}): Promise<Read> {
   if (bytes.length > fileBytesMax) return refused(fileTooLarge);
-  const foreign = foreignFile(bytes);
-  if (foreign !== null) return refused(foreign);
-  const { text, guessed } = decode(bytes, encoding);
-  const binary = notText(text);
-  return binary === null ? readText(text, guessed) : refused(binary);
+  const file = kindOfFile(bytes);
+  if (file.kind === 'foreign') return refused(file.advice);
+  if (file.kind === 'workbook') {
+    const workbook = await (await import('./workbook.ts')).readWorkbook(bytes);
+    return workbook.kind === 'read' ? readSheets(workbook.grids, choice) : workbook;
+  }
+  const { text, guessed } = decode(bytes, choice.encoding);
+  const advice = foreignText(text);
+  if (advice !== null) return refused(advice);
+  const grids = /<(!doctype html|html|table)[\s>]/i.test(text)
+    ? (await import('./web-page.ts')).readWebPage(text)
+    : null;
+  if (grids?.length === 0) return refused(pageWithoutTable);
+  const read = grids === null ? readText(text, choice) : readSheets(grids, choice);
+  if (read.kind !== 'read' || guessed === null) return read;
+  const how = `${read.reading.how} Read as ${legacyEncodings[guessed]} text.`;
+  return { kind: 'read', reading: { ...read.reading, how, guessed } };
 }
 
-/**
- * Refuses a list that is empty, too long or has no email addresses. `guessed` is the encoding assumed for a file, if
- * any.
- */
-export function readText(given: string, guessed: LegacyEncoding | null = null): Read {
+/** Refuses a list that is empty, too long or has no email addresses. */
+export function readText(given: string, choice: Choice = {}): Read {
   const text = given
     .replaceAll(/\r\n?|[\u0085\u2028\u2029]/g, '\n')
     .replace(/^\ufeff/, '')
@@ -42,24 +57,49 @@ export function readText(given: string, guessed: LegacyEncoding | null = null): 
   const lines = text.split('\n').filter((line) => !isBlank(line));
   if (lines.length === 0) return refused('The list is empty.');
   // Multi-line cells cannot account for this many lines, so they need not be parsed.
-  if (lines.length > 5 * rowsMax) return refused(tooMany(lines.length));
+  if (lines.length > 5 * rowsMax) return tooMany(lines.length);
   if (lines.some(isOverfull)) return refused(`A line of this list has too many entries. ${atMost}`);
-  const table = readTable(pairLines(text));
-  const { rows } = table;
-  if (!rows.some(({ email }) => email.includes('@')))
-    return refused('No email addresses found. A roster needs one for each person.');
-  if (rows.length > rowsMax) return refused(tooMany(rows.length));
-  const how = [howSeparated(table), ...(guessed ? [`Read as ${legacyEncodings[guessed]} text.`] : [])];
-  return { kind: 'read', reading: { rows, how: how.join(' '), guessed } };
+  const rows = readMailHeader(text);
+  if (rows !== null) return finish({ rows, layout: null, regular: false, headings: null }, null);
+  const grid = separate(pairLines(text));
+  return finish(readTable(grid, choice), grid.separator);
+}
+
+/** Unless the instructor chose, takes the visible sheet with the most people that is not named after others. */
+function readSheets(all: readonly NamedGrid[], choice: Choice): Read {
+  const people = ({ rows }: Grid) => rows.filter((row) => row.some(holdsAddress)).length;
+  const grids = all.filter((grid) => people(grid) > 0);
+  const isAside = ({ name }: NamedGrid) =>
+    asideByLabel(name) !== null || (/^\S+$/.test(name) && headingOf(name).whose === 'other');
+  const weights = grids.map((grid) => people(grid) / (grid.hidden || isAside(grid) ? 1e6 : 1));
+  const taken = choice.sheet ?? weights.indexOf(Math.max(...weights));
+  const grid = grids[taken];
+  if (grid === undefined) return noAddresses;
+  if (grid.rows.length > 5 * rowsMax) return tooMany(grid.rows.length);
+  const read = finish(readTable(grid, choice), null);
+  if (read.kind !== 'read' || grids.length === 1) return read;
+  const names = grids.map((one) => `${one.name.slice(0, 80)} (${counted(people(one), 'row')})`);
+  return { kind: 'read', reading: { ...read.reading, sheets: { names, taken } } };
+}
+
+function finish(table: TableRead, separator: Grid['separator']): Read {
+  const { rows, layout } = table;
+  // If the table has addresses elsewhere, the instructor can still choose that column.
+  const hasAddresses =
+    rows.some(({ email }) => email.includes('@')) || layout?.columns.some(({ sample }) => holdsAddress(sample));
+  if (!hasAddresses) return noAddresses;
+  // Dropped students and a gradebook's extra rows do not count, within reason.
+  if (rows.filter(({ aside }) => !aside).length > rowsMax || rows.length > 2 * rowsMax) return tooMany(rows.length);
+  return { kind: 'read', reading: { rows, how: howRead(table, separator), guessed: null, layout, sheets: null } };
 }
 
 const separatorNames = { ';': 'semicolons', ',': 'commas', '\t': 'tabs', '|': 'bars' };
 
-function howSeparated({ rows: { length }, separator, headings }: TableRead): string {
+function howRead({ rows: { length }, regular, headings }: TableRead, separator: Grid['separator']): string {
   const people = length === 1 ? '1 person.' : `${length} people.`;
-  const rows = length === 1 ? '1 row' : `${length} rows`;
-  const read = separator === null ? people : `${rows}, separated by ${separatorNames[separator]}.`;
-  if (headings === null) return read;
-  const { row, titled } = headings;
-  return `${read} ${titled ? `Title and headings in rows 1 to ${row}.` : `Headings in row ${row}.`}`;
+  const rows = `${counted(length, 'row')}${separator ? `, separated by ${separatorNames[separator]}` : ''}.`;
+  const where =
+    headings &&
+    (headings.titled ? `Title and headings in rows 1 to ${headings.row}.` : `Headings in row ${headings.row}.`);
+  return [length === 0 ? null : regular ? rows : people, where].filter(Boolean).join(' ');
 }

@@ -1,61 +1,148 @@
 /**
- * Reads people from rows that a spreadsheet or a student system saved, or that someone typed. Nobody is dropped: each
- * row is either a person or headings.
+ * Reads people from rows that a spreadsheet or a student system saved, or that someone typed. Nobody is lost: each row
+ * is a person, a title or headings, or is set aside with a reason.
  */
-import type { RosterRow } from '../row.ts';
-import { holdsAddress, isAddress } from './cells.ts';
-import { findColumns, findHeadings } from './columns.ts';
+import { type Aside, type Choice, columnsMax, type Layout, type ReadRow } from '../row.ts';
+import { asideByLabel, asideByStatus, isSummary, isTestAccount } from './aside.ts';
+import { filledIn, holdsAddress, isAddress, maybeAddress } from './cells.ts';
+import { type Columns, findColumns } from './columns.ts';
+import type { Grid } from './grid.ts';
+import { findHeadings, titlesAt } from './heading-row.ts';
 import { headingOf } from './headings.ts';
-import { readRow } from './read-row.ts';
-import { separate } from './separate.ts';
-import type { Separator } from './separate.ts';
+import { type Entry, readRow } from './read-row.ts';
 
 export interface TableRead {
-  rows: RosterRow[];
-  /** Null if the lines have no common columns. Their people are then numbered in order. */
-  separator: Separator | null;
+  rows: ReadRow[];
+  /** Null if the lines have no common columns. */
+  layout: Layout | null;
+  /** Whether each row holds one person. If not, the people are numbered in order. */
+  regular: boolean;
   /** The heading row, counted from 1, and whether a title above it was also skipped. */
   headings: { row: number; titled: boolean } | null;
 }
 
+type Found = Entry & { aside?: Aside };
+const other = (reason: string): Aside => ({ kind: 'other', reason });
+const setAside = (entries: readonly Entry[], aside: Aside | null): Found[] =>
+  entries.map((entry) => (aside ? { ...entry, aside } : entry));
+
 /** Skips empty rows and repeated headings, but counts them in the row numbers. */
-export function readTable(text: string): TableRead {
-  const { rows: cells, numbers, separator } = separate(text);
-  const headingRows = findHeadings(cells);
-  const [top = -1] = headingRows;
-  const headings = columnsNamed(cells[top] ?? []);
-  const rows = closeGaps(cells, headings);
-  const columns = findColumns(rows, headings);
-  // Headings further down start another list, and a person without an address may appear above them.
-  const titles = Math.max(0, top < rows.findIndex((row) => row.some(holdsAddress)) ? top : 0);
-  const people = rows.map((row, index) =>
-    index < titles || headingRows.includes(index) ? [] : readRow(row, columns, separator),
-  );
-  const isRegular = (row: readonly string[]) =>
-    columns !== null && (columns.headed || !row.some(holdsAddress) || isAddress(row[columns.email] ?? ''));
-  const regular =
-    rows.some((row) => row.length > 1) && rows.every(isRegular) && people.every((found) => found.length <= 1);
+export function readTable({ rows: cells, numbers, separator }: Grid, choice: Choice): TableRead {
+  const { all, top, guessed } = findHeadings(cells);
+  const titles = titlesAt(cells, numbers, top);
+  const rows = separator === ',' ? closeGaps(cells, titles) : cells;
+  const mark = separator ?? '\t';
+  const places = placesOf(rows, all, top);
+  const body = rows.filter((_, index) => places[index] === 'body');
+  const columns = findColumns(body, titles, choice);
+  const headings = top === -1 ? null : { row: numbers[top]!, titled: places[0] === 'title' };
+  const layout = columns && layoutOf(body, titles, columns);
+  if (columns?.email === null) return { rows: [], layout, regular: true, headings };
+
+  const asideOf = columns && asideInBody(body, titles, columns);
+  const people = rows.map((row, index): Found[] => {
+    if (places[index] === 'body') {
+      const entries = readRow(row, columns, mark);
+      return setAside(entries, asideOf?.(row, entries[0]!) ?? null);
+    }
+    if (index === top && guessed) return setAside(readRow(row, columns, mark), other('Looks like headings'));
+    if (!row.some(holdsAddress)) return [];
+    const [entry] = readRow(row, null, mark).filter(({ email }) => email.includes('@'));
+    return setAside(entry ? [entry] : [], other(places[index] === 'title' ? 'Above the headings' : 'In another table'));
+  });
+  const fits = (row: readonly string[]) =>
+    typeof columns?.email === 'number' &&
+    (columns.certain || !row.some(holdsAddress) || isAddress(row[columns.email] ?? ''));
+  const regular = body.some((row) => row.length > 1) && body.every(fits) && people.every(({ length }) => length <= 1);
   const found = people.flatMap((entries, index) => entries.map((entry) => ({ row: numbers[index]!, ...entry })));
   return {
     rows: regular ? found : found.map((entry, index) => ({ ...entry, row: index + 1 })),
-    separator: regular ? separator : null,
-    headings: top === -1 ? null : { row: numbers[top]!, titled: titles > 0 },
+    layout: regular || columns?.certain ? layout : null,
+    regular,
+    headings,
   };
 }
 
-/** "Name, E-mail" names no columns if the lines below use a different separator. */
-const columnsNamed = (headings: string[]): string[] =>
-  headings.filter((cell) => cell !== '').length > 1 ? headings : [];
+/** Says which rows belong to the table under row `top`. */
+function placesOf(
+  rows: readonly string[][],
+  all: readonly number[],
+  top: number,
+): ('title' | 'headings' | 'body' | 'elsewhere')[] {
+  const meaning = (index: number) => JSON.stringify(rows[index]!.filter(Boolean).map(headingOf));
+  const [first = []] = rows;
+  // A list that begins with a person has no title, and its headings start a second list.
+  const isLabel = (cell: string) => cell.endsWith(':') || asideByLabel(cell) !== null;
+  const untitled =
+    first.some((cell, at) => isAddress(cell) && headingOf(rows[top]?.[at] ?? '').kind === 'email') &&
+    !first.some(isLabel) &&
+    first.length === rows[top]?.length &&
+    first.every(Boolean);
+  const isHeadings = new Set(all);
+  let place: 'title' | 'body' | 'elsewhere' = top === -1 || untitled ? 'body' : 'title';
+  return rows.map((row, index) => {
+    if (!isHeadings.has(index) || (place === 'title' && index < top)) return place;
+    const isLine = row.filter(Boolean).length < 2 || rows[top]!.filter(Boolean).length < 2;
+    place = isLine || meaning(index) === meaning(top) ? 'body' : 'elsewhere';
+    return 'headings';
+  });
+}
+
+/** Builds the test for the table's own rows. Call it with each in turn, because a label holds for the rows below it. */
+function asideInBody(body: readonly string[][], titles: readonly string[], columns: Columns) {
+  const byStatus = asideByStatus(body, columns);
+  const addressed = body.map((row) => row.some(holdsAddress));
+  const inner = new Set(body.slice(addressed.indexOf(true), addressed.lastIndexOf(true) + 1));
+  const headed = columns.headings.length > 0;
+  let label: Aside | null = null;
+  return (row: string[], { name, email, studentId }: Entry): Aside | null => {
+    const filled = row.filter(Boolean);
+    if (isTestAccount(name, email)) return other('Test account');
+    if (!row.some(holdsAddress) && !maybeAddress(email)) {
+      const own = filled.length === 1 ? asideByLabel(filled[0]!) : null;
+      if (own !== null || (filled.length === 1 && /\d|:$|students/i.test(filled[0]!))) label = own;
+      // Moodle's "Overall average" fills one half of the name, in any language.
+      const isHalf = columns.name.length > 1 && columns.name.filter((at) => row[at]).length === 1 && !inner.has(row);
+      const isNote = name === '' || /[\d:]/.test(name) || isHalf;
+      if (own !== null || (headed && !studentId && (isNote || isSummary(name)))) return other('Not a person');
+    }
+    // "Questions? Write to registrar@example.test"
+    const isLine = headed && filled.length === 1 && (row.length > 2 || titles.length > 2) && holdsAddress(filled[0]!);
+    if (isLine && !isAddress(filled[0]!) && !/^[^:]*>$/.test(filled[0]!)) return other('Not a row of the table');
+    return byStatus(row, titles) ?? label;
+  };
+}
+
+function layoutOf(
+  body: readonly string[][],
+  titles: readonly string[],
+  { name, email, studentId, section, rivals }: Columns,
+): Layout {
+  const people = body.filter((row) => row.some(holdsAddress));
+  const columns = Array.from({ length: columnsMax }, (_, at) => ({
+    at,
+    heading: (titles[at] ?? '').slice(0, 80),
+    sample: (filledIn(people, at).find((cell) => !rivals.includes(at) || holdsAddress(cell)) ?? '').slice(0, 80),
+  }));
+  const taken = { name, email, studentId, section };
+  const isTaken = (at: number) => Object.values(taken).flat().includes(at);
+  return { columns: columns.filter(({ at, sample }) => sample !== '' || isTaken(at)), taken, rivals };
+}
 
 /**
  * Without quotation marks, "Lovelace, Ada, ada@example.test" has one more cell than there are headings, so merge the
- * first cells.
+ * name's cells.
  */
-function closeGaps(rows: string[][], headings: readonly string[]): string[][] {
-  const email = headings.findIndex((cell) => headingOf(cell) === 'email');
+function closeGaps(rows: string[][], titles: readonly string[]): string[][] {
+  const kinds = titles.map((title) => headingOf(title).kind);
+  const email = kinds.indexOf('email');
+  const name = Math.max(
+    0,
+    kinds.slice(0, email).findIndex((kind) => kind === 'name' || kind === 'full'),
+  );
   return rows.map((row) => {
-    const more = row.length - headings.length;
+    const more = row.length - titles.length;
     const shifted = email > 0 && more > 0 && !isAddress(row[email] ?? '') && isAddress(row[email + more] ?? '');
-    return shifted ? [row.slice(0, more + 1).join(', '), ...row.slice(more + 1)] : row;
+    return shifted ? row.toSpliced(name, more + 1, row.slice(name, name + more + 1).join(', ')) : row;
   });
 }

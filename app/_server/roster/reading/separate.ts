@@ -1,21 +1,13 @@
 /** Splits text into rows and cells, and detects the separator. */
 import Papa from 'papaparse';
-import { isAddress, isBlank, tidy } from './cells.ts';
+import { isAddress, isBlank } from './cells.ts';
+import { type Grid, gridOf, type Separator } from './grid.ts';
 import { isHeading } from './headings.ts';
 
-export interface Cells {
-  /** The rows that are not blank. A spreadsheet may add a million that are. */
-  rows: string[][];
-  /** Each row's number in the file, from 1. */
-  numbers: number[];
-  separator: Separator;
-}
-
-export type Separator = ';' | ',' | '\t' | '|';
 const separators: readonly Separator[] = ['\t', ';', ',', '|'];
 
 /** `text` must use only LF line endings. Picks the separator that leaves the most addresses in cells of their own. */
-export function separate(text: string): Cells {
+export function separate(text: string): Grid {
   // Excel's separator line, which Excel neither shows nor counts.
   const [line, told] = /^sep=(.)\n/i.exec(text) ?? ['', ''];
   const rest = text.slice(line.length);
@@ -24,20 +16,13 @@ export function separate(text: string): Cells {
   return tries.reduce((best, next) => (standing(next.rows) > standing(best.rows) ? next : best));
 }
 
-function parse(text: string, separator: Separator): Cells {
+function parse(text: string, separator: Separator): Grid {
   const { data, errors } = Papa.parse<string[]>(text, { delimiter: separator, newline: '\n' });
   // A lone quotation mark would swallow the following rows, and a mail program's `"Hopper, Grace" <grace@…>` is not
   // CSV.
   const broken = errors.some(({ type }) => type === 'Quotes');
   const split = (line: string) => (isBlank(line) ? [] : splitLine(line, separator).map(({ cell }) => cell));
-  const cells: Cells = { rows: [], numbers: [], separator };
-  for (const [index, raw] of (broken ? text.split('\n').map(split) : data).entries()) {
-    const row = raw.map((cell) => (cell === '' ? '' : tidy(cell)));
-    if (row.every(isBlank)) continue;
-    cells.rows.push(row);
-    cells.numbers.push(index + 1);
-  }
-  return cells;
+  return gridOf(broken ? text.split('\n').map(split) : data, separator);
 }
 
 /**

@@ -1,21 +1,25 @@
 'use client';
 /** Asks before changing an invitation, because its link may already have been sent. */
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { visibleText } from '../../../../../../content/words/visible-text.ts';
-import { fieldLengthMax, type FormState } from '../../../../../../contract/form-state.ts';
+import type { FormState } from '../../../../../../contract/form-state.ts';
 import {
   correctInvitationByForm,
+  matchLearnerByForm,
   removeInvitationByForm,
   replaceLinkByForm,
 } from '../../../../../_server/roster/actions.ts';
 import type { Person } from '../../../../../_server/roster/person.ts';
 import { Question } from '../../../../../_ui/ask-first.tsx';
+import { CorrectFields, MatchField } from './person-fields.tsx';
 
-export type LinkChange = 'correct' | 'replace' | 'remove';
+export type LinkChange = 'correct' | 'match' | 'replace' | 'remove';
 
 interface ChangeLinkProps {
   change: LinkChange;
   person: Person;
+  /** The members who are on no row of the roster. */
+  unmatched: readonly Person[];
   onClose: () => void;
   onDone: (message: string) => void;
 }
@@ -27,10 +31,10 @@ interface Asked {
   children: ReactNode;
 }
 
-export function ChangeLink({ change, person, onClose, onDone }: ChangeLinkProps) {
+export function ChangeLink({ change, person, unmatched, onClose, onDone }: ChangeLinkProps) {
   return (
     <Question
-      {...ask(change, person)}
+      {...ask(change, person, unmatched)}
       no="Cancel"
       fields={{ invitation: person.invitation! }}
       {...{ onClose, onDone }}
@@ -38,15 +42,22 @@ export function ChangeLink({ change, person, onClose, onDone }: ChangeLinkProps)
   );
 }
 
-function ask(change: LinkChange, person: Person): Asked {
+function ask(change: LinkChange, person: Person, unmatched: readonly Person[]): Asked {
   const name = <bdi>{visibleText(person.name)}</bdi>;
   switch (change) {
     case 'correct':
       return {
-        question: 'Edit name or email',
+        question: 'Edit details',
         yes: 'Save',
         action: correctInvitationByForm,
         children: <CorrectFields person={person} />,
+      };
+    case 'match':
+      return {
+        question: <>Has {name} joined with another email?</>,
+        yes: 'Match',
+        action: matchLearnerByForm,
+        children: <MatchField person={person} unmatched={unmatched} />,
       };
     case 'replace':
       return person.code === null
@@ -78,42 +89,4 @@ function ask(change: LinkChange, person: Person): Asked {
         children: <p>Their link will stop working immediately. You can invite them again at any time.</p>,
       };
   }
-}
-
-function CorrectFields({ person }: { person: Person }) {
-  const [name, setName] = useState(person.name);
-  const [email, setEmail] = useState(person.email);
-  return (
-    <>
-      <p>The link stays the same.</p>
-      <label>
-        <span className="field-label">Name</span>
-        <input
-          className="input"
-          name="name"
-          required
-          maxLength={fieldLengthMax}
-          autoComplete="off"
-          value={name}
-          onChange={({ target }) => setName(target.value)}
-        />
-      </label>
-      <label>
-        <span className="field-label">Email</span>
-        <input
-          data-first-focus
-          className="input"
-          name="email"
-          inputMode="email"
-          autoCapitalize="none"
-          spellCheck={false}
-          required
-          maxLength={fieldLengthMax}
-          autoComplete="off"
-          value={email}
-          onChange={({ target }) => setEmail(target.value)}
-        />
-      </label>
-    </>
-  );
 }

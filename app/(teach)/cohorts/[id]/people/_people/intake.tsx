@@ -45,7 +45,7 @@ export function Intake({ typed, busy, refusal, onType, onGiven }: IntakeProps) {
       />
       <p id={`${id}-note`} role="status" className={refusal ? 'mt-1 text-13 text-shu' : 'hint'}>
         {refusal ??
-          'Paste from a spreadsheet or an email, or drop a CSV file here. You’ll see a preview before anyone is invited.'}
+          'Paste from a spreadsheet or an email, or drop an Excel or CSV file here. You’ll see a preview before anyone is invited.'}
       </p>
       <p className="mt-3 flex flex-wrap gap-2">
         <Button
@@ -56,12 +56,12 @@ export function Intake({ typed, busy, refusal, onType, onGiven }: IntakeProps) {
           {busy ? 'Reading' : 'Preview list'}
         </Button>
         <Button onClick={() => file.current?.click()} aria-disabled={busy}>
-          <Upload {...icon} /> Choose CSV file
+          <Upload {...icon} /> Choose file
         </Button>
         <input
           ref={file}
           type="file"
-          aria-label="CSV file"
+          aria-label="Roster file"
           className="hidden"
           onChange={({ target }) => {
             const [chosen] = target.files ?? [];

@@ -13,22 +13,36 @@ import { linkOf } from './link-lines.ts';
 
 interface LinkRowProps {
   person: Person;
+  /** Whether the cohort has a roster, and whether any member is on none of its rows. */
+  roster: { exists: boolean; unmatched: boolean };
   onAsk: (change: LinkChange) => void;
 }
 
-export function LinkRow({ person, onAsk }: LinkRowProps) {
-  const { invitation, name, email, place, listed, code } = person;
+export function LinkRow({ person, roster, onAsk }: LinkRowProps) {
+  const { invitation, name, email, place, listed, code, studentId, section } = person;
   const shownName = visibleText(name);
-  const open = invitation !== null && (place === 'invited' || place === 'left' || joinedByAnother(person));
+  const open = place === 'invited' || place === 'left' || joinedByAnother(person);
+  const remark = !listed ? 'not on the latest list' : invitation === null && roster.exists ? 'not on the roster' : null;
   return (
     <tr>
-      <th scope="row" className="truncate font-medium!">
+      <th scope="row" className="truncate py-1! font-medium!">
         <bdi>{shownName}</bdi>
-        {!listed && <span className="tag ml-2 max-wide:hidden">not on the latest list</span>}
+        {(studentId ?? section) !== null && (
+          <span className="block truncate text-12 font-normal text-ink-3">
+            {studentId !== null && <Detail label="Student id" value={studentId} />}
+            {studentId !== null && section !== null && ' · '}
+            {section !== null && <Detail label="Section" value={section} />}
+          </span>
+        )}
+        {remark && (
+          <span className="block max-wide:hidden">
+            <span className="tag">{remark}</span>
+          </span>
+        )}
         <span className="block truncate font-normal text-ink-2 wide:hidden">
           <bdi>{visibleText(email)}</bdi>
           <JoinedAs person={person} />
-          {!listed && <span className="block text-ink-3">not on the latest list</span>}
+          {remark && <span className="block text-ink-3">{remark}</span>}
           {code === null && (
             <span className="block">
               <Place person={person} />
@@ -60,17 +74,26 @@ export function LinkRow({ person, onAsk }: LinkRowProps) {
               Copy
             </CopyButton>
           )}
-          {open && (
+          {invitation !== null && (
             <Disclosure label={`More actions for ${shownName}`} button={<Ellipsis {...icon} />}>
               <button type="button" className={panelItem} onClick={() => onAsk('correct')}>
-                Edit name or email
+                Edit details
               </button>
-              <button type="button" className={panelItem} onClick={() => onAsk('replace')}>
-                {code === null ? 'Invite again' : 'Replace link'}
-              </button>
-              <button type="button" className={panelItem} onClick={() => onAsk('remove')}>
-                Remove invitation
-              </button>
+              {place === 'invited' && roster.unmatched && (
+                <button type="button" className={panelItem} onClick={() => onAsk('match')}>
+                  Match to a learner
+                </button>
+              )}
+              {open && (
+                <>
+                  <button type="button" className={panelItem} onClick={() => onAsk('replace')}>
+                    {code === null ? 'Invite again' : 'Replace link'}
+                  </button>
+                  <button type="button" className={panelItem} onClick={() => onAsk('remove')}>
+                    Remove invitation
+                  </button>
+                </>
+              )}
             </Disclosure>
           )}
         </span>
@@ -83,6 +106,15 @@ export function LinkRow({ person, onAsk }: LinkRowProps) {
  * They joined with another email than the invited one. It may be their own, or a classmate may have used their link.
  */
 const joinedByAnother = ({ account, email }: Person): boolean => account !== null && account.email !== email;
+
+function Detail({ label, value }: { label: string; value: string }) {
+  return (
+    <span title={`${label} ${visibleText(value)}`}>
+      <span className="sr-only">{label} </span>
+      <bdi>{visibleText(value)}</bdi>
+    </span>
+  );
+}
 
 function JoinedAs({ person }: { person: Person }) {
   if (!joinedByAnother(person)) return null;

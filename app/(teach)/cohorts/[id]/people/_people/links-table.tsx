@@ -3,7 +3,7 @@
 import { Download } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { plainName } from '../../../../../_server/roster/compare.ts';
-import { awaited } from '../../../../../_server/roster/person.ts';
+import { awaited, isUnmatched } from '../../../../../_server/roster/person.ts';
 import type { Person } from '../../../../../_server/roster/person.ts';
 import { Button, buttonClass } from '../../../../../_ui/button.tsx';
 import { smallIcon } from '../../../../../_ui/icon.ts';
@@ -24,7 +24,11 @@ export function LinksTable({ cohort, people: json }: { cohort: string; people: s
   const waiting = people.filter(awaited);
   const ordered = [...waiting, ...people.filter((person) => !awaited(person))];
   const [find, setFind] = useState('');
-  const found = ordered.filter(({ name, email }) => plainName(`${name} ${email}`).includes(plainName(find)));
+  const found = ordered.filter(({ name, email, studentId, section }) =>
+    plainName([name, email, studentId, section].join(' ')).includes(plainName(find)),
+  );
+  const unmatched = people.filter(isUnmatched);
+  const roster = { exists: unmatched.length < people.length, unmatched: unmatched.length > 0 };
   const [all, setAll] = useState(false);
   const shown = all ? found : found.slice(0, shownAtFirst);
   const [outcome, setOutcome] = useState<{ message: string } | null>(null);
@@ -82,13 +86,21 @@ export function LinksTable({ cohort, people: json }: { cohort: string; people: s
             <LinkRow
               key={person.invitation ?? person.account!.id}
               person={person}
+              roster={roster}
               onAsk={(change) => setAsked({ change, person })}
             />
           ))}
         </tbody>
       </table>
-      {asked && <ChangeLink {...asked} onClose={() => setAsked(null)} onDone={(message) => setOutcome({ message })} />}
-      {found.length === 0 && <p className="py-3 text-13 text-ink-2">No invitations match that name or email.</p>}
+      {asked && (
+        <ChangeLink
+          {...asked}
+          unmatched={unmatched}
+          onClose={() => setAsked(null)}
+          onDone={(message) => setOutcome({ message })}
+        />
+      )}
+      {found.length === 0 && <p className="py-3 text-13 text-ink-2">No one matches that.</p>}
       {found.length > shown.length && (
         <Button look="ghost" className="mt-2 -ml-3" onClick={() => setAll(true)}>
           Show {found.length - shown.length} more

@@ -1,103 +1,93 @@
 'use client';
-/** Rows that cannot be imported yet, each with its number, the reason and fields to fix it. */
+/** Rows that cannot be imported yet or that the instructor is editing, each with its number, fields and verdict. */
+import { visibleText } from '../../../../../../content/words/visible-text.ts';
 import { nameFromAddress } from '../../../../../_server/roster/name-from-address.ts';
-import type { Problem } from '../../../../../_server/roster/problems.ts';
 import { Button } from '../../../../../_ui/button.tsx';
 import { Held } from '../../../../../_ui/status.tsx';
-import type { MendRow } from './sheet.ts';
+import { type Detail, detailLabels, useShown } from './row-table.tsx';
+import type { Edit, Line } from './sheet.ts';
 
-interface MendListProps {
-  rows: readonly MendRow[];
-  /** Each row's problem, or null. */
-  problems: readonly (Problem | null)[];
-  onChange: (rows: MendRow[]) => void;
+interface MendActions {
+  details: readonly Detail[];
+  onType: (row: number, edit: Edit) => void;
+  onSkip: (lines: readonly Line[], skip: boolean) => void;
 }
 
-export function MendList({ rows, problems, onChange }: MendListProps) {
-  const bad = problems.filter((problem) => problem !== null).length;
-  const change = (at: number, next: Partial<MendRow>) =>
-    onChange(rows.map((row, index) => (index === at ? { ...row, ...next } : row)));
+/** `wanted` is the number of a row that must be shown, however long the list is. */
+export function MendList({
+  lines,
+  wanted,
+  ...actions
+}: MendActions & { lines: readonly Line[]; wanted: number | null }) {
+  const [first, more] = useShown(lines, 30);
+  const shown = [...first, ...lines.slice(first.length).filter(({ row }) => row.row === wanted)];
+  const bad = lines.filter(({ fate }) => fate.kind === 'problem');
   return (
-    <>
+    <div className="mb-6">
       <ul aria-label="Rows to fix" className="border-b border-line">
-        {rows.map((row, index) => (
-          <MendLine
-            key={row.row}
-            row={row}
-            problem={problems[index] ?? null}
-            onChange={(next) => change(index, next)}
-          />
+        {shown.map((line) => (
+          <MendLine key={line.row.row} line={line} {...actions} />
         ))}
       </ul>
-      {bad > 3 && (
-        <p className="mt-2">
-          <Button
-            onClick={() => onChange(rows.map((row, index) => (problems[index] ? { ...row, leftOut: true } : row)))}
-          >
-            Skip all {bad}
+      <p className="flex gap-2">
+        {more}
+        {bad.length > 3 && (
+          <Button className="mt-2" onClick={() => actions.onSkip(bad, true)}>
+            Skip all {bad.length}
           </Button>
-        </p>
-      )}
-    </>
+        )}
+      </p>
+    </div>
   );
 }
 
-interface MendLineProps {
-  row: MendRow;
-  problem: Problem | null;
-  onChange: (next: Partial<MendRow>) => void;
-}
-
-function MendLine({ row: { row, name, email, leftOut }, problem, onChange }: MendLineProps) {
-  const note = `row-${row}-note`;
-  const field = (which: Problem['field']) => ({
-    className: 'input min-h-9! text-13! max-wide:col-span-2 max-wide:col-start-2 max-wide:min-h-11! max-wide:text-16!',
-    disabled: leftOut,
+function MendLine({ line, details, onType, onSkip }: MendActions & { line: Line }) {
+  const { row, fate } = line;
+  const skipped = fate.kind === 'skipped';
+  const toggle = skipped ? 'Include' : 'Skip';
+  const note = `row-${row.row}-note`;
+  const field = (which: keyof Edit, label: string, width: string) => ({
+    className: `input min-h-9! min-w-0 text-13! max-wide:min-h-11! max-wide:text-16! ${width}`,
+    value: row[which] ?? '',
+    onChange: ({ target }: { target: HTMLInputElement }) => onType(row.row, { [which]: target.value }),
+    placeholder: label,
+    maxLength: 1000,
     spellCheck: false,
     autoComplete: 'off',
-    'aria-invalid': problem?.field === which || undefined,
+    'aria-label': `${label} in row ${row.row}`,
+    'aria-invalid': (fate.kind === 'problem' && fate.problem.field === which) || undefined,
     'aria-describedby': note,
   });
   return (
     <li
-      data-row={row}
-      className="grid grid-cols-[2.5rem_minmax(0,1fr)_minmax(0,1.4fr)_minmax(0,1fr)_6rem] items-center gap-3 border-t border-line py-2 max-wide:grid-cols-[1.5rem_minmax(0,1fr)_auto] max-wide:gap-2"
+      data-row={row.row}
+      className="grid grid-cols-[1.75rem_minmax(0,1fr)_11rem_4.5rem] items-center gap-x-3 gap-y-2 border-t border-line py-2 max-wide:grid-cols-[1.5rem_minmax(0,1fr)_auto]"
     >
       <span className="num text-13 text-ink-3">
         <span className="sr-only">Row </span>
-        {row}
+        {row.row}
       </span>
-      <input
-        {...field('name')}
-        aria-label={`Name in row ${row}`}
-        placeholder={email.includes('@') ? nameFromAddress(email) : 'Name'}
-        value={name}
-        onChange={({ target }) => onChange({ name: target.value })}
-      />
-      <input
-        {...field('email')}
-        aria-label={`Email in row ${row}`}
-        type="text"
-        inputMode="email"
-        autoCapitalize="none"
-        value={email}
-        onChange={({ target }) => onChange({ email: target.value })}
-      />
-      <span id={note} className="text-13 max-wide:col-start-2">
-        {leftOut ? (
-          <span className="text-ink-3">Skipped</span>
-        ) : problem ? (
-          <span className="text-shu">{problem.message}</span>
+      <span className="flex gap-2 max-wide:col-span-2 max-wide:flex-wrap">
+        <input
+          {...field('name', 'Name', 'wide:flex-5')}
+          {...(row.email.includes('@') && { placeholder: nameFromAddress(row.email) })}
+        />
+        <input {...field('email', 'Email', 'wide:flex-7')} inputMode="email" autoCapitalize="none" />
+        {details.map((detail) => (
+          <input key={detail} {...field(detail, detailLabels[detail], 'flex-3')} />
+        ))}
+      </span>
+      <span id={note} className="text-13 wrap-anywhere max-wide:col-start-2">
+        {skipped ? (
+          <bdi className="text-ink-3">{row.aside ? `Set aside: ${visibleText(row.aside.reason)}` : 'Skipped'}</bdi>
+        ) : fate.kind === 'problem' ? (
+          <span className="text-shu">{fate.problem.message}</span>
         ) : (
           <Held small>Ready</Held>
         )}
       </span>
-      <Button
-        look="ghost"
-        aria-label={`${leftOut ? 'Include' : 'Skip'} row ${row}`}
-        onClick={() => onChange({ leftOut: !leftOut })}
-      >
-        {leftOut ? 'Include' : 'Skip'}
+      <Button look="ghost" aria-label={`${toggle} row ${row.row}`} onClick={() => onSkip([line], !skipped)}>
+        {toggle}
       </Button>
     </li>
   );

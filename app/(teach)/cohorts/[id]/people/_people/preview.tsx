@@ -1,52 +1,86 @@
 'use client';
-/** Previews a roster before anyone is invited: what to fix, who is new, and who is missing. */
-import { ChevronDown, FileText } from 'lucide-react';
-import { type KeyboardEvent, useLayoutEffect, useRef } from 'react';
+/** Previews a roster before anyone is invited: which columns were read, what to fix, who is new, and who is missing. */
+import { FileText } from 'lucide-react';
+import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
 import { visibleText } from '../../../../../../content/words/visible-text.ts';
-import { legacyEncodings } from '../../../../../_server/roster/row.ts';
-import type { LegacyEncoding } from '../../../../../_server/roster/row.ts';
+import { counted } from '../../../../../../contract/text/counted.ts';
+import type { Choice } from '../../../../../_server/roster/row.ts';
 import { Button } from '../../../../../_ui/button.tsx';
-import { icon, smallIcon } from '../../../../../_ui/icon.ts';
+import { icon } from '../../../../../_ui/icon.ts';
 import { isShortcut } from '../../../../../_ui/shell/shortcut.ts';
-import { MendList } from './mend-list.tsx';
+import { AddressQuestion, ColumnChoice } from './column-choice.tsx';
 import { MissingPeople } from './missing-people.tsx';
-import { MovedPeople } from './moved-people.tsx';
-import { ReadyTable } from './ready-table.tsx';
+import { PreviewRows } from './preview-rows.tsx';
 import type { Review, Sheet } from './sheet.ts';
 
 interface PreviewProps {
   sheet: Sheet;
   review: Review;
-  busy: boolean;
+  /** The choice under which the list is being read again, if any. */
+  pending: Choice | null;
+  importing: boolean;
   refusal: string | null;
   onChange: (sheet: Sheet) => void;
-  /** Null if the file is no longer available, as after a reload. */
-  onEncoding: ((encoding: LegacyEncoding) => void) | null;
+  onChoose: (choice: Choice) => void;
   onImport: () => void;
   onClose: () => void;
 }
 
-const people = (count: number) => (count === 1 ? '1 person' : `${count} people`);
-
-export function Preview({ sheet, review, busy, refusal, onChange, onEncoding, onImport, onClose }: PreviewProps) {
-  const { problems, bad, rows, states, moved, missing, whole } = review;
+export function Preview({
+  sheet,
+  review,
+  pending,
+  importing,
+  refusal,
+  onChange,
+  onChoose,
+  onImport,
+  onClose,
+}: PreviewProps) {
+  const { reading } = sheet;
+  const { mend, aside, bad, rows, dropped, missing, whole } = review;
+  const asks = reading.layout?.taken.email === null;
   const box = useRef<HTMLElement>(null);
-  const begin = () => box.current?.querySelector<HTMLElement>('[aria-invalid=true], [data-import]')?.focus();
+  const focus = (...selectors: string[]) =>
+    selectors
+      .map((selector) => box.current?.querySelector<HTMLElement>(selector))
+      .find(Boolean)
+      ?.focus();
+  // An object, so that asking for the same row again moves the focus again.
+  const [wanted, setWanted] = useState<{ row: number } | null>(null);
   // Runs before paint, so that Ctrl+Enter works as soon as the preview shows.
-  useLayoutEffect(begin, []);
+  useLayoutEffect(() => focus('[role=group]', '[aria-invalid=true]', '[data-import]'), [asks]);
+  useLayoutEffect(() => {
+    if (wanted) focus(`[data-row="${wanted.row}"] [aria-invalid=true]`, `[data-row="${wanted.row}"] input`);
+  }, [wanted]);
+
+  const blocked = importing || pending !== null || bad > 0 || rows.length + dropped.length === 0;
   const send = () => {
-    if (bad > 0) begin();
-    else if (!busy && rows.length > 0) onImport();
+    const first = mend.find(({ fate }) => fate.kind === 'problem');
+    if (first) setWanted({ row: first.row.row });
+    else if (asks) focus('[role=group]');
+    else if (!blocked) onImport();
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (isShortcut(event.nativeEvent, 'Ctrl+Enter')) send();
   };
+  const setAside = aside.filter(({ fate }) => fate.kind === 'skipped').length;
+  const next = asks
+    ? 'Choose the email column first.'
+    : bad > 0
+      ? `Fix or skip ${counted(bad, 'row')} first.`
+      : 'Each new person gets a link for you to send them.';
+  const verb =
+    rows.length === 0 && dropped.length > 0 ? 'Update the list' : `Import ${counted(rows.length, 'person', 'people')}`;
+  const choosing = { choice: pending ?? sheet.choice, onChoose };
   return (
     <section ref={box} className="max-w-[64rem]" aria-labelledby="preview" onKeyDown={onKeyDown}>
       <div className="side-head">
         <h2 id="preview">Preview</h2>
         <span role="status" className="text-12 text-ink-3">
-          {rows.length} ready{bad > 0 && `, ${bad === 1 ? '1 row' : `${bad} rows`} to fix`}
+          {pending
+            ? 'Reading'
+            : `${rows.length} ready${bad > 0 ? `, ${counted(bad, 'row')} to fix` : ''}${setAside > 0 ? `, ${setAside} set aside` : ''}`}
         </span>
       </div>
       <div className="my-3 text-13 text-ink-2">
@@ -59,67 +93,31 @@ export function Preview({ sheet, review, busy, refusal, onChange, onEncoding, on
             Start over
           </Button>
         </p>
-        <p>{sheet.how}</p>
-        {sheet.guessed && onEncoding && <EncodingChoice chosen={sheet.guessed} onChoose={onEncoding} />}
+        <p>{reading.how}</p>
       </div>
-      {sheet.mend.length > 0 && (
-        <MendList rows={sheet.mend} problems={problems} onChange={(mend) => onChange({ ...sheet, mend })} />
-      )}
-      {moved.length > 0 && (
-        <MovedPeople
-          moved={moved}
-          namesakes={sheet.namesakes}
-          onChange={(namesakes) => onChange({ ...sheet, namesakes })}
-        />
-      )}
-      {states.length > 0 && <ReadyTable states={states} />}
-      {missing.length > 0 && (
-        <MissingPeople missing={missing} whole={whole} onChoose={(chosen) => onChange({ ...sheet, whole: chosen })} />
+      <ColumnChoice reading={reading} {...choosing} />
+      {asks && <AddressQuestion layout={reading.layout!} {...choosing} />}
+      <PreviewRows
+        sheet={sheet}
+        review={review}
+        wanted={wanted?.row ?? null}
+        onWant={(row) => setWanted({ row })}
+        onChange={onChange}
+      />
+      {!asks && (
+        <MissingPeople {...{ dropped, missing, whole }} onChoose={(chosen) => onChange({ ...sheet, whole: chosen })} />
       )}
       <footer className="mt-6 flex flex-wrap items-center gap-3 border-t border-line-strong pt-3">
         <p role="status" className={`flex-1 ${refusal ? 'text-shu' : 'text-ink-2'}`}>
-          {refusal ??
-            (bad > 0
-              ? `Fix or skip ${bad === 1 ? '1 row' : `${bad} rows`} first.`
-              : 'Each new person gets a link for you to send them.')}
+          {refusal ?? next}
         </p>
-        <Button
-          look="primary"
-          size="big"
-          data-import
-          aria-disabled={busy || bad > 0 || rows.length === 0}
-          onClick={send}
-        >
-          {busy ? 'Importing' : `Import ${people(rows.length)}`}{' '}
+        <Button look="primary" size="big" data-import aria-disabled={blocked} onClick={send}>
+          {importing ? 'Importing' : verb}{' '}
           <kbd className="max-wide:hidden" translate="no">
             Ctrl ↵
           </kbd>
         </Button>
       </footer>
     </section>
-  );
-}
-
-function EncodingChoice({
-  chosen,
-  onChoose,
-}: {
-  chosen: LegacyEncoding;
-  onChoose: (encoding: LegacyEncoding) => void;
-}) {
-  return (
-    <label className="mt-2 flex flex-wrap items-center gap-2">
-      Characters look wrong? Read the file as
-      <span className="select">
-        <select value={chosen} onChange={({ target }) => onChoose(target.value as LegacyEncoding)}>
-          {Object.entries(legacyEncodings).map(([encoding, name]) => (
-            <option key={encoding} value={encoding}>
-              {name}
-            </option>
-          ))}
-        </select>
-        <ChevronDown {...smallIcon} />
-      </span>
-    </label>
   );
 }

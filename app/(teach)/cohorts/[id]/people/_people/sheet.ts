@@ -1,73 +1,119 @@
-/** A roster being imported: the rows that are ready, those to fix first, and what the import will do. */
-import { compareRoster, stateOf } from '../../../../../_server/roster/compare.ts';
+/** A roster being imported: what was read, what the instructor changed, and what the import will do. */
+import { byAddress, compareRoster, mayDrop, stateOf } from '../../../../../_server/roster/compare.ts';
 import type { RowState } from '../../../../../_server/roster/compare.ts';
 import type { Person } from '../../../../../_server/roster/person.ts';
 import { findProblems } from '../../../../../_server/roster/problems.ts';
 import type { Problem } from '../../../../../_server/roster/problems.ts';
-import type { Reading, RosterRow } from '../../../../../_server/roster/row.ts';
+import type { Choice, Reading, ReadRow, RosterRow } from '../../../../../_server/roster/row.ts';
 
-export interface Sheet extends Omit<Reading, 'rows'> {
+export type Edit = Partial<Record<Problem['field'], string>>;
+
+export interface Sheet {
   /** The file's name, or null for pasted text. */
   file: string | null;
-  ready: RosterRow[];
-  /** Rows that had a problem. They stay here once fixed, because removing a row during typing would lose the focus. */
-  mend: MendRow[];
+  reading: Reading;
+  choice: Choice;
+  /** The fields typed over, by row number. Such a row keeps its inputs, because removing them would lose the focus. */
+  edits: Readonly<Record<number, Edit>>;
+  /** The instructor's own decisions, by row number. Without one, a row is skipped if it was set aside. */
+  skipped: Readonly<Record<number, boolean>>;
   /** Whether the list is the whole cohort. Null until the user says. */
   whole: boolean | null;
   /** Numbers of the rows that are a different person from the known one of the same name. */
   namesakes: readonly number[];
 }
 
-export interface MendRow extends RosterRow {
-  leftOut: boolean;
+/** `before` is the same list under other columns. Its edits stay, as long as their row numbers mean the same. */
+export function openSheet(file: string | null, reading: Reading, choice: Choice = {}, before?: Sheet): Sheet {
+  const numbers = ({ rows, sheets }: Reading) => `${sheets?.taken} ${rows.map(({ row }) => row).join()}`;
+  if (before && numbers(before.reading) === numbers(reading)) return { ...before, reading, choice };
+  return { file, reading, choice, edits: {}, skipped: {}, whole: null, namesakes: [] };
 }
 
-const instructorsOf = (people: readonly Person[]): Set<string> =>
-  new Set(people.flatMap(({ place, account }) => (place === 'instructor' && account ? [account.email] : [])));
+export const withEdit = (sheet: Sheet, row: number, edit: Edit): Sheet => ({
+  ...sheet,
+  edits: { ...sheet.edits, [row]: { ...sheet.edits[row], ...edit } },
+});
 
-export function openSheet(file: string | null, { rows, ...reading }: Reading, people: readonly Person[]): Sheet {
-  const problems = findProblems(rows, instructorsOf(people));
-  const ready = rows.filter((_, index) => problems[index] === null);
-  const mend = rows.filter((_, index) => problems[index] !== null).map((row) => ({ ...row, leftOut: false }));
-  return { file, ...reading, ready, mend, whole: null, namesakes: [] };
+export function withSkipped(sheet: Sheet, lines: readonly Line[], skip: boolean): Sheet {
+  const opened = lines.filter(({ fate }) => fate.kind === 'problem').map(({ row }) => [row.row, {}] as const);
+  const skipped = Object.fromEntries(lines.map(({ row }) => [row.row, skip]));
+  return {
+    ...sheet,
+    edits: { ...Object.fromEntries(opened), ...sheet.edits },
+    skipped: { ...sheet.skipped, ...skipped },
+  };
+}
+
+export interface Line {
+  row: ReadRow;
+  fate:
+    | { kind: 'skipped' }
+    | { kind: 'problem'; problem: Problem }
+    | { kind: 'ready'; state: RowState; person: Person | null };
 }
 
 export interface Review {
-  /** The problem of each row in `mend`. Null if it is fixed or left out. */
-  problems: (Problem | null)[];
+  /** Each row is in one of these three. Those in `mend` have a problem, or are being edited. */
+  mend: Line[];
+  aside: Line[];
+  /** Surprising changes first. */
+  ready: Line[];
   /** How many rows still have a problem. */
   bad: number;
   /** What will be imported. */
   rows: RosterRow[];
-  /** What happens to each row, surprising changes first. */
-  states: { row: RosterRow; state: RowState; person: Person | null }[];
-  /** Rows matched by name to people whom the cohort knows by another email, unless the user says otherwise. */
+  /** Rows matched to people whom the cohort knows by another email, unless the user says otherwise. */
   moved: { row: RosterRow; person: Person }[];
+  /** People in the cohort or on its roster whom this list marks as dropped. */
+  dropped: { person: Person; reason: string }[];
+  /** The other people of the previous roster who are not on this one. */
   missing: Person[];
   whole: boolean;
 }
 
-const order: readonly RowState[] = ['moved', 'renamed', 'left', 'new', 'invited', 'here'];
+const order: readonly RowState[] = ['moved', 'renamed', 'left', 'new', 'updated', 'invited', 'here'];
 
-export function reviewSheet({ ready, mend, whole, namesakes }: Sheet, people: readonly Person[]): Review {
-  const kept = mend.filter(({ leftOut }) => !leftOut);
-  // Rows without a problem come first, so that a duplicate email is reported on the edited row.
-  const all = [...ready, ...kept.map(({ row, name, email }) => ({ row, name, email }))];
-  const found = findProblems(all, instructorsOf(people)).slice(ready.length);
-  const problems = mend.map((row) => (row.leftOut ? null : (found[kept.indexOf(row)] ?? null)));
-  const bad = problems.filter((problem) => problem !== null).length;
-  const sound = all.filter((_, index) => index < ready.length || found[index - ready.length] === null);
-  const named = compareRoster(sound, people).known;
+const instructorsOf = (people: readonly Person[]): Set<string> =>
+  new Set(people.flatMap(({ place, account }) => (place === 'instructor' && account ? [account.email] : [])));
+
+export function reviewSheet({ reading, edits, skipped, whole, namesakes }: Sheet, people: readonly Person[]): Review {
+  const all = reading.rows.map((row) => (edits[row.row] ? { ...row, ...edits[row.row] } : row));
+  const isSkipped = ({ row, aside }: ReadRow) => skipped[row] ?? aside !== undefined;
+  // A duplicate is reported on the later row, so those that the instructor changed or included come last.
+  const isTouched = ({ row, aside }: ReadRow) => Boolean(aside ?? edits[row]?.email ?? edits[row]?.studentId);
+  const kept = all.filter((row) => !isSkipped(row)).toSorted((one, other) => +isTouched(one) - +isTouched(other));
+  const problems = findProblems(kept, instructorsOf(people));
+  const sound = kept.filter((_, index) => problems[index] === null);
+  const named = compareRoster(sound, people);
   const moved = sound.flatMap((row, index) => {
-    const person = named[index] ?? null;
+    const person = named.known[index] ?? null;
     return person && stateOf(row, person) === 'moved' ? { row, person } : [];
   });
-  const rows = sound.map((row) => (namesakes.includes(row.row) ? { ...row, namesake: true } : row));
-  const { known, missing } = compareRoster(rows, people);
-  const states = rows
-    .map((row, index) => ({ row, state: stateOf(row, known[index]!), person: known[index]! }))
-    .toSorted((one, other) => order.indexOf(one.state) - order.indexOf(other.state) || one.row.row - other.row.row);
+  const rows = sound.map(({ aside: _, ...row }) => (namesakes.includes(row.row) ? { ...row, namesake: true } : row));
+  const { known, missing: absent } = namesakes.length === 0 ? named : compareRoster(rows, people);
+
+  const fates = new Map<ReadRow, Line['fate']>();
+  for (const [index, problem] of problems.entries()) if (problem) fates.set(kept[index]!, { kind: 'problem', problem });
+  for (const [index, row] of sound.entries())
+    fates.set(row, { kind: 'ready', state: stateOf(row, known[index]!), person: known[index]! });
+  const lines = all.map((row): Line => ({ row, fate: fates.get(row) ?? { kind: 'skipped' } }));
+  const groupOf = ({ row, fate }: Line) =>
+    fate.kind === 'problem' || edits[row.row] ? 'mend' : row.aside ? 'aside' : 'ready';
+  const { mend = [], aside = [], ready = [] } = Object.groupBy(lines, groupOf);
+
+  const [find, stay] = [byAddress(people), new Set(known)];
+  const reasons = new Map(
+    all.flatMap((row) => (isSkipped(row) && row.aside?.kind === 'dropped' ? [[find(row), row.aside.reason]] : [])),
+  );
+  const dropped = [...reasons].flatMap(([person, reason]) => (mayDrop(person, stay) ? { person, reason } : []));
+  const missing = absent.filter((person) => !reasons.has(person));
+  // A skipped row keeps its place in the table.
+  const rank = ({ row, fate }: Line) => order.indexOf(fate.kind === 'ready' ? fate.state : stateOf(row, find(row)));
   // A list that names few existing people is taken as an addition.
   const stayed = known.filter((person) => person?.invitation).length;
-  return { problems, bad, rows, states, moved, missing, whole: whole ?? stayed >= missing.length };
+  return {
+    ...{ mend, aside, ready: ready.toSorted((one, other) => rank(one) - rank(other)) },
+    ...{ bad: kept.length - sound.length, rows, moved, dropped, missing, whole: whole ?? stayed >= missing.length },
+  };
 }

@@ -1,0 +1,185 @@
+'use client';
+/** Says which sheet and columns were read, and lets the instructor choose others. */
+import { type ReactNode, useId } from 'react';
+import { visibleText } from '../../../../../../content/words/visible-text.ts';
+import { legacyEncodings, namePartsMax } from '../../../../../_server/roster/row.ts';
+import type { Choice, Layout, LegacyEncoding, Reading } from '../../../../../_server/roster/row.ts';
+import { Button } from '../../../../../_ui/button.tsx';
+import { Select } from './select.tsx';
+
+interface ChoiceProps {
+  choice: Choice;
+  onChoose: (choice: Choice) => void;
+}
+
+type Column = Layout['columns'][number];
+
+const headingOf = ({ at, heading }: Column): string => visibleText(heading) || `Column ${at + 1}`;
+
+/** A column without a heading of its own is known by its first value. */
+function labelOf(column: Column, all: readonly Column[]): string {
+  const isKnown = column.heading !== '' && all.every((other) => other === column || other.heading !== column.heading);
+  return isKnown || column.sample === '' ? headingOf(column) : `${headingOf(column)}: ${visibleText(column.sample)}`;
+}
+
+export function ColumnChoice({
+  reading: { layout, sheets, guessed },
+  choice,
+  onChoose,
+}: ChoiceProps & { reading: Reading }) {
+  return (
+    <div className="my-4 grid grid-cols-4 items-start gap-3 empty:hidden max-wide:grid-cols-2">
+      {sheets && (
+        <Field label="Sheet" className="col-span-2">
+          {(id) => (
+            <Select
+              id={id}
+              value={choice.sheet ?? sheets.taken}
+              onChange={({ target }) => onChoose({ encoding: choice.encoding, sheet: Number(target.value) })}
+            >
+              {sheets.names.map((name, index) => (
+                <option key={index} value={index}>
+                  {visibleText(name)}
+                </option>
+              ))}
+            </Select>
+          )}
+        </Field>
+      )}
+      {guessed && (
+        <Field label="Characters look wrong? Read the file as" className="col-span-2">
+          {(id) => (
+            <Select
+              id={id}
+              value={choice.encoding ?? guessed}
+              onChange={({ target }) => onChoose({ ...choice, encoding: target.value as LegacyEncoding })}
+            >
+              {Object.entries(legacyEncodings).map(([encoding, name]) => (
+                <option key={encoding} value={encoding}>
+                  {name}
+                </option>
+              ))}
+            </Select>
+          )}
+        </Field>
+      )}
+      {layout && layout.taken.email !== null && <Columns layout={layout} choice={choice} onChoose={onChoose} />}
+    </div>
+  );
+}
+
+function Columns({ layout: { columns, taken, rivals }, choice, onChoose }: ChoiceProps & { layout: Layout }) {
+  const { name, email, ...details } = { ...taken, ...choice };
+  const options = columns.map((column) => (
+    <option key={column.at} value={column.at}>
+      {labelOf(column, columns)}
+    </option>
+  ));
+  const columnIn = (value: string) => (value === '' ? null : Number(value));
+  const choosePart = (index: number, at: number | null) =>
+    onChoose({ ...choice, name: name.toSpliced(index, 1, ...(at === null ? [] : [at])) });
+  // One select more than there are parts, so that a part can be added.
+  const parts = [...name, null].slice(0, namePartsMax);
+  const detail = (key: 'studentId' | 'section', label: string) => (
+    <Field label={label}>
+      {(id) => (
+        <Select
+          id={id}
+          value={details[key] ?? ''}
+          onChange={({ target }) => onChoose({ ...choice, [key]: columnIn(target.value) })}
+        >
+          <option value="">No column</option>
+          {options}
+        </Select>
+      )}
+    </Field>
+  );
+  return (
+    <>
+      <Field label="Name from" className="col-start-1">
+        {(id) =>
+          parts.map((at, index) => (
+            <Select
+              key={index}
+              {...(index === 0 ? { id } : { 'aria-label': `Part ${index + 1} of the name` })}
+              value={at ?? ''}
+              onChange={({ target }) => choosePart(index, columnIn(target.value))}
+            >
+              <option value="">{at === null && index > 0 ? 'Add a column' : 'No column'}</option>
+              {options}
+            </Select>
+          ))
+        }
+      </Field>
+      <Field label="Email from">
+        {(id) => (
+          <Select
+            id={id}
+            value={email ?? ''}
+            onChange={({ target: { value } }) =>
+              onChoose({ ...choice, email: value === 'each' ? value : Number(value) })
+            }
+          >
+            {options}
+            {rivals.length > 1 && <option value="each">{each}</option>}
+          </Select>
+        )}
+      </Field>
+      {email !== 'each' && detail('studentId', 'Student id from')}
+      {email !== 'each' && detail('section', 'Section from')}
+    </>
+  );
+}
+
+const each = 'Each address is a different person';
+
+function Field({
+  label,
+  className = '',
+  children,
+}: {
+  label: string;
+  className?: string;
+  children: (id: string) => ReactNode;
+}) {
+  const id = useId();
+  return (
+    <div className={`grid min-w-0 grid-cols-1 gap-1 ${className}`}>
+      <label htmlFor={id} className="field-label mb-0!">
+        {label}
+      </label>
+      {children(id)}
+    </div>
+  );
+}
+
+/** Buttons rather than radios, because an arrow key would choose a radio on its way to the next. */
+export function AddressQuestion({ layout: { columns, rivals }, choice, onChoose }: ChoiceProps & { layout: Layout }) {
+  const id = useId();
+  const look =
+    'h-auto! min-h-control max-w-full flex-col items-start! gap-1! py-2! text-left whitespace-normal! wrap-anywhere';
+  return (
+    <div role="group" tabIndex={-1} aria-labelledby={id} className="note note-ochre my-4 flex-col outline-none">
+      <p>
+        <b id={id} className="block text-14">
+          Which column holds the learners’ own email addresses?
+        </b>
+        The list doesn’t say, and each personal link goes with that address.
+      </p>
+      <p className="flex flex-wrap gap-2">
+        {columns
+          .filter(({ at }) => rivals.includes(at))
+          .map((column) => (
+            <Button key={column.at} className={look} onClick={() => onChoose({ ...choice, email: column.at })}>
+              <bdi>{headingOf(column)}</bdi> <bdi className="font-normal text-ink-2">{visibleText(column.sample)}</bdi>
+            </Button>
+          ))}
+        {rivals.length > 1 && (
+          <Button className={look} onClick={() => onChoose({ ...choice, email: 'each' })}>
+            All of them <span className="font-normal text-ink-2">{each}</span>
+          </Button>
+        )}
+      </p>
+    </div>
+  );
+}

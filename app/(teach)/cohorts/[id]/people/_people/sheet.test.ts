@@ -1,0 +1,57 @@
+import { expect, it } from 'vitest';
+import type { Person } from '../../../../../_server/roster/person.ts';
+import { readText } from '../../../../../_server/roster/reading/read-roster.ts';
+import type { Choice } from '../../../../../_server/roster/row.ts';
+import { openSheet, reviewSheet, type Sheet, withEdit, withSkipped } from './sheet.ts';
+
+const list = `Name,Email,Status,Section,Lab
+Ada Lovelace,ada@example.test,Enrolled,A,L1
+Grace Hopper,grace@example.test,Dropped,A,L2
+Alan Turing,alan@example.test,Enrolled,B,L1
+Ada Lovelace,ada@example.test,Dropped,B,L2`;
+
+function open(text: string, choice: Choice = {}, before?: Sheet): Sheet {
+  const read = readText(text, choice);
+  if (read.kind !== 'read') throw new Error(read.message);
+  return openSheet(null, read.reading, choice, before);
+}
+
+const imported = (sheet: Sheet) => reviewSheet(sheet, []).rows.map(({ name, section }) => `${name} ${section}`);
+
+const invited = (name: string, email: string): Person => ({
+  ...{ invitation: email, name, email, studentId: null, section: null },
+  ...{ account: null, place: 'invited', listed: true, code: 'ABCD', sinceMs: 0 },
+});
+
+it('skips a ready row, and includes one that was set aside', () => {
+  const sheet = open(list);
+  const { ready, aside } = reviewSheet(sheet, []);
+  expect(imported(sheet)).toEqual(['Ada Lovelace A', 'Alan Turing B']);
+  const changed = withSkipped(withSkipped(sheet, [ready[1]!], true), [aside[0]!], false);
+  expect(imported(changed)).toEqual(['Ada Lovelace A', 'Grace Hopper A']);
+});
+
+it('reports a duplicate on the row that the instructor included or edited', () => {
+  const sheet = open(list);
+  const included = withSkipped(sheet, reviewSheet(sheet, []).aside, false);
+  expect(reviewSheet(included, []).mend).toMatchObject([{ row: { row: 5 }, fate: { kind: 'problem' } }]);
+  const edited = withEdit(sheet, 2, { email: 'alan@example.test' });
+  expect(reviewSheet(edited, []).mend).toMatchObject([{ fate: { problem: { message: 'Same email as row 4.' } } }]);
+});
+
+it('keeps what was typed when the instructor chooses another column', () => {
+  const edited = withEdit(open(list), 2, { name: 'Ada King' });
+  expect(imported(open(list, { section: 4 }, edited))).toEqual(['Ada King L1', 'Alan Turing L1']);
+});
+
+it('shows who has dropped since the previous list, apart from those whom it leaves out', () => {
+  const [ada, grace, edsger] = ['ada', 'grace', 'edsger'].map((name) => invited(name, `${name}@example.test`));
+  expect(reviewSheet(open(list), [ada!, grace!, edsger!])).toMatchObject({
+    dropped: [{ person: grace, reason: 'Dropped' }],
+    missing: [edsger],
+  });
+});
+
+it('has nothing ready while two columns could be the address', () => {
+  expect(imported(open('Name,Email,Email\nAda,ada@example.test,mother@example.test'))).toEqual([]);
+});

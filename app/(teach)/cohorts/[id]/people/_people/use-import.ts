@@ -1,0 +1,96 @@
+'use client';
+/** Takes a list from its reading to its import. The list and its edits survive errors and reloads. */
+import { useCallback, useLayoutEffect, useRef, useState } from 'react';
+import { bodyTooLarge, isTooLarge } from '../../../../../../contract/access/body-limits.ts';
+import { inviteRoster, readRoster } from '../../../../../_server/roster/actions.ts';
+import { fileBytesMax, fileTooLarge, textTooLarge } from '../../../../../_server/roster/row.ts';
+import type { Choice, GivenList } from '../../../../../_server/roster/row.ts';
+import { useRefresh } from '../../../../../_ui/use-refresh.ts';
+import { importedWords } from './imported-words.ts';
+import { openSheet, type Review, type Sheet } from './sheet.ts';
+import { useKept } from './use-kept.ts';
+
+type Phase =
+  | { kind: 'idle' }
+  | { kind: 'reading'; choice: Choice }
+  | { kind: 'importing' }
+  | { kind: 'refused'; message: string }
+  | { kind: 'done'; message: string };
+
+const unreachable = 'Couldn’t reach the server. Nothing was lost. Try again in a moment.';
+const failed = (error: unknown) =>
+  ({ kind: 'refused', message: isTooLarge(error) ? bodyTooLarge : unreachable }) as const;
+
+async function listOf(what: File | string): Promise<GivenList> {
+  if (typeof what === 'string') return { kind: 'text', text: what };
+  const bytes = new Uint8Array(await what.arrayBuffer());
+  return { kind: 'file', base64: btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')) };
+}
+
+/** `account` keys what is stored, so that the next user of this browser does not see it. */
+export function useImport(cohort: string, account: string) {
+  // Stored apart, because a keystroke need not write the file again.
+  const [typed, keepTyped] = useKept(`typed roster ${cohort} ${account}`, '');
+  const [list, keepList] = useKept<GivenList | null>(`given roster ${cohort} ${account}`, null);
+  const [sheet, keepSheet] = useKept<Sheet | null>(`read roster ${cohort} ${account}`, null);
+  const [phase, setPhase] = useState<Phase>({ kind: 'idle' });
+  const { refreshNow } = useRefresh();
+  // The instructor may edit a row, choose again or start over while the server reads.
+  const turn = useRef(0);
+  const latest = useRef(sheet);
+  useLayoutEffect(() => void (latest.current = sheet), [sheet]);
+
+  const read = useCallback(
+    async (given: Promise<GivenList>, file: string | null, choice: Choice) => {
+      const own = ++turn.current;
+      setPhase({ kind: 'reading', choice });
+      const answer = await given.then((list) => readRoster({ cohort, list, choice })).catch(failed);
+      if (own !== turn.current) return;
+      setPhase(answer.kind === 'read' ? { kind: 'idle' } : answer);
+      if (answer.kind !== 'read') return;
+      keepSheet(openSheet(file, answer.reading, choice, latest.current ?? undefined));
+      keepList(await given);
+    },
+    [cohort, keepList, keepSheet],
+  );
+
+  const give = useCallback(
+    (what: File | string) => {
+      const isFile = typeof what !== 'string';
+      if ((isFile ? what.size : what.length) > fileBytesMax)
+        return setPhase({ kind: 'refused', message: isFile ? fileTooLarge : textTooLarge });
+      if (!isFile) keepTyped(what);
+      void read(listOf(what), isFile ? what.name : null, {});
+    },
+    [keepTyped, read],
+  );
+
+  const choose = (choice: Choice) =>
+    list === null
+      ? setPhase({
+          kind: 'refused',
+          message: 'This browser couldn’t keep the list. Start over to choose other columns.',
+        })
+      : void read(Promise.resolve(list), sheet?.file ?? null, choice);
+
+  const close = (next: Phase = { kind: 'idle' }) => {
+    turn.current++;
+    keepSheet(null);
+    keepList(null);
+    setPhase(next);
+  };
+
+  const send = async ({ rows, whole, missing, dropped }: Review) => {
+    setPhase({ kind: 'importing' });
+    const gone = whole ? missing.map(({ invitation }) => invitation) : [];
+    const emails = dropped.map(({ person }) => person.email);
+    const answer = await inviteRoster({ cohort, rows, gone, dropped: emails }).catch(failed);
+    if (answer.kind === 'done') {
+      keepTyped('');
+      close({ kind: 'done', message: importedWords(answer) });
+    } else setPhase(answer);
+    refreshNow();
+  };
+
+  return { typed, sheet, phase, keepTyped, keepSheet, give, choose, close, send };
+}

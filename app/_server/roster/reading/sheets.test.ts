@@ -1,0 +1,188 @@
+/** Workbooks and web pages. The workbooks are written part by part, because each program writes them differently. */
+import { strToU8, zipSync } from 'fflate';
+import iconv from 'iconv-lite';
+import { expect, it } from 'vitest';
+import { readApart } from './read-apart.ts';
+import { readFile } from './read-roster.ts';
+import { d, dale, linesOf, n, nneka, t, tomas } from './testing/lines.ts';
+
+const relations = (all: readonly (readonly [id: string, type: string, target: string])[]) =>
+  `<Relationships>${all.map(([id, type, target]) => `<Relationship Id="${id}" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/${type}" Target="${target}"/>`).join('')}</Relationships>`;
+
+/** `sheets` holds each sheet's XML by its name. A name in brackets is hidden. */
+function workbook(sheets: Record<string, string>, parts: Record<string, string> = {}): Uint8Array {
+  const names = Object.keys(sheets);
+  const listed = names.map(
+    (name, at) =>
+      `<sheet name="${name}" sheetId="${at + 1}" r:id="s${at}"${name.startsWith('(') ? ' state="hidden"' : ''}/>`,
+  );
+  const files = {
+    'xl/workbook.xml': `<workbook><sheets>${listed.join('')}</sheets></workbook>`,
+    'xl/_rels/workbook.xml.rels': relations(names.map((_, at) => [`s${at}`, 'worksheet', `worksheets/${at}.xml`])),
+    ...Object.fromEntries(
+      names.map((name, at) => [`xl/worksheets/${at}.xml`, `<worksheet>${sheets[name]}</worksheet>`]),
+    ),
+    ...parts,
+  };
+  return zipSync(Object.fromEntries(Object.entries(files).map(([path, xml]) => [path, strToU8(xml)])), { level: 1 });
+}
+
+/** A cell is either text or its own XML. None says where it is, as in many generated workbooks. */
+const cell = (value: string) => (value.startsWith('<') ? value : `<c t="inlineStr"><is><t>${value}</t></is></c>`);
+const rows = (...all: string[][]) => all.map((row) => `<row>${row.map(cell).join('')}</row>`).join('');
+const sheet = (...all: string[][]) => `<sheetData>${rows(...all)}</sheetData>`;
+const roster = sheet(['Name', 'Email'], ['Nneka Okafor', n], ['Tomás Ruiz', t]);
+
+it('reads a workbook in the child process', async () => {
+  const base64 = Buffer.from(workbook({ Roster: roster })).toString('base64');
+  expect(linesOf(await readApart({ kind: 'file', base64 }))).toEqual([nneka, tomas]);
+}, 60_000);
+
+it('takes the sheet with the class, and another if the instructor chooses it', async () => {
+  const others = sheet(['Name', 'Email'], ['A', 'a@home.example'], ['B', 'b@home.example'], ['C', 'c@home.example']);
+  const file = workbook({
+    Cover: sheet(['Class list'], ['Contact', 'office@campus.example']),
+    Empty: '<sheetData/>',
+    '(Old)': others,
+    Parents: others,
+    'Section A': roster,
+    'Section B': sheet(['Dale Whitlock', d]),
+  });
+  const read = await readFile(file);
+  expect(linesOf(read)).toEqual([nneka, tomas]);
+  const names = ['Cover (1 row)', '(Old) (3 rows)', 'Parents (3 rows)', 'Section A (2 rows)', 'Section B (1 row)'];
+  expect(read).toMatchObject({ reading: { sheets: { names, taken: 3 } } });
+  expect(linesOf(await readFile(file, { sheet: 4 }))).toEqual([dale]);
+});
+
+it('reads ids that are stored as numbers, with the zeros that their format shows', async () => {
+  const styles =
+    '<styleSheet><numFmts><numFmt numFmtId="164" formatCode="0000000"/></numFmts><cellXfs><xf numFmtId="0"/><xf numFmtId="164"/></cellXfs></styleSheet>';
+  const ids = sheet(
+    ['Student ID', 'Name', 'Email'],
+    ['<c s="1"><v>41</v></c>', 'Nneka Okafor', n],
+    ['<c><v>1.2345678E7</v></c>', 'Tomás Ruiz', t],
+    ['<c><v>20310000000000043</v></c>', 'Dale Whitlock', d],
+  );
+  expect(linesOf(await readFile(workbook({ ids }, { 'xl/styles.xml': styles })))).toEqual([
+    `${nneka} #0000041`,
+    `${tomas} #12345678`,
+    `${dale} #20310000000000043`,
+  ]);
+});
+
+it('reads rich text, links and formulas under a merged title', async () => {
+  const rich =
+    '<c t="inlineStr"><is><r><t xml:space="preserve">Nneka </t></r><r><rPr><b/></rPr><t>Okafor</t></r></is></c>';
+  const formula = `<c t="str"><f>HYPERLINK("mailto:${d}","Email")</f><v>Email</v></c>`;
+  const cells = sheet(
+    ['Distributed Systems', '<c/>'],
+    ['Name', 'Email'],
+    [rich, n],
+    ['<c t="s"><v>0</v></c>', 'Send email'],
+    ['Dale Whitlock', formula],
+  );
+  const links =
+    '<mergeCells><mergeCell ref="A1:B1"/></mergeCells><hyperlinks><hyperlink ref="B3" r:id="old"/><hyperlink ref="B4" r:id="t"/></hyperlinks>';
+  const parts = {
+    'xl/sharedStrings.xml': '<sst><si><r><t xml:space="preserve">Ruiz, </t></r><r><t>Tomás</t></r></si></sst>',
+    // A link that was copied down the column must not overrule the address that the cell shows.
+    'xl/worksheets/_rels/0.xml.rels': relations([
+      ['old', 'hyperlink', 'mailto:old@campus.example'],
+      ['t', 'hyperlink', `mailto:${t}?subject=Hello`],
+    ]),
+  };
+  expect(linesOf(await readFile(workbook({ Roster: cells + links }, parts)))).toEqual([nneka, tomas, dale]);
+});
+
+it('reads elements with a prefix, and ignores empty cells however far away they are', async () => {
+  const far = roster.replace('</sheetData>', '<row r="1048576"><c r="XFD1048576" s="0"/></row>$&');
+  const prefixed = `<dimension ref="A1:XFD1048576"/>${far}`.replaceAll(/<(\/?)/g, '<$1x:');
+  expect(linesOf(await readFile(workbook({ Roster: prefixed })))).toEqual([nneka, tomas]);
+});
+
+it.each([
+  [
+    'unpacks to more than 32 MB',
+    () => workbook({ Roster: roster }, { 'xl/sharedStrings.xml': ' '.repeat(32_000_000) }),
+  ],
+  [
+    'span more than 5 million cells',
+    () => workbook({ Roster: '<sheetData><row r="1048576"><c r="CV1048576"><v>1</v></c></row></sheetData>' }),
+  ],
+  ['damaged or incomplete', () => workbook({ Roster: roster }).slice(0, 400)],
+  ['No email addresses found', () => workbook({ Roster: sheet(['Name'], ['Nneka Okafor']) })],
+  [
+    'This list has 2001 rows',
+    () => workbook({ Roster: sheet(...Array.from({ length: 2001 }, (_, at) => ['Ada', `a${at}@campus.example`])) }),
+  ],
+])(
+  'refuses a workbook with “%s”',
+  async (words, make) => {
+    expect(linesOf(await readFile(make()))).toEqual([expect.stringContaining(words)]);
+  },
+  60_000,
+);
+
+const tr = (...cells: string[]) => `<tr>${cells.map((one) => (/^<t[dh]/.test(one) ? one : `<td>${one}`)).join('')}`;
+const table = (...lines: string[]) => `<table>${lines.join('\n')}</table>`;
+const people = [tr('Nneka Okafor', n), tr('Tomás Ruiz', t)];
+
+it.each([
+  [
+    'entities and line breaks',
+    table(
+      tr('Name', 'E-mail'),
+      tr('Okafor,<br>Nneka', `&nbsp;${n}`),
+      tr('<b>Tom&aacute;s</b> Ruiz', t.replace('@', '&#64;')),
+    ),
+    [nneka, tomas],
+  ],
+  [
+    'a layout around it',
+    `<!-- report --><style>td{}</style>${table(tr('Help: office@campus.example'), tr(table(tr('Name', 'Email'), ...people)))}`,
+    [nneka, tomas],
+  ],
+  [
+    'merged cells',
+    table(
+      tr('<th colspan=4>Class list'),
+      tr('<th rowspan=2>Section', '<th colspan=2>Name', '<th rowspan=2>Email'),
+      tr('<th>Last', '<th>First'),
+      tr('<td rowspan=2>A', 'Okafor', 'Nneka', n),
+      tr('Ruiz', 'Tomás', t),
+    ),
+    [`${nneka} §A`, `${tomas} §A`],
+  ],
+  [
+    'addresses behind icons',
+    table(tr('Student Name', ''), tr('Okafor, Nneka', `<a href="mailto:${n}"><img alt="E-mail"></a>`)),
+    [nneka],
+  ],
+  [
+    'addresses behind names',
+    table(
+      tr('Name', 'Advisor'),
+      tr(`<a href="mailto:${n}">Okafor, Nneka</a>`, '<a href="mailto:ihale@campus.example">Ira Hale</a>'),
+    ),
+    [nneka],
+  ],
+  [
+    'a table per section',
+    table(tr('Name', 'Email'), people[0]!) + table(tr('Name', 'Email'), people[1]!),
+    [nneka, tomas],
+  ],
+  ['spans beyond reason', table(tr('<td colspan=99999999>Title'), tr('Name', 'Email'), ...people), [nneka, tomas]],
+])('reads a web page with %s', async (_, page, expected) => {
+  for (const bytes of [
+    Buffer.from(page),
+    iconv.encode(page, 'windows-1252'),
+    iconv.encode(page, 'utf-16le', { addBOM: true }),
+  ])
+    expect(linesOf(await readFile(bytes))).toEqual(expected);
+});
+
+it('reads a web page in the encoding that it names', async () => {
+  const page = `<meta http-equiv="Content-Type" content="text/html; charset=iso-8859-2">${table(tr('Łucja Żak', n))}`;
+  expect(linesOf(await readFile(iconv.encode(page, 'iso-8859-2')))).toEqual([`Łucja Żak <${n}>`]);
+});

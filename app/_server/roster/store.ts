@@ -1,0 +1,49 @@
+/** Writes a roster's invitations, in one statement for all rows. With 2,000, Prisma would hold up the site. */
+import type { Prisma } from '../../../prisma/generated/client.ts';
+import type { Details } from './details.ts';
+
+export type Kept = Details & { name: string; email: string };
+export type Made = Kept & { code: string; invitedAt: Date; accountId?: string; joinedAt?: Date; unlistedAt?: Date };
+
+export async function insertInvitations(
+  transaction: Prisma.TransactionClient,
+  cohortId: string,
+  made: readonly Made[],
+) {
+  await transaction.$executeRaw`
+    insert into "Invitation"
+      (id, "cohortId", name, email, "studentId", section, code, "invitedAt", "accountId", "joinedAt", "unlistedAt")
+    select gen_random_uuid(), ${cohortId}::uuid, given.* from json_to_recordset(${JSON.stringify(made)}::json)
+      as given(name text, email text, "studentId" text, section text, code text, "invitedAt" timestamptz,
+        "accountId" uuid, "joinedAt" timestamptz, "unlistedAt" timestamptz)`;
+}
+
+/** Also puts these people back on the list. */
+export async function updateInvitations(
+  transaction: Prisma.TransactionClient,
+  changes: readonly { id: string; data: Kept }[],
+) {
+  const rows = changes.map(({ id, data }) => ({ id, ...data }));
+  await transaction.$executeRaw`
+    update "Invitation" invitation
+    set name = given.name, email = given.email, "studentId" = given."studentId", section = given.section,
+      "unlistedAt" = null
+    from json_to_recordset(${JSON.stringify(rows)}::json)
+      as given(id uuid, name text, email text, "studentId" text, section text)
+    where invitation.id = given.id`;
+}
+
+/**
+ * Gives each learner without a row the unused one that has their email. Joining does the same, but not for someone who
+ * used a classmate's link, which was then replaced.
+ */
+export async function linkMembers(transaction: Prisma.TransactionClient, cohortId: string) {
+  await transaction.$executeRaw`
+    update "Invitation" invitation set "accountId" = account.id, "joinedAt" = membership."joinedAt"
+    from "Membership" membership join "Account" account on account.id = membership."accountId"
+    where invitation."cohortId" = ${cohortId}::uuid and invitation."accountId" is null
+      and membership."cohortId" = invitation."cohortId" and membership.role = 'learner' and membership."leftAt" is null
+      and account.email = invitation.email
+      and not exists (
+        select from "Invitation" own where own."cohortId" = invitation."cohortId" and own."accountId" = account.id)`;
+}
