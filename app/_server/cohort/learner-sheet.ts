@@ -1,4 +1,5 @@
 /** A learner's activity as their instructors see it. Takes a fixed number of queries and reads at most one trace. */
+import type { IncidentTitles } from '../../../content/katas/outage-postmortem/own-incident.ts';
 import { forCohort } from '../../../content/standing/cohort-count.ts';
 import { standingOf } from '../../../content/standing/standard.ts';
 import type { AttemptRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
@@ -12,6 +13,7 @@ import { maySeeOldWork } from '../attempt/policy.ts';
 import type { Student } from '../gradebook/gradebook.ts';
 import { selectLearnerGrades, type LearnerGrades } from '../gradebook/learner-grades.ts';
 import { selectRosterEntry } from '../gradebook/students.ts';
+import { selectIncidentTitles } from '../incident/titles.ts';
 import { listRecords } from '../standing/records.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '../submission/rule-titles.ts';
 import type { LearnerPlace } from './learner.ts';
@@ -51,17 +53,20 @@ export interface LearnerSheet {
   work: Work | null;
   /** The slugs of katas for which the viewer has a from-memory attempt open. The sheet omits those katas. */
   hidden: readonly string[];
+  /** Only this cohort's, even for a reader who knows another's: the sheet is what this cohort sees. */
+  titles: IncidentTitles;
 }
 
 /** `place` must come from selectOptionalPlace, which checks the policy. */
 export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Promise<LearnerSheet> {
   const { id, shares, reads } = place;
   const hidings = await listHidings(actor);
-  const [found, around, results, entry] = await Promise.all([
+  const [found, around, results, entry, titles] = await Promise.all([
     listRecords([id], hidings),
     readAround(id),
     readResults(id),
     selectRosterEntry(place.cohort.id, id),
+    selectIncidentTitles(actor, place.cohort.id),
   ]);
   const { attempts, records: own } = found.get(id)!;
   const records = forCohort(own);
@@ -80,7 +85,7 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
       writings: writings.filter((writing) => writing.attempt?.id === attempt.id),
     }))
     .toReversed();
-  const rest = { entry, writings: writings.toReversed(), hidden: hidings.map(({ kata }) => kata) };
+  const rest = { entry, titles, writings: writings.toReversed(), hidden: hidings.map(({ kata }) => kata) };
   if (!shares) return { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf), work: null };
   const [course, stuck] = await Promise.all([selectLearnerGrades(place, records), selectStuck(place, submissions)]);
   return { ...rest, attempts: sheet, work: { standing: standingOf(records), course, ...stuck } };

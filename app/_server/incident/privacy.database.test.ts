@@ -20,6 +20,7 @@ import { selectOptionalBoard } from '../cohort/select-board.ts';
 import { database } from '../database.ts';
 import { answerDraftText } from '../draft/read-request.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
+import { selectGradebook } from '../gradebook/select-gradebook.ts';
 import { isStored, verbatimOf } from '../publication/queries.ts';
 import { makeRecord } from '../record/make-record.ts';
 import { selectSharedRecord } from '../record/queries.ts';
@@ -82,6 +83,7 @@ async function everythingFor(actor: Actor, cohort: string, scene: Scene): Promis
     board: [await selectOptionalBoard(actor, cohort), await listAtWork(actor, cohort)],
     sheet: place && (await selectLearnerSheet(actor, place)),
     files: [await file('matrix.csv'), await file('attempts.json'), await file('submissions.csv')],
+    gradebook: await selectGradebook(actor, cohort),
     queue: [await listWaiting(actor), await tallyWaiting(actor)],
     writings: await listWritings(actor, { owner: learner.id }),
     writing: await selectOptionalWriting(actor, writing),
@@ -101,7 +103,7 @@ const marked = (found: Record<string, unknown>): string[] =>
 it('the search finds the marker where the cohort’s own instructor should', async () => {
   const scene = await setUp();
   expect(marked(await everythingFor(scene.owning.instructor, scene.owning.cohort, scene))).toEqual([
-    ...['titles', 'page', 'form', 'choices', 'log', 'writings', 'writing', 'earlier', 'timeline'],
+    ...['titles', 'page', 'form', 'choices', 'log', 'sheet', 'writings', 'writing', 'earlier', 'timeline'],
     ...['draft', 'newestDraft', 'firstDraft'],
   ]);
 });

@@ -6,8 +6,11 @@ import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { knownTo } from './policy.ts';
 
-/** For `incidentName` and `writingName`. Read once per page. */
-export const selectIncidentTitles = cache(async (actor: Actor): Promise<IncidentTitles> => {
-  const rows = await database().ownIncident.findMany({ where: knownTo(actor), select: { id: true, title: true } });
+/** For `incidentName` and `writingName`. `cohortId` keeps only that cohort's. Read once per page. */
+export const selectIncidentTitles = cache(async (actor: Actor, cohortId?: string): Promise<IncidentTitles> => {
+  const rows = await database().ownIncident.findMany({
+    where: { cohortId, ...knownTo(actor) },
+    select: { id: true, title: true },
+  });
   return Object.fromEntries(rows.map(({ id, title }) => [ownSlug(id), visibleText(title)]));
 });

@@ -64,7 +64,7 @@ export function ChoiceForm({ cohort, rows, analysesFromElsewhere }: ChoiceFormPr
         <Button type="submit" look="primary" size="big" aria-disabled={pending}>
           {pending ? 'Saving' : 'Save choice'}
         </Button>
-        <p role="status" className="min-w-0 flex-1 text-13">
+        <p role="status" className="flex min-w-0 flex-1 flex-wrap items-center gap-x-2 text-13">
           <span className="text-ink-2">
             {shown.filter(({ ticked }) => ticked).length} of {shown.length} ticked{dirty && ', not saved yet'}.
           </span>{' '}

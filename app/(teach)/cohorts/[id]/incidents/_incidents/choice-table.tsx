@@ -25,8 +25,8 @@ export function ChoiceTable({ rows, onTick }: ChoiceTableProps) {
       <LedgerHead
         columns={[
           'Incident',
-          ['Analysed by', 'num w-24'],
-          [<span className="sr-only">Links</span>, 'w-24 max-wide:w-14'],
+          ['Analysed by', 'num w-24 max-wide:hidden'],
+          [<span className="sr-only">Links</span>, 'w-24 max-wide:w-12'],
         ]}
       />
       <tbody>
@@ -57,10 +57,11 @@ function Row({ row, onTick }: { row: ChoiceRow } & Pick<ChoiceTableProps, 'onTic
             </bdi>
             {withdrawn && <span className="tag ml-2">Withdrawn</span>}
             {report && <span className="block text-12 text-ink-3">{report}</span>}
+            {analysedBy > 0 && <span className="block text-12 text-ink-2 wide:hidden">Analysed by {analysedBy}</span>}
           </span>
         </label>
       </th>
-      <td className={`num ${analysedBy === 0 ? 'text-ink-3' : ''}`}>{analysedBy}</td>
+      <td className={`num max-wide:hidden ${analysedBy === 0 ? 'text-ink-3' : ''}`}>{analysedBy}</td>
       <td>
         <span className="flex flex-wrap justify-end gap-x-3 gap-y-2">
           {edit && (

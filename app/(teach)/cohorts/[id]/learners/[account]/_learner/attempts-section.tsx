@@ -1,5 +1,6 @@
 /** A learner's attempts at one kata or all, a page at a time. */
 import { catalogue } from '../../../../../../../content/catalogue.ts';
+import type { IncidentTitles } from '../../../../../../../content/katas/outage-postmortem/own-incident.ts';
 import type { SheetAttempt } from '../../../../../../_server/cohort/learner-sheet.ts';
 import { buttonClass } from '../../../../../../_ui/button.tsx';
 import { Link } from '../../../../../../_ui/link.tsx';
@@ -11,6 +12,7 @@ import { lineOf } from './sheet-lines.ts';
 interface AttemptsSectionProps {
   /** Newest first. */
   attempts: readonly SheetAttempt[];
+  titles: IncidentTitles;
   query: SheetQuery;
   base: string;
   now: Date;
@@ -18,12 +20,12 @@ interface AttemptsSectionProps {
 
 const pageLines = 30;
 
-export function AttemptsSection({ attempts, query, base, now }: AttemptsSectionProps) {
+export function AttemptsSection({ attempts, titles, query, base, now }: AttemptsSectionProps) {
   const kata = catalogue.find(({ slug }) => slug === query.kata)?.slug;
   const chosen = attempts.filter((attempt) => kata === undefined || attempt.kata === kata);
   const pages = Math.max(1, Math.ceil(chosen.length / pageLines));
   const page = Math.min(pages, Math.max(1, Math.floor(Number(query.page)) || 1));
-  const lines = chosen.slice((page - 1) * pageLines, page * pageLines).map((attempt) => lineOf(attempt, now));
+  const lines = chosen.slice((page - 1) * pageLines, page * pageLines).map((attempt) => lineOf(attempt, now, titles));
   const pageHref = (to: number): string => partHref(base, query, { kata, page: to === 1 ? undefined : `${to}` });
   return (
     <section aria-labelledby="attempts">

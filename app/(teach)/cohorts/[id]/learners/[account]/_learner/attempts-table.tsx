@@ -66,7 +66,7 @@ function Row({ line, scale }: { line: AttemptLine; scale: Scale }) {
         <Moment ms={startedMs} />
       </td>
       <th scope="row">
-        <Link href={`/attempts/${id}`}>{title}</Link> <span className="text-ink-3">{about}</span>
+        <Link href={`/attempts/${id}`}>{title}</Link> <span className="wrap-anywhere text-ink-3">{about}</span>
       </th>
       <td className="line-cell">
         <Line line={line} scale={scale} />

@@ -34,10 +34,10 @@ interface LearnerViewProps {
 }
 
 export async function LearnerView({ place, sheet, query, base, cohortHref, pager }: LearnerViewProps) {
-  const { attempts, writings, work, hidden } = sheet;
+  const { attempts, writings, work, hidden, titles } = sheet;
   const time = now();
-  const open = openAttempts(attempts, work !== null, time);
-  const texts = <TextsPanel writings={writings} />;
+  const open = openAttempts(attempts, work !== null, time, titles);
+  const texts = <TextsPanel writings={writings} titles={titles} />;
   return (
     <main id="main" tabIndex={-1} className="page learner outline-none">
       <header className="learner-head">
@@ -63,7 +63,7 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
         ))}
         {work?.trouble && <TroubleView trouble={work.trouble} cohort={place.own ? null : place.cohort.id} />}
         {work ? (
-          <AttemptsSection attempts={attempts} query={query} base={base} now={time} />
+          <AttemptsSection attempts={attempts} titles={titles} query={query} base={base} now={time} />
         ) : (
           <NotShared place={place} />
         )}
@@ -73,7 +73,7 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
         <aside className="learner-side" aria-label="Standing, written work and help">
           <ConversationsPanel place={place} />
           {work.course && <CoursePanel place={place} course={work.course} nowMs={time.getTime()} />}
-          <StandingPanel standing={work.standing} besideCourse={work.course !== null} />
+          <StandingPanel standing={work.standing} titles={titles} besideCourse={work.course !== null} />
           <VariantsPanel attempts={attempts} set={work.course?.grades ?? []} />
           {texts}
           <HelpPanel attempts={attempts} hintTitles={await hintTitlesOf(attempts)} />

@@ -1,18 +1,24 @@
 /** The attempts that are open now, as the page counts them down. Pure. */
 import { findKata } from '../../../../../../../content/catalogue.ts';
+import type { IncidentTitles } from '../../../../../../../content/katas/outage-postmortem/own-incident.ts';
 import { isAtWork } from '../../../../../../../records/attempt/state.ts';
 import type { SheetAttempt } from '../../../../../../_server/cohort/learner-sheet.ts';
-import { incidentName } from '../../../../../../_ui/prose/incident-name.ts';
+import { incidentInSentence } from '../../../../../../_ui/prose/incident-name.ts';
 import type { OpenAttempt } from './at-work-now.tsx';
 
 /** `shares`: if false, instructors see the attempt and its time left, but not its number. */
-export function openAttempts(attempts: readonly SheetAttempt[], shares: boolean, now: Date): OpenAttempt[] {
+export function openAttempts(
+  attempts: readonly SheetAttempt[],
+  shares: boolean,
+  now: Date,
+  titles?: IncidentTitles,
+): OpenAttempt[] {
   return attempts.flatMap((attempt) => {
     const { id, kata, incident, mode, number, startedAt, deadlineAt, savedAt, granted } = attempt;
     if (!isAtWork(attempt, savedAt, now)) return [];
     return {
       attempt: id,
-      title: incident === null ? (findKata(kata)?.title ?? kata) : incidentName(incident),
+      title: incident === null ? (findKata(kata)?.title ?? kata) : incidentInSentence(incident, titles),
       mode,
       number: shares ? number : null,
       startedMs: startedAt.getTime(),

@@ -1,5 +1,6 @@
 /** Turns an attempt and its submissions into a table row. Pure. */
 import { arrivalWord } from '../../../../../../../content/attempt/arrival.ts';
+import type { IncidentTitles } from '../../../../../../../content/katas/outage-postmortem/own-incident.ts';
 import { isGivenUp } from '../../../../../../../content/standing/evidence.ts';
 import { findKata } from '../../../../../../../content/catalogue.ts';
 import type { WritingRecord } from '../../../../../../../content/standing/standing-record.ts';
@@ -10,7 +11,7 @@ import type { SheetAttempt, SheetSubmission } from '../../../../../../_server/co
 import { modeNames } from '../../../../../../_ui/attempt/mode-words.ts';
 import { outcomeOf, type AttemptOutcome } from '../../../../../../_ui/history/attempt-outcome.tsx';
 import { spanText } from '../../../../../../_ui/history/time-words.ts';
-import { incidentName } from '../../../../../../_ui/prose/incident-name.ts';
+import { incidentInSentence } from '../../../../../../_ui/prose/incident-name.ts';
 import { outcomes } from '../../../../../../_ui/status.tsx';
 import type { LineAttempt } from './line-layout.ts';
 
@@ -47,7 +48,7 @@ export interface AttemptLine extends LineAttempt {
   marks: readonly LineMark[];
 }
 
-export function lineOf(attempt: SheetAttempt, now: Date): AttemptLine {
+export function lineOf(attempt: SheetAttempt, now: Date, titles?: IncidentTitles): AttemptLine {
   const { id, kata, incident, mode, number, startedAt, deadlineAt, endedAt, end, submissions, writings } = attempt;
   const until = Math.max(0, (endedAt ?? now).getTime() - startedAt.getTime());
   const pass = submissions.find(({ outcome }) => outcome === 'passed');
@@ -57,7 +58,7 @@ export function lineOf(attempt: SheetAttempt, now: Date): AttemptLine {
     kata,
     title: findKata(kata)?.title ?? kata,
     about: [
-      incident === null ? `attempt ${number}` : incidentName(incident),
+      incident === null ? `attempt ${number}` : incidentInSentence(incident, titles),
       mode !== 'timed' && modeNames[mode].toLowerCase(),
       pass?.part && partOnly(pass.part),
     ]

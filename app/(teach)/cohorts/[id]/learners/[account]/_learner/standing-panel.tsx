@@ -1,5 +1,6 @@
 /** The ring, and the five requirements, each of which opens its evidence. */
 import { findKata } from '../../../../../../../content/catalogue.ts';
+import type { IncidentTitles } from '../../../../../../../content/katas/outage-postmortem/own-incident.ts';
 import type { Evidence, RequirementStanding, Standing } from '../../../../../../../content/standing/standing.ts';
 import { partOnly } from '../../../../../../../content/words/part.ts';
 import { visibleText } from '../../../../../../../content/words/visible-text.ts';
@@ -15,7 +16,13 @@ import { StandingRing } from '../../../../../../_ui/standing/ring.tsx';
 const shownMax = 6;
 
 /** `besideCourse`: the page also shows the cohort's course, which may ask for other work. */
-export function StandingPanel({ standing, besideCourse }: { standing: Standing; besideCourse: boolean }) {
+interface StandingPanelProps {
+  standing: Standing;
+  titles: IncidentTitles;
+  besideCourse: boolean;
+}
+
+export function StandingPanel({ standing, titles, besideCourse }: StandingPanelProps) {
   const { met, requirements } = standing;
   return (
     <section aria-labelledby="standing">
@@ -33,14 +40,14 @@ export function StandingPanel({ standing, besideCourse }: { standing: Standing; 
       </div>
       <ul>
         {requirements.map((one) => (
-          <Requirement key={one.requirement.number} standing={one} />
+          <Requirement key={one.requirement.number} standing={one} titles={titles} />
         ))}
       </ul>
     </section>
   );
 }
 
-function Requirement({ standing }: { standing: RequirementStanding }) {
+function Requirement({ standing, titles }: { standing: RequirementStanding; titles: IncidentTitles }) {
   const { requirement, state, evidence, missing } = standing;
   return (
     <li className="border-t border-line text-13">
@@ -55,7 +62,7 @@ function Requirement({ standing }: { standing: RequirementStanding }) {
         <ul className="pb-2 pl-[1.4rem]">
           {evidence.slice(0, shownMax).map((one) => (
             <li key={keyOf(one)} className="py-0.5 wrap-anywhere">
-              <EvidenceLine evidence={one} />
+              <EvidenceLine evidence={one} titles={titles} />
             </li>
           ))}
           {missing && <li className="py-0.5 text-ink-3">Missing: {missing}</li>}
@@ -68,7 +75,7 @@ function Requirement({ standing }: { standing: RequirementStanding }) {
 const keyOf = (evidence: Evidence): string =>
   evidence.kind === 'explanation' ? evidence.kata : `${evidence.attempt.id} ${evidence.kind}`;
 
-function EvidenceLine({ evidence }: { evidence: Evidence }) {
+function EvidenceLine({ evidence, titles }: { evidence: Evidence; titles: IncidentTitles }) {
   const reason = reasonWords(evidence);
   const aside = reason ? `, ${reason}` : evidence.counting.kind === 'waits' ? ', awaiting review' : '';
   switch (evidence.kind) {
@@ -89,7 +96,7 @@ function EvidenceLine({ evidence }: { evidence: Evidence }) {
     case 'analysis':
       return (
         <>
-          <Link href={`/writings/${evidence.writing.id}`}>{incidentName(evidence.incident)}</Link>
+          <Link href={`/writings/${evidence.writing.id}`}>{incidentName(evidence.incident, titles)}</Link>
           <span className="text-ink-2">
             , {clockText(evidence.usedMs)}
             {aside}

@@ -1,4 +1,5 @@
 /** What the learner wrote, and who reviewed it. */
+import type { IncidentTitles } from '../../../../../../../content/katas/outage-postmortem/own-incident.ts';
 import type { WritingRecord } from '../../../../../../../content/standing/standing-record.ts';
 import { visibleText } from '../../../../../../../content/words/visible-text.ts';
 import { Link } from '../../../../../../_ui/link.tsx';
@@ -10,8 +11,13 @@ import { reviewStatus } from './row-outcome.tsx';
 /** Older texts are folded away. */
 const shownMax = 6;
 
-/** `writings`: newest first. */
-export function TextsPanel({ writings }: { writings: readonly WritingRecord[] }) {
+interface TextsProps {
+  /** Newest first. */
+  writings: readonly WritingRecord[];
+  titles: IncidentTitles;
+}
+
+export function TextsPanel({ writings, titles }: TextsProps) {
   const older = writings.slice(shownMax);
   return (
     <section aria-labelledby="texts">
@@ -19,18 +25,18 @@ export function TextsPanel({ writings }: { writings: readonly WritingRecord[] })
         Written work and reviews
       </h2>
       {writings.length === 0 && <p className="py-2 text-13 text-ink-3">Nothing submitted yet.</p>}
-      <TextLines writings={writings.slice(0, shownMax)} />
+      <TextLines writings={writings.slice(0, shownMax)} titles={titles} />
       {older.length > 0 && (
         <details className="sheet-details text-13">
           <summary className="text-ink-2">{older.length} older</summary>
-          <TextLines writings={older} />
+          <TextLines writings={older} titles={titles} />
         </details>
       )}
     </section>
   );
 }
 
-const TextLines = ({ writings }: { writings: readonly WritingRecord[] }) => (
+const TextLines = ({ writings, titles }: TextsProps) => (
   <ul className="lines">
     {writings.map((writing) => {
       const { tone, glyph, word } = reviewStatus[writing.review.kind];
@@ -39,8 +45,8 @@ const TextLines = ({ writings }: { writings: readonly WritingRecord[] }) => (
           <Status tone={tone} glyph={glyph} small wordHidden className="mt-0.5">
             {word}
           </Status>
-          <span className="min-w-0 grow">
-            <Link href={`/writings/${writing.id}`}>{writingName(writing)}</Link>
+          <span className="min-w-0 grow wrap-anywhere">
+            <Link href={`/writings/${writing.id}`}>{writingName(writing, titles)}</Link>
             <span className="block text-12 text-ink-2">{reviewWords(writing.review)}</span>
           </span>
           <span className="text-ink-3">

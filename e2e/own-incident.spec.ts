@@ -1,0 +1,83 @@
+import { goodGithubAnalysis } from '../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { signIn } from './harness/account.ts';
+import { answersOf, handInAnalysis, writeAnalysis } from './harness/analysis-desk.ts';
+import { makeCohort, removeCohorts } from './harness/cohort.ts';
+import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { expect, test } from './harness/test.ts';
+
+const title = 'Checkout stalled for 47 minutes on 3 March';
+const quotation = 'We assumed that a call to the ledger either answers or fails';
+const report = [
+  'At 09:12 the ledger’s primary began to answer in 28 seconds instead of 40 ms. Its health check reads no data, so it kept passing.',
+  `${quotation}. Checkout had no timeout, and all 200 of its workers were waiting by 09:14.`,
+  'An engineer promoted the replica by hand at 09:59. <img src=x onerror=alert(1)>',
+].join('\n\n');
+const key =
+  '1. Latency is zero.\n2. The design expected crashes, and got a slow node.\n4. The health check was correct but unhelpful.';
+
+test.afterEach(({ database }) => removeCohorts(database));
+
+test('an instructor sets an incident of their own, and reviews a learner’s analysis against its key', async ({
+  signedIn: page,
+  account,
+  other,
+  database,
+  installation,
+  anotherBrowser,
+}) => {
+  const cohort = await makeCohort(database, account, other);
+
+  await test.step('the instructor adds it, and a refusal keeps what they typed', async () => {
+    await page.goto(`/cohorts/${cohort}/incidents`);
+    await page.getByRole('link', { name: 'Add an incident' }).click();
+    await page.getByLabel('Title', { exact: true }).fill(title);
+    await page.getByLabel('Text of the report').fill(report);
+    await page.getByLabel('Key', { exact: true }).fill(key);
+    const link = page.getByLabel('Link to the report');
+    await link.fill('javascript:alert(1)');
+    await page.getByRole('button', { name: 'Add incident' }).click();
+    await expect(link).toBeFocused();
+    await expect(link).toHaveAccessibleDescription(/starts with https:/);
+    await takeScreenshots(page, 'own-incident-form', expectAccessible);
+    await link.fill('https://wiki.example.test/incidents/42');
+    await link.press('Enter');
+    await expect(page.getByRole('checkbox', { name: title })).toBeChecked();
+  });
+
+  await test.step('the instructor ticks it and one more', async () => {
+    await page.getByRole('button', { name: 'Untick all' }).click();
+    await page.getByRole('button', { name: 'Save choice' }).click();
+    const status = page.getByRole('main').getByRole('status');
+    await expect(status).toContainText('Tick at least two incidents');
+    await page.getByRole('checkbox', { name: /^GitHub, 21 October 2018/ }).press('Space');
+    await page.keyboard.press('Enter');
+    await expect(status).toContainText('Saved.');
+    await takeScreenshots(page, 'own-incident-choice', expectAccessible);
+  });
+
+  const writing = await test.step('the learner reads it beside their answers, and quotes it', async () => {
+    const browser = await anotherBrowser();
+    await signIn(browser, installation, other);
+    const learner = await browser.newPage();
+    await learner.goto(`${installation.url}/katas/outage-postmortem`);
+    const set = learner.getByRole('region', { name: /^Set for/ });
+    await expect(set.getByRole('rowheader')).toHaveCount(2);
+    await takeScreenshots(learner, 'own-incident-list');
+    await set.getByRole('link', { name: title }).click();
+    await expect(learner.getByRole('link', { name: 'Read on wiki.example.test' })).toHaveAttribute('rel', /noreferrer/);
+    await takeScreenshots(learner, 'own-incident-start');
+    await learner.getByRole('button', { name: 'Start the 60-minute clock' }).click();
+    await expect(answersOf(learner).first()).toBeEditable();
+    await expect(learner.getByText('<img src=x onerror=alert(1)>')).toBeVisible();
+    await writeAnalysis(learner, { ...goodGithubAnalysis, quotation });
+    await expect(learner.locator('[data-check=verbatim]')).toContainText('Found word for word');
+    await takeScreenshots(learner, 'own-incident-desk');
+    expect(await learner.content()).not.toContain('correct but unhelpful.');
+    return handInAnalysis(learner);
+  });
+
+  await page.goto(`/reviews/${writing}`);
+  await expect(page).toHaveTitle(new RegExp(title));
+  await expect(page.getByText('The design expected crashes, and got a slow node.')).toBeVisible();
+  await takeScreenshots(page, 'own-incident-review');
+});
