@@ -16,6 +16,18 @@ it('names the kata, the dates and the time that a change is about', () => {
   );
 });
 
+it('names the chosen incidents, and the fields of an edit', () => {
+  const own = 'own-0199c5f2-7b1e-7000-8000-3c9d1e2f4a5b';
+  const chosen = { incidents: [own, 'github-2018-10-21'], titles: { [own]: 'Checkout outage' } };
+  expect(changeWords({ kind: 'incidents-chosen', detail: chosen })).toBe(
+    'Chose the incidents: Checkout outage; GitHub, 21 October 2018',
+  );
+  expect(changeWords({ kind: 'incidents-chosen', detail: { incidents: [], titles: {} } })).toMatch(/: all$/);
+  expect(changeWords({ kind: 'incident-edited', detail: { title: 'Checkout outage', changed: ['url', 'key'] } })).toBe(
+    'Edited the incident “Checkout outage”: link, key',
+  );
+});
+
 it('still names a kata that an installation no longer has', () => {
   expect(changeWords({ kind: 'dates-removed', detail: { kata: 'two-phase-commit' } })).toBe(
     'Removed the dates for two-phase-commit',
