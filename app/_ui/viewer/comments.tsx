@@ -95,7 +95,7 @@ export function CommentsPane({ comments, pane, narration, step, onStep }: Commen
   return (
     <section className="pane viewer-comments" aria-label="Comments">
       <div className="pane-head">
-        <h2 className="grow py-2 wrap-anywhere">{titleOf(step)}</h2>
+        <h2 className="grow py-1 text-wrap wrap-anywhere">{titleOf(step)}</h2>
         <Button look="ghost" size="square" className="-mr-2 flex-none" aria-label="Hide comments" onClick={pane.close}>
           <X {...icon} />
         </Button>

@@ -147,7 +147,7 @@ function Steps({ execution, kata, part, suite, rule, crumbs, at, attempt, path, 
             className="flex-1"
           />
         </section>
-        {comments && commenting && <CommentsPane {...{ comments, pane, narration }} step={cursor} onStep={moves.to} />}
+        {comments && pane.isOpen && <CommentsPane {...{ comments, pane, narration }} step={cursor} onStep={moves.to} />}
         <section className="pane viewer-state" aria-label="Node state">
           <div className="pane-head">
             <h2 className="grow">{`After step ${count(place + 1)}, at ${narration.when(cursor)}`}</h2>

@@ -54,7 +54,7 @@ export function BenchHelp({ followed: { subject, state }, place, onView, onClose
         ) : (
           <>
             {talk.cohorts.length === 0 && <p className="note m-4">{talk.hidden ? hiddenWords : unsharedWords}</p>}
-            {verdict && <StepThreads {...{ talk, verdict, onView }} />}
+            {verdict && <StepThreads {...{ talk, verdict, onView }} wanted={place} />}
             <CommentedSource {...{ lines, talk, picked }} language={subject.language} onPick={pick} />
           </>
         )}

@@ -5,7 +5,7 @@ import { Button } from '../../../_ui/button.tsx';
 import { smallIcon } from '../../../_ui/icon.ts';
 
 export const AskButton = ({ side, onClick }: { side: Side; onClick(): void }) => (
-  <Button className="self-center print:hidden" onClick={onClick}>
+  <Button className="ml-auto print:hidden" onClick={onClick}>
     <MessageSquareText {...smallIcon} />
     {side === 'learner' ? 'Ask for help' : 'Comment'}
   </Button>

@@ -38,10 +38,11 @@ export function AtPlace({ talk, place, conversations, open, onLeave }: AtPlacePr
   );
 }
 
-/** A learner who comes to a conversation reads first. Everybody else came to write. */
+/** A learner who comes to a conversation reads first, and everybody else came to write. Its end comes into view. */
 export function focusPlace(within: Element, side: Side): void {
   const thread = side === 'learner' ? within.querySelector<HTMLElement>('article') : null;
   (thread ?? within.querySelector('textarea'))?.focus({ preventScroll: true });
+  within.querySelector('.thread > :last-child')?.scrollIntoView({ block: 'nearest' });
 }
 
 /** “Ask about line 40”, “Comment on this step” */

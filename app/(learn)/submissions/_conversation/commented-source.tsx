@@ -42,9 +42,9 @@ export function CommentedSource({ lines, language, talk, picked, onPick }: Comme
     const row = picked && list.current?.children[picked.line - 1];
     if (!row) return;
     const place = picked.open ? row.querySelector('.at-place:not(:empty)') : null;
+    showWhole(row);
     if (place && side) focusPlace(place, side);
     else row.querySelector<HTMLElement>('.line-number')?.focus({ preventScroll: true });
-    showWhole(row);
   }, [picked, side]);
 
   const onKeyDown = (event: KeyboardEvent) => {

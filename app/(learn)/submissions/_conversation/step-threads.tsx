@@ -1,8 +1,9 @@
 'use client';
 /** The conversations on steps, beside a submission's source, each with a way to its step. */
 import { StepForward } from 'lucide-react';
-import type { MouseEvent } from 'react';
-import { placePath } from '../../../../contract/conversation.ts';
+import { type MouseEvent, useCallback } from 'react';
+import { ofKata } from '../../../../content/words/lookup.ts';
+import { type Place, placePath } from '../../../../contract/conversation.ts';
 import { executionOf } from '../../../../contract/execution.ts';
 import type { Verdict } from '../../../../contract/verdict.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
@@ -10,29 +11,34 @@ import { smallIcon } from '../../../_ui/icon.ts';
 import { Link } from '../../../_ui/link.tsx';
 import { shownOf } from '../../../_ui/viewer/execution.ts';
 import { narrationOf, stepTitle } from '../../../_ui/viewer/narration.ts';
-import { ofKata } from '../../../../content/words/lookup.ts';
+import { focusPlace } from './at-place.tsx';
 import { Thread } from './thread.tsx';
 import type { Talk } from './use-discussion.ts';
 
 interface StepThreadsProps {
   talk: Talk;
   verdict: Verdict;
+  /** The place whose conversation takes the focus. */
+  wanted?: Place | null;
   /** Shows a step without leaving the page. */
   onView?(execution: string, step: number): void;
 }
 
-export function StepThreads({ talk, verdict, onView }: StepThreadsProps) {
+export function StepThreads({ talk, verdict, wanted, onView }: StepThreadsProps) {
+  const { side } = talk;
+  const focus = useCallback((thread: HTMLElement | null) => void (thread && focusPlace(thread, side)), [side]);
   return talk.conversations.map((conversation) => {
     const { id, place } = conversation;
     if (place.kind !== 'step') return null;
     const title = titleOf(verdict, place.execution, place.step);
+    const isWanted = wanted?.kind === 'step' && wanted.execution === place.execution && wanted.step === place.step;
     const viewHere = (event: MouseEvent) => {
       if (!onView || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
       event.preventDefault();
       onView(place.execution, place.step);
     };
     return (
-      <div key={id} className="step-thread">
+      <div key={id} ref={isWanted ? focus : undefined} className="step-thread">
         <p>
           <span className="min-w-0 grow wrap-anywhere">{title ?? 'A step of an earlier verdict'}</span>
           {title !== null && (
