@@ -1,6 +1,7 @@
 /** Reads what the panels beside the board need, apart from the board itself. Server only. */
 import type { IncidentTitles } from '../../../../content/katas/outage-postmortem/own-incident.ts';
 import type { Actor } from '../../../_server/account/actor.ts';
+import { listHidings } from '../../../_server/attempt/hiding.ts';
 import { listAtWork, type AtWork } from '../../../_server/cohort/at-work.ts';
 import { countUnjoined } from '../../../_server/cohort/unjoined.ts';
 import { listOpenRequests, type OpenRequest } from '../../../_server/conversation/open-requests.ts';
@@ -15,11 +16,14 @@ export interface Side {
 
 /** The caller must have checked that the actor manages the cohort. */
 export async function selectSide(actor: Actor, cohortId: string): Promise<Side> {
-  const [atWork, requests, unjoined, titles] = await Promise.all([
+  const [atWork, open, unjoined, titles, hidings] = await Promise.all([
     listAtWork(actor, cohortId),
     listOpenRequests(cohortId),
     countUnjoined(cohortId),
     selectIncidentTitles(actor),
+    listHidings(actor),
   ]);
+  // An instructor may be a learner too, and reads no comment during their own attempt from memory.
+  const requests = hidings.length === 0 ? open : open.map((request) => ({ ...request, question: '…' }));
   return { atWork, requests, unjoined, titles };
 }
