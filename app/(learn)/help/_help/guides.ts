@@ -9,6 +9,7 @@ export const guides = {
   judge: 'The judge',
   reviewing: 'Reviewing',
   teaching: 'Teaching',
+  helping: 'Helping',
   rosters: 'Rosters',
   courses: 'Courses',
   incidents: 'Incidents',
