@@ -1,6 +1,6 @@
 /**
  * Preloaded into each of the site's processes with `--import`. Counts database queries and the time spent waiting for
- * them. After each response, it writes both running totals to its own file in the folder QUERY_COUNTS.
+ * them. After each response, it writes both running totals and its CPU time to its own file in the folder QUERY_COUNTS.
  */
 import { subscribe } from 'node:diagnostics_channel';
 import { writeFileSync } from 'node:fs';
@@ -38,5 +38,7 @@ pg.Client.prototype.query = function (this: pg.Client, ...given: unknown[]): unk
 } as typeof pg.Client.prototype.query;
 
 subscribe('http.server.response.finish', () => {
-  writeFileSync(join(process.env['QUERY_COUNTS']!, String(process.pid)), JSON.stringify({ queries, waitedMs }));
+  const { user, system } = process.cpuUsage();
+  const counts = { queries, waitedMs, cpuMs: (user + system) / 1000 };
+  writeFileSync(join(process.env['QUERY_COUNTS']!, String(process.pid)), JSON.stringify(counts));
 });

@@ -9,6 +9,8 @@ export interface Measured {
   ms: number;
   /** The mean time per request that the site waited for the database. */
   databaseMs: number;
+  /** The mean CPU time per request of the site's processes, which other load on the machine changes least. */
+  cpuMs: number;
   /** Per request. */
   queries: number;
   bytes: number;
@@ -23,6 +25,7 @@ export interface Visitor {
 interface Counts {
   queries: number;
   waitedMs: number;
+  cpuMs: number;
 }
 
 const warmUps = 5;
@@ -42,7 +45,11 @@ export async function measurePage(url: string, { cookie, countsFolder }: Visitor
     await pause(100); // The site records the last response only after sending it.
     return readdirSync(countsFolder)
       .map((name) => JSON.parse(readFileSync(join(countsFolder, name), 'utf8')) as Counts)
-      .reduce((sum, one) => ({ queries: sum.queries + one.queries, waitedMs: sum.waitedMs + one.waitedMs }));
+      .reduce((sum, one) => ({
+        queries: sum.queries + one.queries,
+        waitedMs: sum.waitedMs + one.waitedMs,
+        cpuMs: sum.cpuMs + one.cpuMs,
+      }));
   };
   const { status, bytes } = await ask();
   if (status === 404) return null;
@@ -55,6 +62,7 @@ export async function measurePage(url: string, { cookie, countsFolder }: Visitor
   return {
     ms: medianOf(times)!,
     databaseMs: (after.waitedMs - before.waitedMs) / requests,
+    cpuMs: (after.cpuMs - before.cpuMs) / requests,
     queries: (after.queries - before.queries) / requests,
     bytes,
   };

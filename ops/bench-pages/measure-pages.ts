@@ -1,4 +1,4 @@
-/** Measures an instructor's pages with a small term and with a large one, in an installation of its own. */
+/** Measures an instructor's pages with a small cohort and with a large one, in an installation of its own. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,6 +8,7 @@ import { removeDemo } from '../demo/remove.ts';
 import { seedDemo, type Size } from '../demo/seed.ts';
 import { type MeasuredSite, sessionCookie, withMeasuredSite } from '../measured-site.ts';
 import { measurePage, type Measured } from './measure-page.ts';
+import { makeOneCohort } from './one-cohort.ts';
 import { pagesOf } from './pages.ts';
 
 export interface PageFigures {
@@ -56,7 +57,8 @@ async function withSite<T>(log: (line: string) => void, action: (site: Site) => 
 async function measureAll({ url, database, countsFolder, sessionOf }: Site): Promise<Map<string, Measured | null>> {
   const { id } = await database.account.findUniqueOrThrow({ where: { email: instructorEmail } });
   const visitor = { cookie: `${sessionCookie}=${await sessionOf(id)}`, countsFolder };
+  const pages = await pagesOf(database, await makeOneCohort(database, id));
   const measured = new Map<string, Measured | null>();
-  for (const [page, path] of await pagesOf(database)) measured.set(page, await measurePage(`${url}${path}`, visitor));
+  for (const [page, path] of pages) measured.set(page, await measurePage(`${url}${path}`, visitor));
   return measured;
 }

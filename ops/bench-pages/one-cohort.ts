@@ -10,6 +10,7 @@ export async function makeOneCohort(database: PrismaClient, instructorId: string
   await database.assignment.updateMany({ data: { points: 25 } });
   await listOnRoster(database, cohortId);
   await askForHelp(database, cohortId, instructorId);
+  await logReviews(database, cohortId);
   // The texts of every other learner await review.
   await database.$executeRaw`
     delete from "Review" r using "Writing" w
@@ -18,10 +19,15 @@ export async function makeOneCohort(database: PrismaClient, instructorId: string
   return cohortId;
 }
 
-/** Every learner has a student id, a section and a line in the change log. One more in ten has not joined. */
+/** Every learner has a student id and a section. One more in ten has not joined. */
 async function listOnRoster(database: PrismaClient, cohortId: string): Promise<void> {
   const members = await database.membership.findMany({ where: { role: 'learner' }, include: { account: true } });
-  const joined = members.map(({ accountId, joinedAt, account: { name, email } }) => ({ name, email, accountId, joinedAt }));
+  const joined = members.map(({ accountId, joinedAt, account: { name, email } }) => ({
+    name,
+    email,
+    accountId,
+    joinedAt,
+  }));
   const absent = joined.slice(0, joined.length / 10).map(({ name, email }) => ({ name, email: `absent-${email}` }));
   await database.invitation.createMany({
     data: [...joined, ...absent].map((person, index) => ({
@@ -39,6 +45,13 @@ async function listOnRoster(database: PrismaClient, cohortId: string): Promise<v
       .map(({ accountId, joinedAt }) => ({ cohortId, accountId, kata: 'logical-clocks', excusedAt: joinedAt })),
   });
 }
+
+/** The demo's reviews have no entries in the change log. */
+const logReviews = (database: PrismaClient, cohortId: string): Promise<number> => database.$executeRaw`
+  insert into "Change" (id, at, "byId", "byName", "cohortId", "aboutId", "aboutName", kind, detail)
+  select r.id, r."createdAt", r."reviewerId", 'Demo instructor', ${cohortId}::uuid, a.id, a.name, 'text-reviewed',
+    jsonb_build_object('kata', w.kata, 'writing', w.id, 'outcome', r.outcome)
+  from "Review" r join "Writing" w on w.id = r."writingId" join "Account" a on a.id = w."accountId"`;
 
 /** Each learner has asked about their last failure and had an answer. One in ten has asked again, and is waiting. */
 async function askForHelp(database: PrismaClient, cohortId: string, instructorId: string): Promise<void> {

@@ -1,15 +1,15 @@
 /** The figures as a table: one line a page. */
 import type { PageFigures } from './measure-pages.ts';
 
-const head = ['page', 'ms', 'database ms', 'queries', 'with 40 learners', 'kB'];
+const head = ['page', 'ms', 'database ms', 'CPU ms', 'queries', 'with 40 learners', 'kB'];
 
 export function pageTable(figures: readonly PageFigures[]): string {
   const rows = figures.map(({ page, small, large }) =>
     large === null
-      ? [page, 'not found', '', '', '', '']
+      ? [page, 'not found', '', '', '', '', '']
       : [
           page,
-          ...[large.ms, large.databaseMs].map((ms) => ms.toFixed(0)),
+          ...[large.ms, large.databaseMs, large.cpuMs].map((ms) => ms.toFixed(0)),
           ...[large.queries, small?.queries].map((queries) => queries?.toFixed(queries % 1 === 0 ? 0 : 1) ?? ''),
           (large.bytes / 1000).toFixed(0),
         ],
