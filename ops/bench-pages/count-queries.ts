@@ -3,7 +3,7 @@
  * them. After each response, it writes both running totals and its CPU time to its own file in the folder QUERY_COUNTS.
  */
 import { subscribe } from 'node:diagnostics_channel';
-import { writeFileSync } from 'node:fs';
+import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import pg from 'pg';
 
@@ -40,5 +40,8 @@ pg.Client.prototype.query = function (this: pg.Client, ...given: unknown[]): unk
 subscribe('http.server.response.finish', () => {
   const { user, system } = process.cpuUsage();
   const counts = { queries, waitedMs, cpuMs: (user + system) / 1000 };
-  writeFileSync(join(process.env['QUERY_COUNTS']!, String(process.pid)), JSON.stringify(counts));
+  const file = join(process.env['QUERY_COUNTS']!, String(process.pid));
+  // The benchmark may read the file at any moment.
+  writeFileSync(`${file}.new`, JSON.stringify(counts));
+  renameSync(`${file}.new`, file);
 });

@@ -44,6 +44,7 @@ export async function measurePage(url: string, { cookie, countsFolder }: Visitor
   const readCounts = async (): Promise<Counts> => {
     await pause(100); // The site records the last response only after sending it.
     return readdirSync(countsFolder)
+      .filter((name) => !name.endsWith('.new'))
       .map((name) => JSON.parse(readFileSync(join(countsFolder, name), 'utf8')) as Counts)
       .reduce((sum, one) => ({
         queries: sum.queries + one.queries,
