@@ -48,7 +48,10 @@ export function measure(activity: Activity, syllabus: Syllabus, locked: readonly
     const own = counted.find(({ requirement }) => kataOf(requirement) === kata);
     return own ? !isOwed(own) : isSetAside(triedAt, at) || passesThatCount(records, kata).length > 0;
   };
-  const katas = activity.katas.filter(belongs).flatMap((tried) => triedIn(course, tried) ?? []);
+  const katas = activity.katas
+    .filter(belongs)
+    .map((tried) => triedIn(course, tried))
+    .filter((tried) => tried !== null);
   const [open, seenAt] = [activity.open.filter(belongs), activity.seenAt];
   const left = counted.some((standing) => canAdvance(standing, locked));
   return {

@@ -60,9 +60,10 @@ export function attemptsOf(records: readonly StandingRecord[], kata: string): At
   const submissions = records.filter(
     (record): record is SubmissionRecord => record.kind === 'submission' && record.kata === kata,
   );
+  if (submissions.length === 0) return [];
   return sorted(
     [...Map.groupBy(submissions, ({ attempt }) => attempt.id).values()].map((handedIn) => {
-      const inOrder = handedIn.toSorted(byTime);
+      const inOrder = inTimeOrder(handedIn);
       // Only the attempt and the time decide whether a pass counts, so if the first doesn't, no later one does.
       const submission = inOrder.find(({ outcome }) => outcome === 'passed') ?? inOrder.at(-1)!;
       const counting = countingOfSubmission(submission);
@@ -82,7 +83,7 @@ export function attemptsWithArgument(records: readonly StandingRecord[], kata: s
   );
   return sorted(
     attemptsOf(records, kata).map((evidence) => {
-      const own = written.filter(({ attempt }) => attempt?.id === evidence.attempt.id).toSorted(byTime);
+      const own = inTimeOrder(written.filter(({ attempt }) => attempt?.id === evidence.attempt.id));
       const timely = own.filter(({ at }) => arrivedInTime(evidence.attempt.deadlineAt, at));
       const argument =
         timely.findLast(({ words }) => words >= argumentLeastWords) ?? timely.at(-1) ?? own.at(-1) ?? null;
@@ -111,9 +112,10 @@ export function analysesOf(records: readonly StandingRecord[], kata: string): An
     (record): record is WritingRecord & { attempt: AttemptRecord; incident: string } =>
       record.kind === 'analysis' && record.kata === kata && record.attempt !== null && record.incident !== null,
   );
+  if (written.length === 0) return [];
   const perAttempt = [...Map.groupBy(written, ({ attempt, incident }) => `${attempt.id} ${incident}`).values()].map(
     (handedIn): AnalysisEvidence => {
-      const inOrder = handedIn.toSorted(byTime);
+      const inOrder = inTimeOrder(handedIn);
       const first = inOrder.find(({ review }) => review.kind !== 'incomplete') ?? inOrder[0]!;
       const writing = best(inOrder);
       const bar = barOf(first.attempt, first.at);
@@ -142,9 +144,9 @@ export function analysesOf(records: readonly StandingRecord[], kata: string): An
 /** One piece of evidence per kata, even if nothing was written, in the order of `katas`. */
 export const explanationsOf = (records: readonly StandingRecord[], katas: readonly string[]): ExplanationEvidence[] =>
   katas.map((kata) => {
-    const written = records
-      .filter((record): record is WritingRecord => record.kind === 'explanation' && record.kata === kata)
-      .toSorted(byTime);
+    const written = inTimeOrder(
+      records.filter((record): record is WritingRecord => record.kind === 'explanation' && record.kata === kata),
+    );
     if (written.length === 0) return { kind: 'explanation', counting: not('not-written'), kata, writing: null };
     const writing = best(written);
     return { kind: 'explanation', counting: countingOf(writing.review), kata, writing };
@@ -165,8 +167,9 @@ const rank: Record<Counting['kind'], number> = { counts: 0, waits: 1, 'does-not-
  * Counted evidence first, with the fastest whole pass at the top, then evidence awaiting review, then the rest. Ties go
  * to the newest.
  */
-const sorted = <T extends Exclude<Evidence, ExplanationEvidence>>(evidence: readonly T[]): T[] =>
-  evidence.toSorted(
+const sorted = <T extends Exclude<Evidence, ExplanationEvidence>>(evidence: T[]): T[] =>
+  sortedBy(
+    evidence,
     (a, b) =>
       rank[a.counting.kind] - rank[b.counting.kind] ||
       (a.counting.kind === 'counts' ? Number(isWhole(b)) - Number(isWhole(a)) || usedMsOf(a) - usedMsOf(b) : 0) ||
@@ -176,4 +179,9 @@ const sorted = <T extends Exclude<Evidence, ExplanationEvidence>>(evidence: read
 const usedMsOf = (evidence: Exclude<Evidence, ExplanationEvidence>): number =>
   evidence.kind === 'attempt' ? evidence.submission.usedMs : evidence.usedMs;
 
-const byTime = (a: StandingRecord, b: StandingRecord): number => a.at.getTime() - b.at.getTime();
+const inTimeOrder = <T extends StandingRecord>(records: T[]): T[] =>
+  sortedBy(records, (a, b) => a.at.getTime() - b.at.getTime());
+
+/** A cohort's page sorts tens of thousands of lists, most with one item, and even those cost an allocation or two. */
+const sortedBy = <T>(items: T[], compare: (a: T, b: T) => number): T[] =>
+  items.length < 2 ? items : items.toSorted(compare);

@@ -6,26 +6,35 @@ import { notStartedId } from '../../contract/stages.ts';
 import { violationsShown } from '../../contract/violations-shown.ts';
 import type { Try } from './stuck.ts';
 
-export interface RuleBroken {
+export interface RuleBroken<T extends Try> {
   /** The rule's id. */
   rule: string;
   /** How many submissions broke it. */
   tries: number;
   /** The rule holds in the latest submission that is conclusive about it. */
   mended: boolean;
+  /** The latest submission that broke it. */
+  last: T;
 }
 
 /** Reads a submission's `brokenRules` column, without the stand-in for a stage that is not started. */
 export const rulesIn = (column: string): string[] => column.split(',').filter((id) => id !== '' && id !== notStartedId);
 
 /** Returns rules in the order they were first broken. `tries` are one learner's tries of one kata, oldest first. */
-export function brokenRulesOf(tries: readonly Try[]): RuleBroken[] {
-  const counts = new Map<string, number>();
-  for (const { rules } of tries) for (const rule of rules) counts.set(rule, (counts.get(rule) ?? 0) + 1);
-  return [...counts].map(([rule, count]) => {
-    const latest = tries.findLast((one) => one.rules.includes(rule) || keeps(one, rule));
-    return { rule, tries: count, mended: !latest?.rules.includes(rule) };
-  });
+export function brokenRulesOf<T extends Try>(tries: readonly T[]): RuleBroken<T>[] {
+  const broken = new Map<string, RuleBroken<T>>();
+  for (const last of tries)
+    for (const rule of last.rules) {
+      const known = broken.get(rule);
+      if (known === undefined) broken.set(rule, { rule, tries: 1, mended: false, last });
+      else {
+        known.tries += 1;
+        known.last = last;
+      }
+    }
+  for (const one of broken.values())
+    one.mended = tries.findLast((each) => each === one.last || keeps(each, one.rule)) !== one.last;
+  return [...broken.values()];
 }
 
 /**
@@ -41,7 +50,7 @@ function keeps({ outcome, rules, progress }: Try, rule: string): boolean {
 /** The middle figure, or the mean of the middle two. Null for an empty list. */
 export function medianOf(figures: readonly number[]): number | null {
   if (figures.length === 0) return null;
-  const inOrder = figures.toSorted((one, other) => one - other);
+  const inOrder = Float64Array.from(figures).sort();
   const middle = (inOrder.length - 1) / 2;
   return (inOrder[Math.floor(middle)]! + inOrder[Math.ceil(middle)]!) / 2;
 }

@@ -17,7 +17,7 @@ export function languageOfRule(rule: string, learners: readonly (readonly TryInL
 }
 
 /** A family counts as its first language, and ties go to the first. */
-function commonestLanguage(votes: readonly Language[]): Language {
+export function commonestLanguage(votes: readonly Language[]): Language {
   const byFamily = Map.groupBy(votes, (language) => languageRecords[language].family);
   const votesFor = (one: Language): number => byFamily.get(languageRecords[one].family)?.length ?? 0;
   return languages.reduce((best, one) => (votesFor(one) > votesFor(best) ? one : best));

@@ -1,7 +1,8 @@
 /** The rules that a cohort's learners broke. Pure. */
 import type { Tried } from '../../../content/course/measure.ts';
 import { brokenRulesOf, medianOf } from '../../../content/trouble/broken-rules.ts';
-import { languageOfRule } from '../../../content/trouble/rule-language.ts';
+import { commonestLanguage } from '../../../content/trouble/rule-language.ts';
+import type { Language } from '../../../contract/languages.ts';
 import type { TitleOfRule } from '../submission/rule-titles.ts';
 import type { BrokenRule } from './board.ts';
 
@@ -15,21 +16,27 @@ export function rulesOf(tried: readonly Tried[], titleOf: TitleOfRule): BrokenRu
     );
 }
 
+interface Tally {
+  /** For each learner who broke the rule, the language in which they last did. */
+  languages: Language[];
+  /** For each learner who has fixed it, how many tries broke it. */
+  mendedAfter: number[];
+}
+
 function rulesOfKata(kata: string, learners: readonly Tried[], titleOf: TitleOfRule): BrokenRule[] {
-  const broken = learners.flatMap(({ tries }) => brokenRulesOf(tries).map((one) => ({ one, all: tries })));
-  return [...Map.groupBy(broken, ({ one }) => one.rule)].map(([rule, breakers]) => {
-    const mended = breakers.filter(({ one }) => one.mended);
-    const language = languageOfRule(
-      rule,
-      breakers.map(({ all }) => all),
-    );
-    return {
-      kata,
-      rule,
-      title: titleOf(kata, rule, language),
-      learners: breakers.length,
-      still: breakers.length - mended.length,
-      triesUntilMended: medianOf(mended.map(({ one }) => one.tries)),
-    };
-  });
+  const tallies = new Map<string, Tally>();
+  for (const learner of learners)
+    for (const { rule, tries, mended, last } of brokenRulesOf(learner.tries)) {
+      const tally = tallies.get(rule) ?? tallies.set(rule, { languages: [], mendedAfter: [] }).get(rule)!;
+      tally.languages.push(last.language);
+      if (mended) tally.mendedAfter.push(tries);
+    }
+  return [...tallies].map(([rule, { languages, mendedAfter }]) => ({
+    kata,
+    rule,
+    title: titleOf(kata, rule, commonestLanguage(languages)),
+    learners: languages.length,
+    still: languages.length - mendedAfter.length,
+    triesUntilMended: medianOf(mendedAfter),
+  }));
 }

@@ -75,7 +75,9 @@ function boardOf(rule: string, learners: readonly SharingLearner[], rows: readon
   const breakers = learners.flatMap((learner): Breaker[] => {
     const { tries, lastAt } = byId.get(learner.id) ?? {};
     const broken = tries && brokenRulesOf(tries).find((one) => one.rule === rule);
-    return broken && lastAt ? [{ learner, ...broken, judged: tries.length, lastAt }] : [];
+    return broken && lastAt
+      ? [{ learner, tries: broken.tries, mended: broken.mended, judged: tries.length, lastAt }]
+      : [];
   });
   const judged = [...byId.values()].reduce((sum, { tries }) => sum + tries.length, 0);
   return { breakers, judged, learners: rows.length };
