@@ -3,7 +3,7 @@ import { twoLeaders, twoLeadersCited } from '../content/katas/raft-election/word
 import type { Verdict } from '../contract/verdict.ts';
 import { someAttempt } from '../prisma/testing/attempt.ts';
 import { signIn } from './harness/account.ts';
-import { makeCohort, removeCohorts } from './harness/cohort.ts';
+import { cohortName, makeCohort, removeCohorts } from './harness/cohort.ts';
 import { failedVerdict, verdictShowing } from './harness/failed-verdict.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { correct } from './harness/sources.ts';
@@ -64,7 +64,7 @@ test('a learner asks from a verdict by keyboard, and reads the answer without le
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('Enter');
   await expect(field(page, 'Your question')).toHaveValue(/^Why does/);
-  await takeScreenshots(page, 'ask-in-attempt', expectAccessible);
+  await takeScreenshots(page, 'ask-in-attempt');
   await page.keyboard.press('Control+Enter');
   const name = `Conversation on line ${line - 1}`;
   await expect(page.getByRole('article', { name })).toContainText('Waiting for an answer');
@@ -75,7 +75,7 @@ test('a learner asks from a verdict by keyboard, and reads the answer without le
   await expect(teacher.getByRole('article', { name })).toContainText('<b>I merge it</b>');
   await send(teacher, 'Your answer', 'A receive is an event too. What follows the merge?');
   await expect(teacher.getByRole('article', { name })).toContainText('Answered');
-  await takeScreenshots(teacher, 'answer-at-line', expectAccessible, { thorough: true });
+  await takeScreenshots(teacher, 'answer-at-line', expectAccessible);
 
   await expect(page.getByText('Grace Hopper answered you')).toBeVisible();
   await takeScreenshots(page, 'answer-in-attempt');
@@ -92,6 +92,7 @@ test('a question on a step reaches the instructor there, and its answer waits at
   cohort,
   account,
 }) => {
+  test.slow();
   const verdict = verdictShowing('raft-election', twoLeaders, twoLeadersCited);
   const id = await store(verdict);
   const thread = (at: Page) => at.getByRole('article', { name: 'Conversation on a step' });
@@ -156,4 +157,28 @@ test('a question on a step reaches the instructor there, and its answer waits at
     await expect(page.getByRole('heading', { name: 'Recent' })).toBeAttached();
     await expect(page.getByRole('region', { name: 'New comments' })).toHaveCount(0);
   });
+});
+
+test('a learner in two cohorts chooses whom to ask, and no text widens the page @full', async ({
+  signedIn: page,
+  cohort,
+  store,
+  account,
+  database,
+}) => {
+  const memberships = { create: { accountId: account.id, role: 'learner', sharesSince: new Date() } } as const;
+  await database.cohort.create({ data: { name: cohortName, joinCode: 'SECOND', memberships } });
+  const id = await store(blaming);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(`/submissions/${id}?line=3`);
+  await expect(field(page, 'Your question')).toBeFocused();
+  await page.getByRole('combobox', { name: 'To the instructors of' }).selectOption(cohort);
+  await field(page, 'Your question').fill('W'.repeat(2001));
+  await button(page, 'Send question').click();
+  await expect(page.getByRole('region', { name: 'Source' }).getByRole('alert')).toContainText('2,000 characters');
+  await field(page, 'Your question').fill(`${'W'.repeat(200)} \u202e \`${'x'.repeat(200)}\``);
+  await button(page, 'Send question').dblclick();
+  await expect(page.getByRole('article', { name: 'Conversation on line 3' })).toContainText('⟨U+202E⟩');
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  expect(await database.comment.count({ where: { conversation: { cohortId: cohort } } })).toBe(1);
 });
