@@ -68,7 +68,7 @@ interface CommentsButtonProps {
 export const CommentsButton = ({ comments: { label, marked }, pane, className }: CommentsButtonProps) => (
   <Button className={`comments-button ${className}`} title={`${label}, N`} aria-keyshortcuts="n" onClick={pane.open}>
     <MessageSquareText {...smallIcon} />
-    <span className="max-wide:sr-only">{label}</span>
+    <span className="max-[1100px]:sr-only">{label}</span>
     {marked.size > 0 && (
       <span className="count" aria-hidden="true">
         {marked.size}
