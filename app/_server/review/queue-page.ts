@@ -2,7 +2,7 @@
 import type { Actor } from '../account/actor.ts';
 import { neighboursOf } from './neighbours.ts';
 import type { QueueFilter } from './queue-filter.ts';
-import { listWaiting, listWaitingIds } from './waiting.ts';
+import { describeWaiting, listWaitingIds } from './waiting.ts';
 
 /** A page that listed thousands of texts would take a second to render. */
 const stretchLength = 50;
@@ -15,7 +15,7 @@ export async function selectQueueAround(actor: Actor, filter: QueueFilter, id: s
     total: ids.length,
     /** How many texts come before `rows`. */
     start,
-    rows: await listWaiting(actor, filter, { after: ids[start - 1], take: stretchLength }),
+    rows: await describeWaiting(ids.slice(start, start + stretchLength)),
     /** The first texts of the stretches before and after this one. */
     older: ids[start - stretchLength] ?? null,
     newer: ids[start + stretchLength] ?? null,

@@ -85,19 +85,22 @@ export interface Stretch {
 export function listWaiting(actor: Actor, filter: QueueFilter = {}, { after, take }: Stretch = {}) {
   const later = sql`and not exists (
     select from "Writing" b where b.id = ${after}::uuid and (w."createdAt", w.id) <= (b."createdAt", b.id))`;
-  return database().$queryRaw<WaitingRow[]>`
-    select w.id, w.kind::text as kind, w.kata, w.incident, waiting.writer, w."createdAt",
-      exists (
-        select from "Writing" e join "Review" r on r."writingId" = e.id
-        where e."accountId" = w."accountId" and e.kind = w.kind and e.kata = w.kata
-          and e.incident is not distinct from w.incident and e."attemptId" is not distinct from w."attemptId"
-          and e."createdAt" < w."createdAt"
-      ) as again,
-      exists (select from "Review" r where r."writingId" = w.id) as "selfAssessed"
-    from (
-      select distinct w."createdAt", w.id, a.name as writer ${waitingFor(actor, filter)}
-        ${after === undefined ? empty : later}
-      order by w."createdAt", w.id limit ${take ?? null}
-    ) as waiting join "Writing" w using (id)
-    order by w."createdAt", w.id`;
+  return rowsOf(sql`
+    select distinct w."createdAt", w.id ${waitingFor(actor, filter)} ${after === undefined ? empty : later}
+    order by w."createdAt", w.id limit ${take ?? null}`);
 }
+
+/** The rows for ids from `listWaitingIds`, without searching the queue again. It checks no access. */
+export const describeWaiting = (ids: readonly string[]) => rowsOf(sql`select unnest(${ids}::uuid[]) as id`);
+
+const rowsOf = (chosen: Prisma.Sql): Promise<WaitingRow[]> => database().$queryRaw<WaitingRow[]>`
+  select w.id, w.kind::text as kind, w.kata, w.incident, a.name as writer, w."createdAt",
+    exists (
+      select from "Writing" e join "Review" r on r."writingId" = e.id
+      where e."accountId" = w."accountId" and e.kind = w.kind and e.kata = w.kata
+        and e.incident is not distinct from w.incident and e."attemptId" is not distinct from w."attemptId"
+        and e."createdAt" < w."createdAt"
+    ) as again,
+    exists (select from "Review" r where r."writingId" = w.id and r."selfAssessed") as "selfAssessed"
+  from (${chosen}) as chosen join "Writing" w using (id) join "Account" a on a.id = w."accountId"
+  order by w."createdAt", w.id`;
