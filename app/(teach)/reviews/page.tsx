@@ -41,7 +41,7 @@ export default async function ReviewsPage({ searchParams }: { searchParams: Prom
             <p className="mt-1 mb-4 text-ink-2">
               {cohortHasMore ? 'Other texts are still waiting.' : 'Texts from your other cohorts are still waiting.'}
             </p>
-            <div className="panel overflow-hidden">
+            <div className="rounded-2 border border-line bg-panel py-2">
               <Choices choices={rest.map((choice) => ({ ...choice, chosen: false }))} />
             </div>
           </NothingWaits>

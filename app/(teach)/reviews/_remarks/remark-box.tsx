@@ -51,12 +51,12 @@ function Tools({ box, empty, readOnly }: { box: RemarkBoxState; empty: boolean; 
   return (
     <>
       <p className="remark-tools">
-        <Button look="ghost" aria-label="Save for other reviews" disabled={empty} onClick={() => void box.save()}>
-          Save <kbd translate="no">Ctrl S</kbd>
+        <Button look="ghost" disabled={empty} onClick={() => void box.save()}>
+          Save for reuse <kbd translate="no">Ctrl S</kbd>
         </Button>
         {box.count > 0 && (
-          <Button look="ghost" aria-label="Insert a saved remark" disabled={readOnly} onClick={box.ask}>
-            Insert <kbd translate="no">/</kbd>
+          <Button look="ghost" disabled={readOnly} onClick={box.ask}>
+            Insert saved <kbd translate="no">/</kbd>
           </Button>
         )}
       </p>

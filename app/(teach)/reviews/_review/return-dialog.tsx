@@ -27,7 +27,7 @@ export function ReturnDialog({ reasons, remarks, sending, refusal, onChange, onR
     onReturn();
   };
   return (
-    <Modal label={{ id }} onClose={onClose} className="w-[36rem]">
+    <Modal label={{ id }} onClose={onClose} className="mt-[10dvh] max-h-[85dvh] w-[36rem]">
       <div className="p-5">
         <h2 id={id}>Return with reasons</h2>
         <p className="mt-2 text-ink-2" id={`${id}-told`}>

@@ -79,7 +79,7 @@ function ExplanationsDesk({ title, cohort, total, page, oneByOne, acceptance }: 
               </>
             )}
           </span>
-          <Link href={oneByOne} className={buttonClass({}, 'btn-slim')}>
+          <Link href={oneByOne} className={buttonClass({}, 'btn-slim max-wide:hidden')}>
             Review one by one
           </Link>
         </div>
