@@ -10,8 +10,8 @@ const sitting = attempt(kata, 'timed');
 const work = [submission(sitting), argument(sitting)];
 const [explainedAt, dueMs] = [into(sitting, 40), into(sitting, 60).getTime()];
 
-function gradeFor(records: StandingRecord[]) {
-  const katas = [{ ...usualTerms, kata, points: 30 }];
+function gradeFor(records: StandingRecord[], points = 30) {
+  const katas = [{ ...usualTerms, kata, points }];
   const course = { katas, languages: null, incidents: null, zone: 'UTC', dueOf: () => ({ dueMs, excused: false }) };
   return gradesOf('ada', records, course, into(sitting, 600).getTime())[0];
 }
@@ -30,4 +30,8 @@ test('a review decides the points, but not when the work was submitted', () => {
   // The argument still waits, but counts without a review.
   expect(gradeFor([...work, { ...sentence, review: returned }])).toMatchObject({ ...submitted, state: 'returned' });
   expect(gradeFor([...work, { ...sentence, review: accepted }])).toMatchObject({ ...submitted, points: 30 });
+});
+
+test('a missing sentence makes nobody late until an instructor sets points', () => {
+  expect(gradeFor(work, usualTerms.points)).toMatchObject({ state: 'no-sentence', points: 0, lateness: 'not-late' });
 });

@@ -1,7 +1,7 @@
 /** A learner's result in each set kata, as the gradebook and their page show it. Pure. */
 import { findKata } from '../../../content/catalogue.ts';
 import { inCourse } from '../../../content/course/course.ts';
-import { creditsOf, latenessOf, partsOf } from '../../../content/course/credit.ts';
+import { creditsOf, duePartsOf, latenessOf } from '../../../content/course/credit.ts';
 import type { Credit, Due, Lateness } from '../../../content/course/credit.ts';
 import { needsInstructor } from '../../../content/standing/cohort-count.ts';
 import type { StandingRecord } from '../../../content/standing/standing-record.ts';
@@ -13,7 +13,7 @@ export interface Grade extends Due, Pick<Credit, 'kata' | 'points' | 'metMs'> {
    * sentence is missing.
    */
   state: 'met' | 'in-review' | 'returned' | 'no-sentence' | 'open';
-  /** When the last of the work was submitted, accepted or not, in ms since 1970. Null while some is missing. */
+  /** When all that the due date covers was submitted, accepted or not, in ms since 1970. Null while some is missing. */
   submittedMs: number | null;
   lateness: Lateness;
 }
@@ -28,7 +28,7 @@ export function gradesOf(
   const waiting = new Set(inCourse(records, course).flatMap((one) => (awaitsInstructor(one) ? one.kata : [])));
   return creditsOf(records, course).map((credit) => {
     const { kata, points, metMs } = credit;
-    const [parts, due] = [partsOf(credit), course.dueOf(accountId, kata)];
+    const [parts, due] = [duePartsOf(credit, course), course.dueOf(accountId, kata)];
     const lastMs = Math.max(...parts.map((part) => (part.kind === 'open' ? Infinity : part.atMs)));
     return {
       ...{ kata, points, metMs, ...due },
