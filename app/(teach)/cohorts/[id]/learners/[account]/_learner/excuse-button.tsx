@@ -29,7 +29,7 @@ export function ExcuseButton({ title, excused, ...fields }: ExcuseButtonProps) {
       <Button
         type="submit"
         look="ghost"
-        className="relative -my-0.5 -mr-2 h-6 min-h-0 px-2 text-12 text-ai -outline-offset-2 after:absolute after:inset-x-0 after:-inset-y-2.5"
+        className="relative -my-0.5 -mr-2 h-6 px-2 text-12 text-ai -outline-offset-2 after:absolute after:inset-x-0 after:-inset-y-2.5"
         aria-disabled={pending}
         aria-label={excused ? `Withdraw excuse for ${title}` : `Excuse lateness in ${title}`}
       >
