@@ -87,9 +87,12 @@ function byCells({ rows, columns }: Table): AddressColumn {
 const lowered = (cell: string): string => bareAddress(cell).toLowerCase();
 const count = (rows: Table['rows'], at: number): number => filledIn(rows, at).filter(holdsAddress).length;
 
+/** Outlook's display name is "Ada Lovelace (ada@example.test)". */
+const lastAddress = (cell: string): string => lowered(cell.split(' ').at(-1)!);
+
 /** Whether column `other` only repeats addresses of column `one`. */
 const agree = (rows: Table['rows'], one: number, other: number): boolean =>
-  rows.every((row) => !holdsAddress(row[other] ?? '') || lowered(row[other]!) === lowered(row[one] ?? ''));
+  rows.every((row) => !holdsAddress(row[other] ?? '') || lastAddress(row[other]!) === lastAddress(row[one] ?? ''));
 
 /** One address that appears next to several people's is their tutor's or their group's. */
 export function isShared(rows: Table['rows'], at: number): boolean {

@@ -32,7 +32,7 @@ export function findHeadings(rows: Rows): HeadingRows {
     return {
       all: [...worded.filter((index) => index > first), shaped].toSorted((one, other) => one - other),
       top: shaped,
-      guessed: true,
+      guessed: headingOf(rows[shaped]![column]!).kind !== 'email',
     };
   return { all: worded, top: topOf(rows, worded, addressed), guessed: false };
 }
@@ -57,7 +57,8 @@ function topOf(rows: Rows, found: readonly number[], addressed: readonly boolean
 }
 
 /** What people write where they have no address. */
-const noAddress = wordSet(`no none not na nil null unknown missing tbd tba tbc pending later ask asked keine kein fehlt
+const noAddress =
+  wordSet(`no needs by via without wrong invalid none not na nil null unknown missing tbd tba tbc pending later ask asked keine kein fehlt
   unbekannt aucun aucune pas inconnu sin ninguno pendiente`);
 
 /** Headings have a word above a column of addresses, and resemble nothing else below them. Takes the widest such row. */
@@ -75,7 +76,9 @@ function byShape(rows: Rows, column: number, first: number): number {
     // "Ann Lee; alee" lacks only its domain.
     const beside = row.toSpliced(column, 1).flatMap(plainWords);
     const isLogin = /^[a-z\d._-]+$/.test(cell) && beside.some((word) => word.length > 2 && cell.includes(word));
-    return beside.length > 0 && !isLogin && !row.some(isAlike) && mostly(below, ({ length }) => length > 1);
+    // A lone word may as well be someone's name.
+    const isWide = beside.length > 0 && mostly(below, ({ length }) => length > 1);
+    return (isWide || headingOf(cell).kind === 'email') && !isLogin && !row.some(isAlike);
   };
   const widths = rows.slice(0, Math.max(0, first)).map((row) => (fits(row) ? row.filter(Boolean).length : 0));
   const widest = Math.max(0, ...widths);

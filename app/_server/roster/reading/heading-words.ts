@@ -27,13 +27,15 @@ export const kindWords = {
   name: `name names naam nom nombre nome namn navn nimi jmeno meno nume nama ime имя імя име ad adi nev ten vardas
     vards ονομα 名前 名字 이름 الاسم نام שם नाम ชื่อ`,
   given: `firstname firstnames fname givenname givennames forename forenames first given firstmiddle firstmiddlename
-    firstandmiddlename firstandmiddlenames christianname vorname vornamen prenom prenoms nombres primernombre
+    firstandmiddlename firstandmiddlenames christianname namefirst
+    namegiven vorname vornamen prenom prenoms nombres primernombre
     nomeproprio primeironome voornaam voornamen roepnaam fornamn fornavn etunimi etunimet eesnimi imie imiona prenume
     keresztnev utonev krestnijmeno krstnemeno namadepan izena 名 الاسمالأول שםפרטי पहलानाम प्रथमनाम`,
   preferred: `preferredname preferredfirstname preferredgivenname preferredfirst prefname chosenname chosenfirstname
     nickname knownas goesby rufname spitzname prenomdusage nombrepreferido`,
   particle: 'tussenvoegsel tussenvoegsels voorvoegsel voorvoegsels infix nameprefix namenszusatz',
-  family: `lastname lastnames lname surname surnames familyname last family nachname familienname zuname nomdefamille
+  family: `lastname lastnames lname surname surnames familyname last family namelast namefamily
+    nachname familienname zuname nomdefamille
     nomdusage nompatronymique apellido apellidos primerapellido apellidopaterno apellido1 1erapellido cognom cognoms
     cognome apelido apelidos sobrenome ultimonome achternaam familienaam efternamn etternavn efternavn sukunimi
     perekonnanimi pavarde uzvards nazwisko prijmeni priezvisko priimek soyad soyadi vezeteknev prezime numedefamilie

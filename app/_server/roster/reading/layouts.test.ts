@@ -226,6 +226,36 @@ const layouts: Record<string, [lines: string[], expected: string[]]> = {
     ['Von: ihale@campus.example', `An: ${nneka}, ${tomas}`, `Kopie: ${dale}`, 'Betreff: Woche 1'],
     [': Sender', ...both, dale],
   ],
+  'a message that holds the list': [
+    [
+      'From: office@campus.example',
+      'To: ihale@campus.example',
+      'Subject: Your class',
+      '',
+      'Name,Email',
+      `Nneka Okafor,${n}`,
+      `Tomás Ruiz,${t}`,
+    ],
+    both,
+  ],
+  'Outlook’s contacts': [
+    ['Title,First Name,Last Name,E-mail Address,E-mail Display Name', `Dr,Nneka,Okafor,${n},Nneka Okafor (${n})`],
+    [nneka],
+  ],
+  'a form’s name in two fields': [['Name (Last),Name (First),Contact Email', `Okafor,Nneka,${n}`], [nneka]],
+  'one column under a qualified heading': [['Contact Email', n], [` <${n}>`]],
+  'an instructor among typed lines': [
+    ['Instructor: Ira Hale <ihale@campus.example>', nneka],
+    ['Instructor: Ira Hale: Instructor', nneka],
+  ],
+  'a name and an address as the title': [
+    ['Ira Hale,ihale@campus.example', '', 'Name,Email', `Nneka Okafor,${n}`],
+    ['Ira Hale: Above the headings', nneka],
+  ],
+  'headings after the first people': [
+    [`Nneka Okafor,${n}`, `Tomás Ruiz,${t}`, 'Name,Email', `Dale Whitlock,${d}`],
+    [...both, dale],
+  ],
   'one line of recipients': [[`To: ${nneka}; ${tomas}`], both],
   'suffixes and titles': [
     [`Whitlock, Jr., Dale <${d}>; Moss, Pat, Dr. <pmoss@campus.example>; Tomás Ruiz, PhD <${t}>`],

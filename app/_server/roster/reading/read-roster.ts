@@ -9,7 +9,7 @@ import { decode } from './decode.ts';
 import { foreignText, kindOfFile, pageWithoutTable } from './foreign-file.ts';
 import type { Grid, NamedGrid } from './grid.ts';
 import { headingOf } from './headings.ts';
-import { readMailHeader } from './mail-header.ts';
+import { readMessage } from './mail-header.ts';
 import { pairLines } from './pair-lines.ts';
 import { readTable, type TableRead } from './read-table.ts';
 import { separate } from './separate.ts';
@@ -59,9 +59,10 @@ export function readText(given: string, choice: Choice = {}): Read {
   // Multi-line cells cannot account for this many lines, so they need not be parsed.
   if (lines.length > 5 * rowsMax) return tooMany(lines.length);
   if (lines.some(isOverfull)) return refused(`A line of this list has too many entries. ${atMost}`);
-  const rows = readMailHeader(text);
-  if (rows !== null) return finish({ rows, layout: null, regular: false, headings: null }, null);
-  const grid = separate(pairLines(text));
+  const message = readMessage(text);
+  if (message.kind === 'recipients')
+    return finish({ rows: message.rows, layout: null, regular: false, headings: null }, null);
+  const grid = separate(pairLines(message.text));
   return finish(readTable(grid, choice), grid.separator);
 }
 

@@ -3,8 +3,8 @@
  * is a person, a title or headings, or is set aside with a reason.
  */
 import { type Aside, type Choice, columnsMax, type Layout, type ReadRow } from '../row.ts';
-import { asideByLabel, asideByStatus, isSummary, isTestAccount } from './aside.ts';
-import { filledIn, holdsAddress, isAddress, maybeAddress } from './cells.ts';
+import { asideByLabel, asideInBody, other } from './aside.ts';
+import { filledIn, holdsAddress, isAddress } from './cells.ts';
 import { type Columns, findColumns } from './columns.ts';
 import type { Grid } from './grid.ts';
 import { findHeadings, titlesAt } from './heading-row.ts';
@@ -22,7 +22,6 @@ export interface TableRead {
 }
 
 type Found = Entry & { aside?: Aside };
-const other = (reason: string): Aside => ({ kind: 'other', reason });
 const setAside = (entries: readonly Entry[], aside: Aside | null): Found[] =>
   entries.map((entry) => (aside ? { ...entry, aside } : entry));
 
@@ -43,7 +42,10 @@ export function readTable({ rows: cells, numbers, separator }: Grid, choice: Cho
   const people = rows.map((row, index): Found[] => {
     if (places[index] === 'body') {
       const entries = readRow(row, columns, mark);
-      return setAside(entries, asideOf?.(row, entries[0]!) ?? null);
+      const [first] = entries as [Entry];
+      // "Instructor: Ira Hale" may stand in any list.
+      const labelled = entries.length === 1 && first.email !== '' ? asideByLabel(first.name.split(':')[0]!) : null;
+      return setAside(entries, asideOf?.(row, first) ?? labelled);
     }
     if (index === top && guessed) return setAside(readRow(row, columns, mark), other('Looks like headings'));
     if (!row.some(holdsAddress)) return [];
@@ -70,14 +72,12 @@ function placesOf(
   top: number,
 ): ('title' | 'headings' | 'body' | 'elsewhere')[] {
   const meaning = (index: number) => JSON.stringify(rows[index]!.filter(Boolean).map(headingOf));
-  const [first = []] = rows;
-  // A list that begins with a person has no title, and its headings start a second list.
-  const isLabel = (cell: string) => cell.endsWith(':') || asideByLabel(cell) !== null;
-  const untitled =
-    first.some((cell, at) => isAddress(cell) && headingOf(rows[top]?.[at] ?? '').kind === 'email') &&
-    !first.some(isLabel) &&
-    first.length === rows[top]?.length &&
-    first.every(Boolean);
+  // A list that begins with several people has no title, and its headings start a second list.
+  const isPerson = (row: readonly string[] = []) =>
+    row.length === rows[top]?.length &&
+    row.some((cell, at) => isAddress(cell) && headingOf(rows[top]![at]!).kind === 'email') &&
+    row.every((cell) => cell !== '' && !cell.includes(':') && asideByLabel(cell) === null);
+  const untitled = isPerson(rows[0]) && isPerson(rows[1]);
   const isHeadings = new Set(all);
   let place: 'title' | 'body' | 'elsewhere' = top === -1 || untitled ? 'body' : 'title';
   return rows.map((row, index) => {
@@ -86,31 +86,6 @@ function placesOf(
     place = isLine || meaning(index) === meaning(top) ? 'body' : 'elsewhere';
     return 'headings';
   });
-}
-
-/** Builds the test for the table's own rows. Call it with each in turn, because a label holds for the rows below it. */
-function asideInBody(body: readonly string[][], titles: readonly string[], columns: Columns) {
-  const byStatus = asideByStatus(body, columns);
-  const addressed = body.map((row) => row.some(holdsAddress));
-  const inner = new Set(body.slice(addressed.indexOf(true), addressed.lastIndexOf(true) + 1));
-  const headed = columns.headings.length > 0;
-  let label: Aside | null = null;
-  return (row: string[], { name, email, studentId }: Entry): Aside | null => {
-    const filled = row.filter(Boolean);
-    if (isTestAccount(name, email)) return other('Test account');
-    if (!row.some(holdsAddress) && !maybeAddress(email)) {
-      const own = filled.length === 1 ? asideByLabel(filled[0]!) : null;
-      if (own !== null || (filled.length === 1 && /\d|:$|students/i.test(filled[0]!))) label = own;
-      // Moodle's "Overall average" fills one half of the name, in any language.
-      const isHalf = columns.name.length > 1 && columns.name.filter((at) => row[at]).length === 1 && !inner.has(row);
-      const isNote = name === '' || /[\d:]/.test(name) || isHalf;
-      if (own !== null || (headed && !studentId && (isNote || isSummary(name)))) return other('Not a person');
-    }
-    // "Questions? Write to registrar@example.test"
-    const isLine = headed && filled.length === 1 && (row.length > 2 || titles.length > 2) && holdsAddress(filled[0]!);
-    if (isLine && !isAddress(filled[0]!) && !/^[^:]*>$/.test(filled[0]!)) return other('Not a row of the table');
-    return byStatus(row, titles) ?? label;
-  };
 }
 
 function layoutOf(
