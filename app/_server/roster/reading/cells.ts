@@ -22,7 +22,10 @@ export function trimEnd(text: string, marks: string): string {
   return text.slice(0, end);
 }
 
-/** Strips what mail programs put around an address, and Brightspace's leading `#`. For a mistyped address, returns what is there. */
+/**
+ * Strips what mail programs put around an address, and Brightspace's leading `#`. For a mistyped address, returns what
+ * is there.
+ */
 export const bareAddress = (cell: string): string =>
   trimEnd(
     tidy(cell)

@@ -57,11 +57,10 @@ function topOf(rows: Rows, found: readonly number[], addressed: readonly boolean
 }
 
 /** What people write where they have no address. */
-const noAddress =
-  wordSet(`no needs by via without wrong invalid none not na nil null unknown missing tbd tba tbc pending later ask asked keine kein fehlt
-  unbekannt aucun aucune pas inconnu sin ninguno pendiente`);
+const noAddress = wordSet(`no none not na nil null unknown missing tbd tba tbc pending later ask asked needs by via
+  without wrong invalid keine kein fehlt unbekannt aucun aucune pas inconnu sin ninguno pendiente`);
 
-/** Headings have a word above a column of addresses, and resemble nothing else below them. Takes the widest such row. */
+/** Headings have a word above a column of addresses, and resemble nothing else below them. The widest such row wins. */
 function byShape(rows: Rows, column: number, first: number): number {
   const below = rows.slice(first, first + 200).filter((row) => isAddress(row[column] ?? ''));
   const isAlike = (cell: string, at: number) =>

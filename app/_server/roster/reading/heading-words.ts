@@ -104,7 +104,8 @@ export const otherWords = wordSet(`parent parents guardian guardians mother fath
 
 /** Words that add nothing to a heading. */
 export const fillerWords = wordSet(`what is are please enter type provide give the a an of s in address required
-  optional value current wie lautet ist der des die adresse quel quelle est de du d l la cual es del el direccion do da`);
+  optional value current wie lautet ist der des die adresse quel quelle est de du d l la cual es del el direccion
+  do da`);
 
 /** Headings that are also values: Ad, Ho and Mr Last are people, and many columns say "student" in every row. */
 export const alsoValues = wordSet(`ad adi nev ime imie nimi nome meno nama ten ho mel sid nia niu nim first last given

@@ -8,7 +8,8 @@ import type { Choice } from '../../../../../_server/roster/row.ts';
 import { Button } from '../../../../../_ui/button.tsx';
 import { icon } from '../../../../../_ui/icon.ts';
 import { isShortcut } from '../../../../../_ui/shell/shortcut.ts';
-import { AddressQuestion, ColumnChoice } from './column-choice.tsx';
+import { AddressQuestion } from './address-question.tsx';
+import { ColumnChoice } from './column-choice.tsx';
 import { MissingPeople } from './missing-people.tsx';
 import { PreviewRows } from './preview-rows.tsx';
 import type { Review, Sheet } from './sheet.ts';
@@ -65,6 +66,11 @@ export function Preview({
     if (isShortcut(event.nativeEvent, 'Ctrl+Enter')) send();
   };
   const setAside = aside.filter(({ fate }) => fate.kind === 'skipped').length;
+  const tally = [
+    `${rows.length} ready`,
+    bad > 0 && `${counted(bad, 'row')} to fix`,
+    setAside > 0 && `${setAside} set aside`,
+  ];
   const next = asks
     ? 'Choose the email column first.'
     : bad > 0
@@ -78,9 +84,7 @@ export function Preview({
       <div className="side-head">
         <h2 id="preview">Preview</h2>
         <span role="status" className="text-12 text-ink-3">
-          {pending
-            ? 'Reading'
-            : `${rows.length} ready${bad > 0 ? `, ${counted(bad, 'row')} to fix` : ''}${setAside > 0 ? `, ${setAside} set aside` : ''}`}
+          {pending ? 'Reading' : tally.filter(Boolean).join(', ')}
         </span>
       </div>
       <div className="my-3 text-13 text-ink-2">
