@@ -31,9 +31,14 @@ interface Counts {
 const warmUps = 5;
 const requests = 20;
 
-/** Null if there is no such page. */
-export async function measurePage(url: string, { cookie, countsFolder }: Visitor): Promise<Measured | null> {
+/** Null if there is no such page. `prepare` runs before each request, and is not timed. */
+export async function measurePage(
+  url: string,
+  { cookie, countsFolder }: Visitor,
+  prepare?: () => Promise<unknown>,
+): Promise<Measured | null> {
   const ask = async (): Promise<{ ms: number; bytes: number; status: number }> => {
+    await prepare?.();
     const startedAt = performance.now();
     // Some pages redirect to their first item, and the user waits for both.
     const response = await fetch(url, { headers: { cookie } });

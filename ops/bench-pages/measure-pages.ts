@@ -8,7 +8,7 @@ import { removeDemo } from '../demo/remove.ts';
 import { seedDemo, type Size } from '../demo/seed.ts';
 import { type MeasuredSite, sessionCookie, withMeasuredSite } from '../measured-site.ts';
 import { measurePage, type Measured } from './measure-page.ts';
-import { makeOneCohort } from './one-cohort.ts';
+import { changeAllWork, makeOneCohort } from './one-cohort.ts';
 import { pagesOf } from './pages.ts';
 
 export interface PageFigures {
@@ -60,5 +60,7 @@ async function measureAll({ url, database, countsFolder, sessionOf }: Site): Pro
   const pages = await pagesOf(database, await makeOneCohort(database, id));
   const measured = new Map<string, Measured | null>();
   for (const [page, path] of pages) measured.set(page, await measurePage(`${url}${path}`, visitor));
-  return measured;
+  // The site reuses what it has computed for a learner until their work changes. This is the worst case.
+  const allChanged = await measurePage(`${url}${pages.get('/cohorts/ID')}`, visitor, () => changeAllWork(database));
+  return measured.set('/cohorts/ID, after all work has changed', allChanged);
 }

@@ -69,3 +69,10 @@ async function askForHelp(database: PrismaClient, cohortId: string, instructorId
     from "Conversation" c join "Submission" s on s.id = c."submissionId",
       generate_series(1, case when c."waitingSince" is null then 2 else 3 end) as turn`;
 }
+
+/** Moves every pass and every text by a millisecond, which makes each learner's work new to the site. */
+export async function changeAllWork(database: PrismaClient): Promise<void> {
+  await database.$executeRaw`update "Submission" set "createdAt" = "createdAt" + interval '1 ms' where outcome = 'passed'`;
+  await database.$executeRaw`update "Writing" set "createdAt" = "createdAt" + interval '1 ms'`;
+  await database.$executeRaw`vacuum "Submission", "Writing"`;
+}
