@@ -8,6 +8,8 @@ import type { RequirementStanding } from '../standing/standing.ts';
 import type { TryInLanguage } from '../trouble/rule-language.ts';
 import { isSetAside, stuckOn, type OpenAttempt, type Stuck } from '../trouble/stuck.ts';
 import { inCourse, type Course } from './course.ts';
+import { creditsOf, type Credit } from './credit.ts';
+import { remembered } from './remembered.ts';
 import { kataOf, type Syllabus } from './syllabus.ts';
 
 /** All of one learner's judged submissions for a kata. */
@@ -34,16 +36,17 @@ export interface Activity {
 export interface Measured extends Activity {
   /** One for each of the syllabus's requirements, and then one for each optional variant. */
   standings: readonly RequirementStanding[];
+  credits: readonly Credit[];
   /** The most urgent first. */
   stuck: readonly Stuck[];
 }
 
 /** `locked`: the katas that learners cannot start yet. Waiting for those does not make anyone idle. */
 export function measure(activity: Activity, syllabus: Syllabus, locked: readonly string[], at: Date): Measured {
-  const { course, isStandard, requirements, optional } = syllabus;
+  const { course, isStandard, requirements } = syllabus;
   const belongs = ({ kata }: { kata: string }): boolean => isStandard || course.katas.some((set) => set.kata === kata);
-  const records = inCourse(activity.records, course);
-  const counted = requirements.map((requirement) => standingOn(requirement, records, catalogue));
+  const { records, standings, credits } = assess(activity.records, syllabus);
+  const counted = standings.slice(0, requirements.length);
   const isDone = ({ kata, triedAt }: Tried): boolean => {
     const own = counted.find(({ requirement }) => kataOf(requirement) === kata);
     return own ? !isOwed(own) : isSetAside(triedAt, at) || passesThatCount(records, kata).length > 0;
@@ -59,14 +62,22 @@ export function measure(activity: Activity, syllabus: Syllabus, locked: readonly
     katas,
     open,
     seenAt,
-    standings: [...counted, ...optional.map((requirement) => standingOn(requirement, records, catalogue))],
+    standings,
+    credits,
     stuck: stuckOn({ left, katas: katas.map((tried) => ({ ...tried, done: isDone(tried) })), open, seenAt }, at),
   };
 }
 
+/** The part that does not depend on the time. */
+const assess = remembered((all: readonly StandingRecord[], { course, requirements, optional }: Syllabus) => {
+  const records = inCourse(all, course);
+  const standings = [...requirements, ...optional].map((requirement) => standingOn(requirement, records, catalogue));
+  return { records, standings, credits: creditsOf(records, course) };
+});
+
 /** Drops the tries in other languages than the course's. Null if none remain. */
-export function triedIn<T extends Tried>({ languages }: Course, tried: T): T | null {
-  if (languages === null) return tried;
+export function triedIn({ languages }: Course, tried: Tried): Tried | null {
+  if (languages === null || tried.tries.every(({ language }) => languages.includes(language))) return tried;
   const tries = tried.tries.filter(({ language }) => languages.includes(language));
   return tries.length > 0 ? { ...tried, tries } : null;
 }

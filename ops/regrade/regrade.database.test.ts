@@ -110,7 +110,7 @@ it('a failure from memory gains a pass of `Process`, which the part’s own suit
   expect(await regrade()).toMatchObject({ judged: 2, gains: [{ id, part: 'process', worth: 'counts' }] });
   expect(await clocksStanding(remembering)).toMatchObject({ submission: { id, outcome: 'passed', part: 'process' } });
   expect(await listAttempts(remembering, { limit: 1 })).toMatchObject([{ passed: { part: 'process' } }]);
-  expect(await readPasses([remembering.id])).toMatchObject([{ id, part: 'process' }]);
+  expect((await readPasses([remembering.id])).get(remembering.id)).toMatchObject([{ id, part: 'process' }]);
   expect(await find()).toMatchObject({ judged: 0 });
 });
 

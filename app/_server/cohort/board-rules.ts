@@ -1,5 +1,6 @@
 /** The rules that a cohort's learners broke. Pure. */
 import type { Tried } from '../../../content/course/measure.ts';
+import { remembered } from '../../../content/course/remembered.ts';
 import { brokenRulesOf, medianOf } from '../../../content/trouble/broken-rules.ts';
 import { commonestLanguage } from '../../../content/trouble/rule-language.ts';
 import type { Language } from '../../../contract/languages.ts';
@@ -16,6 +17,8 @@ export function rulesOf(tried: readonly Tried[], titleOf: TitleOfRule): BrokenRu
     );
 }
 
+const brokenIn = remembered(({ tries }: Tried) => brokenRulesOf(tries));
+
 interface Tally {
   /** For each learner who broke the rule, the language in which they last did. */
   languages: Language[];
@@ -26,7 +29,7 @@ interface Tally {
 function rulesOfKata(kata: string, learners: readonly Tried[], titleOf: TitleOfRule): BrokenRule[] {
   const tallies = new Map<string, Tally>();
   for (const learner of learners)
-    for (const { rule, tries, mended, last } of brokenRulesOf(learner.tries)) {
+    for (const { rule, tries, mended, last } of brokenIn(learner)) {
       const tally = tallies.get(rule) ?? tallies.set(rule, { languages: [], mendedAfter: [] }).get(rule)!;
       tally.languages.push(last.language);
       if (mended) tally.mendedAfter.push(tries);

@@ -1,7 +1,7 @@
 /** A learner's row on a cohort's board. Points and lateness come from the same credits as the gradebook's. Pure. */
 import { isPasted } from '../../../content/attempt/arrival.ts';
 import { hasPoints } from '../../../content/course/course.ts';
-import { creditsOf, duePartsOf, latenessOf, type Due } from '../../../content/course/credit.ts';
+import { duePartsOf, latenessOf, type Due } from '../../../content/course/credit.ts';
 import type { Measured } from '../../../content/course/measure.ts';
 import { kataOf, type Syllabus } from '../../../content/course/syllabus.ts';
 import { isWhole } from '../../../content/standing/evidence.ts';
@@ -23,7 +23,7 @@ export interface RowTerms {
 
 export function workOf(learner: Measured, { syllabus, dueOf, wordsOf, nowMs }: RowTerms): BoardWork {
   const forPoints = hasPoints(syllabus.course);
-  const credits = creditsOf(learner.records, syllabus.course);
+  const { credits } = learner;
   const cells = learner.standings.map((standing): BoardCell => {
     const cell = cellOf(standing, learner);
     const credit = credits.find(({ kata }) => kata === kataOf(standing.requirement));

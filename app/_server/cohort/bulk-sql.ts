@@ -1,7 +1,10 @@
-/** Prisma parses a timestamp several times over, so queries that return thousands of them select numbers instead. */
+/** Cheaper ways to pass hundreds of values through Prisma, which converts each one several times over. */
 import { Prisma } from '../../../prisma/generated/client.ts';
 
-/** A timestamp as ms since 1970. `moment` is SQL, never input. */
+/** Selects a timestamp as ms since 1970. `moment` is SQL, never input. */
 export const ms = (moment: string): Prisma.Sql => Prisma.raw(`round(date_part('epoch', ${moment}) * 1000)`);
 
 export const dateOf = (momentMs: number | null): Date | null => (momentMs === null ? null : new Date(momentMs));
+
+/** A `uuid[]` as one parameter. */
+export const uuids = (ids: readonly string[]): Prisma.Sql => Prisma.sql`${`{${ids.join()}}`}::uuid[]`;

@@ -1,38 +1,41 @@
 /** Reads what many learners have done and are doing, regardless of what their cohort has set. */
-import type { Activity } from '../../../content/course/measure.ts';
+import type { Activity, Tried } from '../../../content/course/measure.ts';
+import { remembered } from '../../../content/course/remembered.ts';
 import { forCohort } from '../../../content/standing/cohort-count.ts';
 import type { AttemptRecord, ReviewState, StandingRecord } from '../../../content/standing/standing-record.ts';
 import type { OpenAttempt } from '../../../content/trouble/stuck.ts';
 import { isAtWork, usedMs } from '../../../records/attempt/state.ts';
 import { now } from '../../../records/clock.ts';
-import { dateOf } from './epoch-ms.ts';
+import { dateOf } from './bulk-sql.ts';
 import { readActivity, readPasses, readWritings } from './learner-rows.ts';
 import type { ActivityRow, AttemptColumns, PassRow, UnendedRow, WritingRow } from './learner-rows.ts';
-import { readTries, type KataTries } from './tries.ts';
+import { readTries } from './tries.ts';
 
 /** Returns one entry per account id in `ids`. The caller must have checked the policy. */
 export async function listLearnerFacts(ids: readonly string[]): Promise<Map<string, Activity>> {
   const [tries, passes, writings, activity] = await Promise.all([
-    readTries(ids).then(byAccount),
-    readPasses(ids).then(byAccount),
-    readWritings(ids).then(byAccount),
+    readTries(ids),
+    readPasses(ids),
+    readWritings(ids),
     readActivity(ids),
   ]);
   const at = now();
   return new Map(
     activity.map((row) => {
       const id = row.accountId;
-      return [id, factsOf(row, tries.get(id) ?? [], passes.get(id) ?? [], writings.get(id) ?? [], at)];
+      return [id, factsOf(row, tries.get(id)!, passes.get(id)!, writings.get(id)!, at)];
     }),
   );
 }
 
-const byAccount = <Row extends { accountId: string }>(rows: readonly Row[]): Map<string, Row[]> =>
-  Map.groupBy(rows, ({ accountId }) => accountId);
+const recordsOf = remembered((passes: readonly PassRow[], writings: readonly WritingRow[]) => [
+  ...passes.map(passRecord),
+  ...forCohort(writings.map(writingRecord)),
+]);
 
 function factsOf(
   { activeMs, unended }: ActivityRow,
-  katas: readonly KataTries[],
+  katas: readonly Tried[],
   passes: readonly PassRow[],
   writings: readonly WritingRow[],
   at: Date,
@@ -43,7 +46,7 @@ function factsOf(
     ...writings.map(({ atMs }) => atMs),
   );
   return {
-    records: [...passes.map(passRecord), ...forCohort(writings.map(writingRecord))],
+    records: recordsOf(passes, writings),
     katas,
     open: (unended ?? []).flatMap((row) => openAttempt(row, katas, at) ?? []),
     seenAt: seenMs === -Infinity ? null : new Date(seenMs),
@@ -51,7 +54,7 @@ function factsOf(
 }
 
 /** Null if the learner is no longer at work on it. */
-function openAttempt(row: UnendedRow, katas: readonly KataTries[], at: Date): OpenAttempt | null {
+function openAttempt(row: UnendedRow, katas: readonly Tried[], at: Date): OpenAttempt | null {
   const [startedAt, deadlineAt, savedAt] = [new Date(row.startedMs), dateOf(row.deadlineMs), dateOf(row.savedMs)];
   if (!isAtWork({ startedAt, deadlineAt, endedAt: null }, savedAt, at)) return null;
   const tried = katas.find(({ kata }) => kata === row.kata)?.triedAt ?? null;

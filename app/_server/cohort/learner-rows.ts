@@ -5,7 +5,8 @@
 import type { AttemptRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
 import { Prisma } from '../../../prisma/generated/client.ts';
 import { database } from '../database.ts';
-import { ms } from './epoch-ms.ts';
+import { ms, uuids } from './bulk-sql.ts';
+import { rowsByLearner } from './rows-by-learner.ts';
 
 export type AttemptColumns = Pick<AttemptRecord, 'kata' | 'end' | 'mode' | 'number' | 'incident'> & {
   attemptId: string;
@@ -21,13 +22,14 @@ export type PassRow = AttemptColumns &
   Pick<SubmissionRecord, 'id' | 'language' | 'pastedPercent' | 'part'> & { accountId: string; atMs: number };
 
 /** Reads the first pass per language of each attempt that has a clock, because a course may count only some languages. */
-export const readPasses = (ids: readonly string[]): Promise<PassRow[]> =>
-  database().$queryRaw`
+export const readPasses = rowsByLearner<PassRow>(
+  (ids) => Prisma.sql`
     select distinct on (a.id, s.language) a."accountId", s.id, s.kata, ${ms('s."createdAt"')} as "atMs", s.language,
       s."judgedPart" as part, s."pastedPercent", a.incident, ${attemptColumns}
     from "Submission" s join "Attempt" a on a.id = s."attemptId"
-    where a."accountId" = any(${[...ids]}::uuid[]) and s.outcome = 'passed' and a.mode <> 'practice'
-    order by a.id, s.language, s."createdAt", s.id`;
+    where a."accountId" = any(${ids}) and s.outcome = 'passed' and a.mode <> 'practice'
+    order by a.id, s.language, s."createdAt", s.id`,
+);
 
 export type WritingRow = Pick<WritingRecord, 'id' | 'kind' | 'kata' | 'incident' | 'words'> & {
   accountId: string;
@@ -40,15 +42,16 @@ export type WritingRow = Pick<WritingRecord, 'id' | 'kind' | 'kata' | 'incident'
 } & ({ attemptId: null } | AttemptColumns);
 
 /** Reads each submitted writing with its latest review and its attempt, but without its text. */
-export const readWritings = (ids: readonly string[]): Promise<WritingRow[]> =>
-  database().$queryRaw`
+export const readWritings = rowsByLearner<WritingRow>(
+  (ids) => Prisma.sql`
     select distinct on (w.id) w."accountId", w.id, w.kind::text, w.kata, w.incident, ${ms('w."createdAt"')} as "atMs",
       w.words, w.complete, r.outcome::text, r."selfAssessed", ${ms('r."createdAt"')} as "reviewedMs", ${attemptColumns}
     from "Writing" w
     left join "Attempt" a on a.id = w."attemptId"
     left join "Review" r on r."writingId" = w.id
-    where w."accountId" = any(${[...ids]}::uuid[])
-    order by w.id, r."createdAt" desc, r.id desc`;
+    where w."accountId" = any(${ids})
+    order by w.id, r."createdAt" desc, r.id desc`,
+);
 
 /** An attempt that has not ended. */
 export interface UnendedRow {
@@ -66,20 +69,23 @@ export interface ActivityRow {
   unended: UnendedRow[] | null;
 }
 
-/** Returns one row per learner. Only a kata's newest attempt can be open, or take drafts. */
+/**
+ * Returns one row per learner. It looks up only the drafts that can be newer than the start of their latest attempt: an
+ * attempt that has ended takes no more drafts, unless it expired.
+ */
 export const readActivity = (ids: readonly string[]): Promise<ActivityRow[]> =>
   database().$queryRaw`
-    select learner.id as "accountId", newest.unended,
-      ${ms('greatest(newest.at, (select max("answeredAt") from "Spotting" where "accountId" = learner.id))')} as "activeMs"
-    from unnest(${[...ids]}::uuid[]) as learner (id)
-    left join (
-      select "accountId", max(greatest("startedAt", "savedAt")) as at,
+    with latest as (
+      select "accountId", max("startedAt") as at from "Attempt" where "accountId" = any(${uuids(ids)}) group by 1
+    ), drafted as (
+      select "accountId", max(greatest(latest.at, "savedAt")) as at,
         json_agg(json_build_object('kata', kata, 'startedMs', ${ms('"startedAt"')}, 'deadlineMs', ${ms('"deadlineAt"')},
           'savedMs', ${ms('"savedAt"')}) order by kata) filter (where "endedAt" is null) as unended
-      from (
-        select distinct on ("accountId", kata) id, "accountId", kata, "startedAt", "deadlineAt", "endedAt" from "Attempt"
-        where "accountId" = any(${[...ids]}::uuid[]) order by "accountId" desc, kata desc, number desc
-      ) a
+      from latest join "Attempt" a using ("accountId")
       left join lateral (select "savedAt" from "Draft" where "attemptId" = a.id order by revision desc limit 1) d on true
-      group by "accountId"
-    ) newest on newest."accountId" = learner.id`;
+      where "endedAt" is null or "end" = 'expired' or greatest("startedAt", "endedAt") >= latest.at
+      group by 1
+    )
+    select learner.id as "accountId", unended,
+      ${ms('greatest(at, (select max("answeredAt") from "Spotting" where "accountId" = learner.id))')} as "activeMs"
+    from unnest(${uuids(ids)}) as learner (id) left join drafted on "accountId" = learner.id`;

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
 import { storedZone } from '../assignment/time-zone.ts';
 import { database } from '../database.ts';
-import { ms } from './epoch-ms.ts';
+import { ms } from './bulk-sql.ts';
 import { mayManageCohort } from './policy.ts';
 import type { Role } from './policy.ts';
 

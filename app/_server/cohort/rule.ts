@@ -2,7 +2,7 @@
  * Shows a cohort's managers how it fares with one rule: who broke it, how often, and the clearest execution that breaks
  * it.
  */
-import { triedIn } from '../../../content/course/measure.ts';
+import { triedIn, type Tried } from '../../../content/course/measure.ts';
 import { brokenRulesOf } from '../../../content/trouble/broken-rules.ts';
 import { clearestOf } from '../../../content/trouble/clearest.ts';
 import { familyOf, languageOfRule } from '../../../content/trouble/rule-language.ts';
@@ -15,7 +15,7 @@ import type { Actor } from '../account/actor.ts';
 import { readCourse } from '../assignment/read-course.ts';
 import { database } from '../database.ts';
 import { listSharing, selectManagedCohort, type ManagedCohort, type SharingLearner } from './managed.ts';
-import { readTries, type KataTries } from './tries.ts';
+import { readTries } from './tries.ts';
 
 export interface CohortRule {
   cohort: ManagedCohort;
@@ -41,8 +41,11 @@ export async function selectOptionalRule(
   const cohort = await selectManagedCohort(actor, asked.id);
   if (cohort === null) return null;
   const [sharing, course] = await Promise.all([listSharing(cohort), readCourse(cohort.id)]);
-  const ids = sharing.map(({ id }) => id);
-  const rows = (await readTries(ids, kata.slug)).flatMap((tried) => triedIn(course, tried) ?? []);
+  const rows = [...(await readTries(sharing.map(({ id }) => id)))].flatMap(([accountId, katas]) => {
+    const tried = katas.find((one) => one.kata === kata.slug);
+    const counted = tried && triedIn(course, tried);
+    return counted ? { ...counted, accountId } : [];
+  });
   const language = languageOfRule(
     rule.id,
     rows.map(({ tries }) => tries),
@@ -70,7 +73,11 @@ interface RuleBoard {
   learners: number;
 }
 
-function boardOf(rule: string, learners: readonly SharingLearner[], rows: readonly KataTries[]): RuleBoard {
+function boardOf(
+  rule: string,
+  learners: readonly SharingLearner[],
+  rows: readonly (Tried & { accountId: string })[],
+): RuleBoard {
   const byId = new Map(rows.map((row) => [row.accountId, { tries: row.tries, lastAt: row.triedAt }]));
   const breakers = learners.flatMap((learner): Breaker[] => {
     const { tries, lastAt } = byId.get(learner.id) ?? {};

@@ -1,5 +1,6 @@
 /** Reads what a cohort's pages measure its learners against. Checks no policy. */
 import { cache } from 'react';
+import type { Course } from '../../../content/course/course.ts';
 import { measure, type Activity, type Measured } from '../../../content/course/measure.ts';
 import { syllabusOf, type Syllabus } from '../../../content/course/syllabus.ts';
 import { now } from '../../../records/clock.ts';
@@ -16,7 +17,7 @@ export interface CohortSyllabus extends Syllabus {
 /** Read once per page. Throws if the cohort does not exist. */
 export const readSyllabus = cache(async (cohortId: string): Promise<CohortSyllabus> => {
   const course = await readCourse(cohortId);
-  const [syllabus, at] = [syllabusOf(course), now()];
+  const [syllabus, at] = [sameSyllabusOf(course), now()];
   const ahead = course.katas.filter(({ opens }) => opens && momentOf(opens, course.zone, 'opens') > at.getTime());
   const locked = ahead.flatMap((set) => (set.locked ? set.kata : []));
   return {
@@ -26,3 +27,14 @@ export const readSyllabus = cache(async (cohortId: string): Promise<CohortSyllab
     measure: (activity) => measure(activity, syllabus, locked, at),
   };
 });
+
+const syllabuses = new Map<string, Syllabus>();
+const syllabusesMax = 1000;
+
+/** Equal courses get the same object, so that `measure` can reuse its results for learners whose work is unchanged. */
+function sameSyllabusOf({ katas, languages, incidents }: Course): Syllabus {
+  const course = { katas, languages, incidents };
+  const key = JSON.stringify(course);
+  if (syllabuses.size > syllabusesMax) syllabuses.clear();
+  return syllabuses.get(key) ?? syllabuses.set(key, syllabusOf(course)).get(key)!;
+}

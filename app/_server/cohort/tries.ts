@@ -6,13 +6,11 @@ import type { TryInLanguage } from '../../../content/trouble/rule-language.ts';
 import { languageSchema } from '../../../contract/languages.ts';
 import { Prisma } from '../../../prisma/generated/client.ts';
 import { database } from '../database.ts';
-import { dateOf, ms } from './epoch-ms.ts';
+import { dateOf, ms, uuids } from './bulk-sql.ts';
+import { rowsByLearner } from './rows-by-learner.ts';
 
-export interface KataTries extends Tried {
-  accountId: string;
-}
-
-interface Row extends Pick<KataTries, 'accountId' | 'kata'> {
+interface Row {
+  kata: string;
   triedMs: number;
   passedMs: number | null;
   /** Each try's `resultHash`, with commas between. */
@@ -26,35 +24,50 @@ interface Row extends Pick<KataTries, 'accountId' | 'kata'> {
 let known = new Map<string, TryInLanguage>();
 const knownMax = 50_000;
 
-/** Reads only one kata if one is named. Omits internal errors, which are not the learner's failures. */
-export async function readTries(ids: readonly string[], kata?: string): Promise<KataTries[]> {
-  const rows = await database().$queryRaw<Row[]>`
-    select "accountId", own.* from unnest(${[...ids]}::uuid[]) as learner ("accountId"), lateral (
+const readRows = rowsByLearner<Row>(
+  (ids) => Prisma.sql`
+    select "accountId", own.* from unnest(${ids}) as learner ("accountId"), lateral (
       select kata, ${ms('max("createdAt")')} as "triedMs",
         ${ms(`max("createdAt") filter (where outcome = 'passed')`)} as "passedMs",
         string_agg("resultHash", ',' order by "createdAt", id) as hashes
       from "Submission"
       where "accountId" = learner."accountId" and outcome <> 'internal-error'
-        ${kata === undefined ? Prisma.empty : Prisma.sql`and kata = ${kata}`}
-      group by kata) as own`;
+      group by kata) as own`,
+);
+
+const resolved = new WeakMap<readonly Row[], readonly Tried[]>();
+
+/** By account id, and then in the order of the katas' slugs. Omits internal errors, which are not learners' failures. */
+export async function readTries(ids: readonly string[]): Promise<Map<string, readonly Tried[]>> {
+  const rows = await readRows(ids);
   if (known.size > knownMax) known = new Map();
   const results = known;
+  const fresh = [...rows].filter(([, own]) => !resolved.has(own));
   const unknown = new Set<string>();
-  const resolve = ({ accountId, kata, triedMs, passedMs, hashes }: Row): KataTries => {
-    const tries: TryInLanguage[] = [];
-    for (const hash of hashes.split(',')) {
-      const result = results.get(hash);
-      if (result === undefined) unknown.add(hash);
-      else tries.push(result);
-    }
-    return { accountId, kata, triedAt: new Date(triedMs), passedAt: dateOf(passedMs), tries };
-  };
-  const resolved = rows.map(resolve);
-  if (unknown.size === 0) return resolved;
-  for (const [hash, result] of await readResults(ids, [...unknown])) results.set(hash, result);
-  // A result is still unknown only if a regrade has just replaced it. That changes the page again.
-  return rows.map(resolve);
+  for (const [, own] of fresh)
+    for (const { hashes } of own) for (const hash of hashes.split(',')) if (!results.has(hash)) unknown.add(hash);
+  if (unknown.size > 0) {
+    const learners = fresh.map(([id]) => id);
+    for (const [hash, result] of await readResults(learners, [...unknown])) results.set(hash, result);
+  }
+  for (const [, own] of fresh)
+    resolved.set(
+      own,
+      own.map((row) => triedOf(row, results)).sort((one, other) => (one.kata < other.kata ? -1 : 1)),
+    );
+  return new Map([...rows].map(([id, own]) => [id, resolved.get(own)!]));
 }
+
+/** A result is unknown only if a regrade has just replaced it, and then the next read brings new rows. */
+const triedOf = ({ kata, triedMs, passedMs, hashes }: Row, results: typeof known): Tried => ({
+  kata,
+  triedAt: new Date(triedMs),
+  passedAt: dateOf(passedMs),
+  tries: hashes
+    .split(',')
+    .map((hash) => results.get(hash))
+    .filter((result) => result !== undefined),
+});
 
 interface ResultRow {
   hash: string;
@@ -69,7 +82,7 @@ async function readResults(ids: readonly string[], hashes: string[]): Promise<[s
     select "resultHash" as hash, language, outcome, "brokenRules", progress from "Submission"
     where id in (
       select (array_agg(id))[1] from "Submission"
-      where "accountId" = any(${[...ids]}::uuid[]) and "resultHash" = any(${hashes}::text[]) group by "resultHash")`;
+      where "accountId" = any(${uuids(ids)}) and "resultHash" = any(${hashes}::text[]) group by "resultHash")`;
   return rows.map(({ hash, language, outcome, brokenRules, progress }) => [
     hash,
     {

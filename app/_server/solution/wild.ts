@@ -16,9 +16,8 @@ const wildByKata = new Map<string, readonly WildMistake[]>(wild);
 export async function listWild(accountId: string, kata: string): Promise<RuleInTheWild[]> {
   const known = wildByKata.get(kata);
   if (known === undefined) return [];
-  const broken = brokenRulesOf((await readTries([accountId], kata)).flatMap(({ tries }) => tries)).map(
-    ({ rule }) => rule,
-  );
+  const tried = (await readTries([accountId])).get(accountId)!.find((one) => one.kata === kata);
+  const broken = brokenRulesOf(tried?.tries ?? []).map(({ rule }) => rule);
   const byRule = Map.groupBy(known, ({ rules }) => broken.find((rule) => rules.includes(rule)));
   return broken.flatMap((rule) => (byRule.has(rule) ? { rule, mistakes: byRule.get(rule)! } : []));
 }

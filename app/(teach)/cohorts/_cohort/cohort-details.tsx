@@ -7,7 +7,7 @@ import { AskFirst } from '../../../_ui/ask-first.tsx';
 import { Link } from '../../../_ui/link.tsx';
 import { AppointInstructor } from './appoint-instructor.tsx';
 import { JoinCode } from './join-code.tsx';
-import { Members } from './members.tsx';
+import { Members, type PackedMember } from './members.tsx';
 import { RenameCohort } from './rename-cohort.tsx';
 
 interface CohortDetailsProps {
@@ -19,7 +19,14 @@ interface CohortDetailsProps {
 export function CohortDetails({ cohort, own }: CohortDetailsProps) {
   const { id, name, archived, joinCode, members, role, learners } = cohort;
   const instructors = members.filter((member) => member.role === 'instructor').length;
-  const rows = members.map(({ joinedAt, shares: _, ...member }) => ({ ...member, joinedMs: joinedAt.getTime() }));
+  const rows = members.map((one): PackedMember => [
+    one.id,
+    one.name,
+    one.email,
+    one.role,
+    one.joinedAt.getTime(),
+    one.removed,
+  ]);
   return (
     <section>
       <h2 className="side-head">Cohort</h2>

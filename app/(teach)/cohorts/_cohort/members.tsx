@@ -17,10 +17,29 @@ interface Member {
   removed: boolean;
 }
 
+/** A member on the way to the browser. The names of the fields would double the size of a large cohort's list. */
+export type PackedMember = [
+  id: string,
+  name: string,
+  email: string,
+  role: Member['role'],
+  joinedMs: number,
+  removed: boolean,
+];
+
+const unpack = ([id, name, email, role, joinedMs, removed]: PackedMember): Member => ({
+  id,
+  name,
+  email,
+  role,
+  joinedMs,
+  removed,
+});
+
 interface MembersProps {
   cohort: string;
   count: number;
-  /** As JSON, like the rows of the board. */
+  /** A list of `PackedMember` as JSON, like the rows of the board. */
   members: string;
   /** The viewer's account. Viewers step down rather than remove themselves. */
   own: string;
@@ -40,7 +59,7 @@ export function Members({ cohort, count, members, own }: MembersProps) {
       </p>
       {open && (
         <ul className="lines">
-          {(JSON.parse(members) as Member[]).map((member) => (
+          {(JSON.parse(members) as PackedMember[]).map(unpack).map((member) => (
             <li key={member.id}>
               <span className="min-w-0 flex-1">
                 <bdi className="block truncate font-medium">{visibleText(member.name)}</bdi>

@@ -1,0 +1,76 @@
+/** The site keeps learners' rows between requests. No change to them may go unseen. */
+import { expect, it } from 'vitest';
+import { database } from '../database.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
+import { listLearnerFacts } from './learner-facts.ts';
+import { bytes, minuteMs, now, violation } from './testing/random-history.ts';
+
+withServerDatabase();
+
+const kata = 'raft-election';
+const later = (minutes: number) => new Date(now.getTime() + minutes * minuteMs);
+
+async function learnerWith(verdicts: object[]) {
+  const { id: accountId } = await someActor();
+  const times = { startedAt: now, deadlineAt: later(60) };
+  const { id: attemptId } = await database().attempt.create({
+    data: { accountId, kata, mode: 'timed', number: 1, contentHash: '', ...times },
+  });
+  const own = { accountId, kata, attemptId, language: 'typescript', source: bytes({}), state: 'done' } as const;
+  const data = verdicts.map((verdict, index) => ({ ...own, verdict, createdAt: later(index) }));
+  await database().submission.createMany({ data });
+  return { accountId, facts: async () => (await listLearnerFacts([accountId])).get(accountId)! };
+}
+
+it('reuses an unchanged learner’s work, and sees a verdict or an attempt that changes in place', async () => {
+  const { accountId, facts } = await learnerWith([{ kind: 'failed', violations: [violation('one-leader')] }]);
+  const [first, again] = [await facts(), await facts()];
+  expect(again.records).toBe(first.records);
+  expect(again.katas).toBe(first.katas);
+
+  await database().submission.updateMany({ where: { accountId }, data: { verdict: { kind: 'passed' } } });
+  expect(await facts()).toMatchObject({
+    katas: [{ tries: [{ outcome: 'passed' }] }],
+    records: [{ attempt: { end: null } }],
+  });
+  await database().attempt.updateMany({ where: { accountId }, data: { end: 'abandoned', endedAt: later(5) } });
+  expect((await facts()).records).toMatchObject([{ attempt: { end: 'abandoned' } }]);
+  await database().submission.deleteMany({ where: { accountId } });
+  expect(await facts()).toMatchObject({ katas: [], records: [] });
+});
+
+it('tells tries apart that differ only in their rules, their stages or the rules that held', async () => {
+  const failed = (rule: string, outcomes: string[], held: string) => ({
+    kind: 'failed',
+    violations: [violation(rule)],
+    stages: outcomes.map((outcome) => ({ outcome })),
+    rules: [{ id: held, outcome: 'held' }],
+  });
+  const { facts } = await learnerWith([
+    failed('a', ['held', 'not-started'], 'x'),
+    failed('b', ['held', 'not-started'], 'x'),
+    failed('a', ['not-started', 'not-started'], 'x'),
+    failed('a', ['held', 'not-started'], 'y'),
+  ]);
+  const { tries } = (await facts()).katas[0]!;
+  expect(tries.map(({ rules, progress }) => [rules, progress?.held, progress?.heldRules].join())).toEqual([
+    'a,1,x',
+    'b,1,x',
+    'a,0,x',
+    'a,1,y',
+  ]);
+});
+
+it('counts a draft of an earlier attempt as activity if it was saved after the latest attempt began', async () => {
+  const { accountId, facts } = await learnerWith([]);
+  const { id: attemptId } = await database().attempt.findFirstOrThrow({ where: { accountId } });
+  await database().attempt.update({ where: { id: attemptId }, data: { end: 'expired', endedAt: later(60) } });
+  await database().attempt.create({
+    data: { accountId, kata: 'logical-clocks', mode: 'practice', number: 1, contentHash: '', startedAt: later(70) },
+  });
+  expect((await facts()).seenAt).toEqual(later(70));
+  await database().draft.create({
+    data: { attemptId, revision: 1, tab: attemptId, source: bytes({}), savedAt: later(80) },
+  });
+  expect((await facts()).seenAt).toEqual(later(80));
+});
