@@ -70,6 +70,9 @@ test('what was due yesterday is late for the learner and in the matrix, and can 
   const learner = await context.newPage();
   await learner.goto('/');
   await expect(learner.locator('[data-date=late]')).toHaveText(/Late.*was due yesterday, 12:00$/);
+  await page.goto(`/cohorts/${cohortId}`);
+  await expect(page.getByRole('group', { name: 'Not started' }).getByRole('link')).toHaveText('Ada Learner');
+  await takeScreenshots(page, 'cohort-not-started', expectAccessible);
   await learner.goto('/katas/outage-postmortem/github-2018-10-21');
   await learner.getByRole('button', { name: 'Start the 60-minute clock' }).click();
   await expect(learner.getByRole('timer')).toBeVisible();
