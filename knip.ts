@@ -54,5 +54,5 @@ export default {
     '@prisma/client', // Imported by what is generated.
   ],
   // System tools, used if the machine has them.
-  ignoreBinaries: ['useradd', 'adduser', 'apt-get', 'mkfifo'],
+  ignoreBinaries: ['useradd', 'adduser', 'apt-get', 'mkfifo', 'soffice'],
 } satisfies KnipConfig;
