@@ -22,7 +22,6 @@ const schema = z.object({
     .min(1, 'Tick at least one explanation.')
     .max(explanationsPerPage, `You can accept up to ${explanationsPerPage} explanations at once.`),
 });
-export type AcceptanceGiven = z.input<typeof schema>;
 
 /** A text that the reviewer ticked, but which stays as it was. `open` is the version to look at. */
 export type PassedOver = { writer: string; open: string } & (ChangeSince | { why: 'begun' });

@@ -4,6 +4,8 @@ import { isOwnIncident } from '../../../content/katas/outage-postmortem/own-inci
 import type { Marks, Rubric } from '../../../content/prose/rubric.ts';
 import { marksSchema } from '../../../content/prose/rubric.ts';
 import { needsInstructor } from '../../../content/standing/cohort-count.ts';
+import { remarkLengthMax } from '../../../contract/review-limits.ts';
+import { grouped } from '../../../contract/text/counted.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import { decodeWriting } from '../../../records/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';
@@ -23,7 +25,10 @@ import type { WritingKind, WritingText } from '../../../records/writing/texts.ts
 /** Keyed by rubric line. The key `''` holds a remark on the whole text. */
 export const remarksSchema = z
   .array(
-    z.object({ line: z.string().max(100), text: z.string().max(2000, 'A remark must be 2,000 characters or fewer.') }),
+    z.object({
+      line: z.string().max(100),
+      text: z.string().max(remarkLengthMax, `A remark must be ${grouped(remarkLengthMax)} characters or fewer.`),
+    }),
   )
   .max(50);
 export type Remarks = z.infer<typeof remarksSchema>;
