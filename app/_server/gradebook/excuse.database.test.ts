@@ -50,6 +50,7 @@ test('nobody excuses themselves, a former member, an unknown kata or work in an 
   const given = { cohort, account: ada.id, kata: raft, excused: 'yes' } as const;
   expect(excuseSchema.safeParse({ ...given, kata: 'raft\u0000' }).error?.issues[0]?.message).toBe('Kata not found.');
   expect(await setExcuse(ada, given)).toMatchObject({ message: 'Cohort not found.' });
+  expect(await setExcuse({ ...ada, operator: true }, given)).toMatchObject({ kind: 'refused' });
   expect(await setExcuse(instructor, { ...given, account: gone.id })).toMatchObject({ kind: 'refused' });
   await database().cohort.update({ where: { id: cohort }, data: { archivedAt: new Date() } });
   expect(await setExcuse(instructor, given)).toMatchObject({ kind: 'refused' });

@@ -23,6 +23,7 @@ export async function setExcuse(actor: Actor, given: z.infer<typeof excuseSchema
   const { cohort: cohortId, account: accountId, kata } = given;
   const cohort = await selectManagedCohort(actor, cohortId);
   if (cohort === null) return refused(missing.cohort);
+  if (accountId === actor.id) return refused('You can’t excuse your own lateness.');
   if (cohort.archived) return refused('This cohort is archived. Restore it first.');
   if ((await roleIn(cohortId, accountId)) !== 'learner') return refused('They’re no longer a learner in this cohort.');
   const [excuse, excused] = [{ cohortId, accountId, kata }, given.excused === 'yes'];
