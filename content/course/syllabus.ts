@@ -41,7 +41,7 @@ function isStandard(course: Course): boolean {
 }
 
 /** What a course asks of a kata that has no requirement of its own. */
-function onePass({ slug, title, shortTitle }: Kata): Requirement {
+export function onePass({ slug, title, shortTitle }: Kata): Requirement {
   const sentence = 'A pass within the time limit.';
   const column = { id: slug, title: shortTitle };
   return { number: 0, demand: 'pass', katas: [slug], title, sentence, column, plainWords: { title, task: sentence } };

@@ -37,6 +37,13 @@ test('a cohort whose instructor changed nothing asks what the standard asks', ()
 });
 
 describe('the next step', () => {
+  test('is no variant that has only been given a date, which the cohort’s page does not count either', () => {
+    const dated = see([someCourse({ [etcd]: { due: wall(1) } })]);
+    expect(dated.requirements).toEqual(requirementsOf([]));
+    expect([dated.step.kata, dated.dates[etcd]?.kind]).toEqual([clocks, 'due']);
+    expect(see([someCourse({ [etcd]: { due: wall(1), points: 5 } })]).step.kata).toBe(etcd);
+  });
+
   test('leads through the set katas, their sentences and the set variants before the rest of the standard', () => {
     const course = someCourse({ ...others, [raft]: { points: 20 }, [etcd]: {} });
     const journey = [[], [pass], [pass, sentence], [pass, sentence, submission(attempt(etcd, 'timed'))]];

@@ -1,5 +1,6 @@
 /** Turns a learner's courses into what content/standing/next-best-step.ts chooses a step from. Pure. */
 import { inCourse } from '../../../content/course/course.ts';
+import { kataOf, onePass, syllabusOf } from '../../../content/course/syllabus.ts';
 import type { Kata } from '../../../content/kata.ts';
 import { isOwed } from '../../../content/standing/next-best-step.ts';
 import type { Requirement } from '../../../content/standing/requirement.ts';
@@ -12,7 +13,7 @@ import { inOrderOfDates } from './next-date.ts';
 import { setting, type OwnCourse } from './own-course.ts';
 
 export interface Agenda {
-  /** The standard's requirements and the set variants still to pass, in the order in which they are due. */
+  /** The standard's requirements and the variants that a course still asks for, in the order in which they are due. */
   requirements: readonly RequirementStanding[];
   /** The catalogue as the courses see it: they require the set katas, and a locked kata is still to come. */
   katas: readonly Kata[];
@@ -34,7 +35,8 @@ export function agendaOf(
     );
     return all.find(isOwed) ?? all.find(isUnmet) ?? all[0] ?? standingOn(requirement, records, katas);
   };
-  const extras = katas.filter(({ slug, required }) => !required && set.includes(slug)).map(onePassOf);
+  const asked = courses.flatMap((course) => syllabusOf(course).requirements.map(kataOf));
+  const extras = katas.filter(({ slug, required }) => !required && asked.includes(slug)).map(onePass);
   return {
     requirements: inOrderOfDates([...standard.map(measure), ...extras.map(measure).filter(isUnmet)], dates),
     katas: katas.map((kata) => ({
@@ -46,12 +48,6 @@ export function agendaOf(
 }
 
 const isUnmet = ({ state }: RequirementStanding): boolean => state !== 'met';
-
-/** What a course asks of a kata that the standard leaves out. It never reaches a record, so it needs no number. */
-const onePassOf = ({ slug, title }: Kata): Requirement => ({
-  ...{ number: 0, demand: 'pass', katas: [slug], title, sentence: title },
-  ...{ column: { id: slug, title }, plainWords: { title, task: title } },
-});
 
 /** Tells a learner why work that meets the standard may not be enough. Null if the course takes any. */
 function conditionOf(course: OwnCourse, kata: Kata): string | null {
