@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { StandingRecord } from '../standing/standing-record.ts';
 import { accepted, analysis, argument, attempt, explanation, into } from '../testing/standing-records.ts';
-import { returned, submission } from '../testing/standing-records.ts';
+import { returned, submission, waiting } from '../testing/standing-records.ts';
 import { courseOf, usualTerms, type StoredCourse } from './course.ts';
 import { creditsOf, latenessOf, partsOf } from './credit.ts';
 
@@ -63,7 +63,7 @@ test('payments is met with the first argument of enough words in the attempt tha
 test('the outage kata needs accepted analyses of two of the cohort’s incidents', () => {
   const texts = [analysed('a'), analysed('a'), analysed('b', returned), analysed('c'), analysed('d')];
   const metMs = (incidents: string[]) => creditFor(outage, [...texts, explained(outage)], { incidents }).metMs;
-  expect(metMs([])).toBe(texts[3]!.at.getTime());
+  expect(metMs([])).toBe(texts[2]!.at.getTime());
   expect(metMs(['a', 'd'])).toBe(texts[4]!.at.getTime());
   expect(metMs(['a', 'b'])).toBeNull();
 });
@@ -88,4 +88,14 @@ test('a learner stays late after the work is done, until an instructor excuses i
   expect(lateness([explained(raft)], dueMs + 60_000)).toBe('overdue');
   expect(lateness([explained(raft), pass], dueMs + 30 * dayMs)).toBe('late');
   expect(lateness([explained(raft), pass], dueMs + 30 * dayMs, true)).toBe('excused');
+});
+
+test('accepting a later analysis does not make a learner late who submitted two in time', () => {
+  for (const review of [waiting, returned])
+    for (const later of ['b', 'c']) {
+      const inTime = [explained(outage), analysed('a'), analysed('b', review)];
+      const due = { dueMs: inTime[2]!.at.getTime(), excused: false };
+      const credit = creditFor(outage, [...inTime, analysed(later)]);
+      expect([credit.points, latenessOf(partsOf(credit), due, Infinity)]).toEqual([20, 'not-late']);
+    }
 });

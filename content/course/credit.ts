@@ -10,7 +10,7 @@ export interface Credit {
   work: HandedIn;
   /** Null if the kata asks for none. */
   sentence: HandedIn | null;
-  /** When the last of the work was submitted, in ms since 1970. Null until all of it is accepted. */
+  /** When all of the work had been submitted, in ms since 1970. Null until all of it is accepted. */
   metMs: number | null;
   /** All of the kata's points, or none. */
   points: number;
@@ -28,6 +28,9 @@ export function creditsOf(records: readonly StandingRecord[], course: Course): C
     return { kata, work, sentence, metMs: met ? lastMs : null, points: met ? points : 0 };
   });
 }
+
+export const totalOf = (katas: readonly { points: number }[]): number =>
+  katas.reduce((sum, { points }) => sum + points, 0);
 
 export const partsOf = ({ work, sentence }: Pick<Credit, 'work' | 'sentence'>): HandedIn[] =>
   sentence === null ? [work] : [work, sentence];

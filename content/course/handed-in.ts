@@ -1,26 +1,32 @@
 /**
  * When a learner had submitted everything that a kata asks for. Only the times of submissions enter, so a slow review
- * makes nobody late: a returned text keeps the date of its first version. Pure.
+ * makes nobody late: a returned text keeps the date of its first version, even if another analysis replaces it. Pure.
  */
 import { arrivedInTime } from '../../contract/attempt.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
-import { analysesOf, attemptsOf, isWhole } from '../standing/evidence.ts';
+import { analysesOf, attemptsOf, explanationsOf, isWhole } from '../standing/evidence.ts';
 import type { KataRequirement } from '../standing/requirement.ts';
 import type { StandingRecord, WritingRecord } from '../standing/standing-record.ts';
-import type { AttemptEvidence } from '../standing/standing.ts';
+import type { AttemptEvidence, Evidence } from '../standing/standing.ts';
 
 export type HandedIn =
-  /** `unaccepted`: all is submitted, but a text awaits review or was returned. `atMs` is in ms since 1970. */
-  { kind: 'met' | 'unaccepted'; atMs: number } | { kind: 'open' };
+  /** `in-review`: a review could make it `met`. `returned`: the learner must revise a text first. In ms since 1970. */
+  { kind: 'met' | 'in-review' | 'returned'; atMs: number } | { kind: 'open' };
 
 type Records = readonly StandingRecord[];
 
 /** These functions take `Infinity` to mean "not yet", so that `Math.min` and `Math.max` combine moments. */
 const never = Infinity;
 
-function handedIn(metMs: number, submittedMs: number = never): HandedIn {
-  if (metMs < never) return { kind: 'met', atMs: metMs };
-  return submittedMs < never ? { kind: 'unaccepted', atMs: submittedMs } : { kind: 'open' };
+const handedIn = (atMs: number, kind: Exclude<HandedIn['kind'], 'open'> = 'met'): HandedIn =>
+  atMs < never ? { kind, atMs } : { kind: 'open' };
+
+/** How far the reviews have got with texts of which `need` must be accepted. */
+function reviewed(evidence: readonly Evidence[], need: number) {
+  const count = (kind: Evidence['counting']['kind']) =>
+    evidence.filter(({ counting }) => counting.kind === kind).length;
+  if (count('counts') >= need) return 'met';
+  return count('counts') + count('waits') >= need ? 'in-review' : 'returned';
 }
 
 /** Mirrors `progressTowards` in standing/demands.ts, which says whether a demand is met but not since when. */
@@ -42,21 +48,21 @@ export function workOf(records: Records, kata: string, demand: KataRequirement['
 
 export function sentenceOf(records: Records, kata: string): HandedIn {
   const versions = textsOf(records, 'explanation').filter((text) => text.kata === kata);
-  return handedIn(versions.some(isAccepted) ? firstMs(versions) : never, firstMs(versions));
+  return handedIn(firstMs(versions), reviewed(explanationsOf(versions, [kata]), 1));
 }
 
 function twoAnalyses(records: Records, kata: string): HandedIn {
   const texts = textsOf(records, 'analysis');
-  const inTime = analysesOf(records, kata)
+  const evidence = analysesOf(records, kata);
+  const inTime = evidence
     .filter(
       ({ counting }) => counting.kind !== 'does-not-count' || ['returned', 'same-incident'].includes(counting.why),
     )
-    .map(({ attempt, incident }) =>
+    .flatMap(({ attempt, incident }) =>
       texts.filter((text) => text.attempt?.id === attempt.id && text.incident === incident),
     );
-  const secondIncidentMs = (analyses: readonly WritingRecord[][]): number =>
-    second([...Map.groupBy(analyses.flat(), ({ incident }) => incident).values()].map(firstMs));
-  return handedIn(secondIncidentMs(inTime.filter((versions) => versions.some(isAccepted))), secondIncidentMs(inTime));
+  const perIncident = [...Map.groupBy(inTime, ({ incident }) => incident).values()];
+  return handedIn(second(perIncident.map(firstMs)), reviewed(evidence, 2));
 }
 
 const arguedMs = (records: Records, { attempt }: AttemptEvidence): number =>
@@ -73,7 +79,6 @@ const arguedMs = (records: Records, { attempt }: AttemptEvidence): number =>
 const textsOf = (records: Records, kind: WritingRecord['kind']): WritingRecord[] =>
   records.filter((record): record is WritingRecord => record.kind === kind);
 
-const isAccepted = ({ review }: WritingRecord): boolean => review.kind === 'accepted';
 const passedMs = ({ submission }: AttemptEvidence): number => submission.at.getTime();
 const earliestMs = (records: Records): number => Math.min(...records.map(({ at }) => at.getTime()));
 const firstMs = (versions: readonly WritingRecord[]): number =>

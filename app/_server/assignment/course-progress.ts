@@ -1,7 +1,7 @@
 /** A learner's dates and points in their cohorts' courses. The gradebook counts with the same functions. Pure. */
 import { catalogue } from '../../../content/catalogue.ts';
 import { hasPoints } from '../../../content/course/course.ts';
-import { creditsOf, duePartsOf, latenessOf, partsOf, type Credit } from '../../../content/course/credit.ts';
+import { creditsOf, duePartsOf, latenessOf, partsOf, totalOf, type Credit } from '../../../content/course/credit.ts';
 import type { StandingRecord } from '../../../content/standing/standing-record.ts';
 import type { Language } from '../../../contract/languages.ts';
 import { bestLanguages } from './earning-languages.ts';
@@ -75,9 +75,8 @@ function datedWork(course: OwnCourse, credit: Credit, nowMs: number): (DatedWork
 }
 
 function scoreOf(course: OwnCourse, credits: readonly Credit[]): Score {
-  const sum = (some: readonly { points: number }[]) => some.reduce((total, { points }) => total + points, 0);
   const katas = course.katas.map(({ kata, points }, index) => ({ kata, points, state: stateOf(credits[index]!) }));
-  return { cohort: course.cohort, earned: sum(credits), possible: sum(katas), katas };
+  return { cohort: course.cohort, earned: totalOf(credits), possible: totalOf(katas), katas };
 }
 
 function stateOf(credit: Credit): KataPoints['state'] {

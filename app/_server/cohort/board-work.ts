@@ -1,11 +1,11 @@
 /** A learner's row on a cohort's board. Points and lateness come from the same credits as the gradebook's. Pure. */
 import { isPasted } from '../../../content/attempt/arrival.ts';
 import { hasPoints } from '../../../content/course/course.ts';
-import { duePartsOf, latenessOf, type Due } from '../../../content/course/credit.ts';
+import { duePartsOf, latenessOf, totalOf, type Due } from '../../../content/course/credit.ts';
 import type { Measured } from '../../../content/course/measure.ts';
 import { kataOf, type Syllabus } from '../../../content/course/syllabus.ts';
 import { isWhole } from '../../../content/standing/evidence.ts';
-import type { RequirementStanding, RequirementState } from '../../../content/standing/standing.ts';
+import type { RequirementStanding } from '../../../content/standing/standing.ts';
 import { stagesHeld } from '../../../content/trouble/progress.ts';
 import type { TryInLanguage } from '../../../content/trouble/rule-language.ts';
 import { sincePass, type Stuck } from '../../../content/trouble/stuck.ts';
@@ -29,25 +29,17 @@ export function workOf(learner: Measured, { syllabus, dueOf, wordsOf, nowMs }: R
     const credit = credits.find(({ kata }) => kata === kataOf(standing.requirement));
     if (credit === undefined) return cell;
     cell.lateness = latenessOf(duePartsOf(credit, syllabus.course), dueOf(credit.kata), nowMs);
-    if (forPoints && cell.state === 'met' && credit.metMs === null) cell.state = withoutSentence(credit.kata, learner);
+    if (forPoints && cell.state === 'met' && credit.metMs === null)
+      cell.state = credit.sentence?.kind === 'in-review' ? 'in-review' : 'partly';
     return cell;
   });
   return {
     cells,
     met: cells.slice(0, syllabus.requirements.length).filter(({ state }) => state === 'met').length,
-    points: forPoints ? credits.reduce((sum, { points }) => sum + points, 0) : null,
+    points: forPoints ? totalOf(credits) : null,
     seenMs: learner.seenAt?.getTime() ?? null,
     stuck: learner.stuck.map(wordsOf),
   };
-}
-
-/** The state of a kata that lacks only an accepted explanation. */
-function withoutSentence(kata: string, { standings }: Measured): RequirementState {
-  const { evidence } = standings.find(({ requirement }) => requirement.demand === 'explanations')!;
-  const waits = evidence.some(
-    (one) => one.kind === 'explanation' && one.kata === kata && one.counting.kind === 'waits',
-  );
-  return waits ? 'in-review' : 'partly';
 }
 
 function cellOf(standing: RequirementStanding, learner: Measured): BoardCell {

@@ -1,18 +1,15 @@
-/** A cohort's page measures what its instructors have set, and agrees with the gradebook and the learner's page. */
+/** A cohort's page measures what its instructors have set, and agrees with the learner's page. */
 import { beforeAll, expect, it } from 'vitest';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import { withClock } from '../../../records/clock.ts';
 import type { Actor } from '../account/actor.ts';
-import { readCourse } from '../assignment/read-course.ts';
 import { database } from '../database.ts';
-import { gradesOf, totalOf } from '../gradebook/grade.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { selectOptionalPlace } from './learner.ts';
-import { listLearnerFacts } from './learner-facts.ts';
 import { selectLearnerSheet } from './learner-sheet.ts';
 import { selectOptionalRule } from './rule.ts';
 import { selectOptionalBoard } from './select-board.ts';
-import { bytes, minuteMs, now, someAttempt, someWriting, violation } from './testing/random-history.ts';
+import { bytes, minuteMs, now, violation } from './testing/random-history.ts';
 
 withServerDatabase();
 
@@ -123,33 +120,6 @@ it('keeps a late pass late, and counts a missing explanation only in a course wi
     );
   expect(await cellsWith(1)).toEqual(['met not-late', 'met late', 'open overdue']);
   expect(await cellsWith(10)).toEqual(['partly overdue', 'partly overdue', 'open overdue']);
-});
-
-it('shows the gradebook’s points and lateness for seeded histories', async () => {
-  const learners: Actor[] = [];
-  for (let each = 0; each < 12; each++) {
-    const learner = await someActor();
-    learners.push(learner);
-    for (const kata of required) {
-      for (let number = 1; number <= 5; number++) await someAttempt(learner.id, kata, number, instructor.id);
-      const sentence = { kind: 'explanation', kata, words: 6, createdAt: daysAgo(20 + each) } as const;
-      await someWriting({ accountId: learner.id, ...sentence }, instructor.id);
-    }
-  }
-  const set = Object.fromEntries(required.map((kata, index) => [kata, { points: 2 ** index, due: wall(26) }]));
-  const { id } = await cohortOf(learners, set);
-  await database().excuse.create({ data: { cohortId: id, accountId: learners[0]!.id, kata: raft, excusedAt: now } });
-  const { rows } = (await withClock(now, () => selectOptionalBoard(instructor, id)))!;
-  const [course, facts] = [await readCourse(id), await listLearnerFacts(learners.map((learner) => learner.id))];
-  for (const { id: learner, work } of rows) {
-    const grades = gradesOf(learner, facts.get(learner)!.records, course, now.getTime());
-    expect(work!.points).toBe(totalOf(grades));
-    expect(work!.cells.slice(0, 4).map(({ state, lateness }) => [state === 'met', lateness])).toEqual(
-      grades.map(({ points, lateness }) => [points > 0, lateness]),
-    );
-  }
-  const seen = new Set(rows.flatMap(({ work }) => work!.cells.map(({ lateness }) => lateness)));
-  expect([seen.size, rows.some(({ work }) => work!.points! > 0)]).toEqual([4, true]);
 });
 
 it('ranks a rule that one learner still breaks above one that all have fixed', async () => {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { usualTerms } from '../../../content/course/course.ts';
-import type { StandingRecord } from '../../../content/standing/standing-record.ts';
-import { accepted, argument, attempt, explanation } from '../../../content/testing/standing-records.ts';
-import { into, returned, submission } from '../../../content/testing/standing-records.ts';
+import type { ReviewState, StandingRecord } from '../../../content/standing/standing-record.ts';
+import { accepted, analysis, argument, attempt, explanation } from '../../../content/testing/standing-records.ts';
+import { into, returned, submission, waiting } from '../../../content/testing/standing-records.ts';
 import { gradesOf } from './grade.ts';
 
 const kata = 'idempotent-payments';
@@ -10,8 +10,8 @@ const sitting = attempt(kata, 'timed');
 const work = [submission(sitting), argument(sitting)];
 const [explainedAt, dueMs] = [into(sitting, 40), into(sitting, 60).getTime()];
 
-function gradeFor(records: StandingRecord[], points = 30) {
-  const katas = [{ ...usualTerms, kata, points }];
+function gradeFor(records: StandingRecord[], points = 30, set = kata) {
+  const katas = [{ ...usualTerms, kata: set, points }];
   const course = { katas, languages: null, incidents: null, zone: 'UTC', dueOf: () => ({ dueMs, excused: false }) };
   return gradesOf('ada', records, course, into(sitting, 600).getTime())[0];
 }
@@ -34,4 +34,17 @@ test('a review decides the points, but not when the work was submitted', () => {
 
 test('a missing sentence makes nobody late until an instructor sets points', () => {
   expect(gradeFor(work, usualTerms.points)).toMatchObject({ state: 'no-sentence', points: 0, lateness: 'not-late' });
+});
+
+test('a kata is in review only if a review could earn its points', () => {
+  const outage = 'outage-postmortem';
+  const analysed = (incident: string, review: ReviewState, mode: 'timed' | 'practice' = 'timed') =>
+    analysis(attempt(outage, mode, { incident }), { review });
+  const stateWith = (sentence: ReviewState, ...analyses: StandingRecord[]) =>
+    gradeFor([explanation(outage, { review: sentence }), analysed('a', accepted), ...analyses], 30, outage)!.state;
+  expect(stateWith(accepted, analysed('b', returned), analysed('c', waiting))).toBe('in-review');
+  expect(stateWith(accepted, analysed('b', returned), analysed('c', waiting, 'practice'))).toBe('returned');
+  expect(stateWith(accepted, analysed('b', returned), analysed('a', waiting))).toBe('returned');
+  expect(stateWith(returned, analysed('b', accepted), analysed('c', waiting))).toBe('returned');
+  expect(stateWith(waiting, analysed('b', returned))).toBe('returned');
 });

@@ -1,9 +1,7 @@
 /** A learner's result in each set kata, as the gradebook and their page show it. Pure. */
 import { findKata } from '../../../content/catalogue.ts';
-import { inCourse } from '../../../content/course/course.ts';
 import { creditsOf, duePartsOf, latenessOf } from '../../../content/course/credit.ts';
 import type { Credit, Due, Lateness } from '../../../content/course/credit.ts';
-import { needsInstructor } from '../../../content/standing/cohort-count.ts';
 import type { StandingRecord } from '../../../content/standing/standing-record.ts';
 import type { CohortCourse } from '../assignment/read-course.ts';
 
@@ -25,31 +23,24 @@ export function gradesOf(
   course: CohortCourse,
   nowMs: number,
 ): Grade[] {
-  const waiting = new Set(inCourse(records, course).flatMap((one) => (awaitsInstructor(one) ? one.kata : [])));
   return creditsOf(records, course).map((credit) => {
     const { kata, points, metMs } = credit;
     const [parts, due] = [duePartsOf(credit, course), course.dueOf(accountId, kata)];
     const lastMs = Math.max(...parts.map((part) => (part.kind === 'open' ? Infinity : part.atMs)));
     return {
       ...{ kata, points, metMs, ...due },
-      state: stateOf(credit, waiting.has(kata)),
+      state: stateOf(credit),
       submittedMs: lastMs < Infinity ? lastMs : null,
       lateness: latenessOf(parts, due, nowMs),
     };
   });
 }
 
-const awaitsInstructor = (record: StandingRecord): boolean =>
-  record.kind !== 'submission' && needsInstructor(record.kind) && record.review.kind === 'waiting';
-
-function stateOf({ work, sentence, metMs }: Credit, textWaits: boolean): Grade['state'] {
+function stateOf({ work, sentence, metMs }: Credit): Grade['state'] {
   if (metMs !== null) return 'met';
   if (work.kind === 'open') return 'open';
   if (sentence?.kind === 'open') return 'no-sentence';
-  return textWaits ? 'in-review' : 'returned';
+  return work.kind === 'returned' || sentence?.kind === 'returned' ? 'returned' : 'in-review';
 }
-
-export const totalOf = (katas: readonly { points: number }[]): number =>
-  katas.reduce((sum, { points }) => sum + points, 0);
 
 export const titleOf = ({ kata }: { kata: string }): string => findKata(kata)!.title;

@@ -1,6 +1,6 @@
 /** One learner's row of the gradebook, for their page. */
-import { catalogue } from '../../../content/catalogue.ts';
 import { hasPoints, type Course } from '../../../content/course/course.ts';
+import { requiredKatas } from '../../../content/standing/required-katas.ts';
 import type { StandingRecord } from '../../../content/standing/standing-record.ts';
 import { now } from '../../../records/clock.ts';
 import { readCourse } from '../assignment/read-course.ts';
@@ -31,10 +31,8 @@ export async function selectLearnerGrades(
   return { grades, zone: course.zone };
 }
 
-const required = catalogue.filter((kata) => kata.required).map(({ slug }) => slug);
-
 const isStandard = (course: Course): boolean =>
-  course.katas.map(({ kata }) => kata).join() === required.join() &&
+  course.katas.map(({ kata }) => kata).join() === requiredKatas.join() &&
   course.katas.every(({ due }) => due === null) &&
   !hasPoints(course) &&
   course.languages === null &&

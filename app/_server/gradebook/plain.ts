@@ -2,11 +2,11 @@
  * The plain gradebook's columns, for the CSV file and the workbook. As in every export, a column keeps its name and its
  * meaning.
  */
-import type { Lateness } from '../../../content/course/credit.ts';
+import { totalOf, type Lateness } from '../../../content/course/credit.ts';
 import { wallAt } from '../assignment/moment-of.ts';
 import { presentName, zoneWords } from '../assignment/zones.ts';
 import { byteOrderMark, csvLines } from '../export/formats.ts';
-import { titleOf, totalOf, type Grade } from './grade.ts';
+import { titleOf, type Grade } from './grade.ts';
 import { awaitsReview, isGraded, type Gradebook, type GradebookRow } from './gradebook.ts';
 
 /** Spreadsheets know no time zones, so a date's UTC fields hold what the cohort's clocks showed. */
