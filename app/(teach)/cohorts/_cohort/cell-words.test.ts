@@ -56,7 +56,10 @@ it('a cell tells overdue, late and excused work apart in words', () => {
     aside: 'late',
     spoken: 'met, submitted late, 11:04, 3 tries',
   });
-  expect(words({ ...met, lateness: 'excused' })).toMatchObject({ figure: '11:04', aside: 'excused' });
+  expect(words({ ...met, lateness: 'excused' })).toMatchObject({
+    aside: 'excused',
+    spoken: 'met, lateness excused, 11:04, 3 tries',
+  });
   expect(words({ lateness: 'excused' })).toEqual({ figure: '', aside: 'excused', spoken: 'not met, lateness excused' });
   expect(lateWords({ ...blank, lateness: 'overdue' }, { title: 'Raft' })).toBe(', Raft overdue');
 });

@@ -57,7 +57,8 @@ export function cellWords(cell: BoardCell, counts = true): CellWords {
   const words = (figure: string, aside: string) => ({ figure, aside, spoken: spoken.filter(Boolean).join(', ') });
   // There is room for two things, and lateness goes before the tries.
   if (lateness === 'overdue') return words('overdue', tries === 1 ? '×1' : times);
-  if (lateness !== 'not-late') return words(timed ? progress : '', lateness);
+  if (lateness === 'late') return words(timed ? progress : '', 'late');
+  if (lateness === 'excused') return words('', 'excused');
   if (unexplained && state === 'partly') return words('to explain', '');
   return progress === '' ? words(triesText, '') : words(progress, staged ? 'stages' : times);
 }
