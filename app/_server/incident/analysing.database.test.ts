@@ -4,11 +4,12 @@ import { incidents } from '../../../content/katas/outage-postmortem/incidents/in
 import { readCourse } from '../assignment/read-course.ts';
 import { start } from '../attempt/start.ts';
 import { archiveCohort } from '../cohort/cohorts.ts';
-import { leaveCohort } from '../cohort/members.ts';
+import { joinCohort, leaveCohort } from '../cohort/members.ts';
+import { database } from '../database.ts';
 import { isStored, quotedIn, verbatimOf } from '../publication/queries.ts';
 import { handInRevision } from '../review/hand-in-again.ts';
 import { selectOptionalWriting } from '../review/queries.ts';
-import { recordSelfAssessment } from '../review/record-review.ts';
+import { recordReview, recordSelfAssessment } from '../review/record-review.ts';
 import { listWaiting } from '../review/waiting.ts';
 import { selectRecords, selectStanding } from '../standing/queries.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
@@ -16,6 +17,7 @@ import { choose } from './choose.ts';
 import { listWithoutPoints, selectOptionalShown } from './for-learner.ts';
 import { added, allMet, analysisOf, drafted, fields, handedIn, kata } from './testing/own-incident.ts';
 import { quotation, reviewed, someCohort } from './testing/own-incident.ts';
+import { selectIncidentTitles } from './titles.ts';
 import { setWithdrawn } from './withdraw.ts';
 
 withServerDatabase();
@@ -105,3 +107,39 @@ it.each(['leaves the cohort', 'sees the cohort archived'])(
     expect(await start(learner, { kata, mode: 'timed', incident: slug })).toMatchObject({ kind: 'refused' });
   },
 );
+
+it.each(['leaves and rejoins', 'sees the cohort archived and restored'])(
+  'a learner who %s gets the key from an instructor’s acceptance, but not from their own',
+  async (what) => {
+    const { learner, cohort, instructor, slug } = await setUp();
+    const { joinCode } = await database().cohort.findUniqueOrThrow({ where: { id: cohort } });
+    const leaves = what === 'leaves and rejoins';
+    const attempt = await drafted(learner, slug);
+    await (leaves ? leaveCohort(learner, cohort) : archiveCohort(instructor, cohort, true));
+    const writing = await handedIn(learner, attempt);
+    await recordSelfAssessment(learner, { writing, marks: allMet });
+    await (leaves ? joinCohort(learner, joinCode) : archiveCohort(instructor, cohort, false));
+    expect((await selectOptionalWriting(learner, writing))?.rubric).not.toHaveProperty('instructorsKey');
+    const desk = (await selectOptionalWriting(instructor, writing))!;
+    expect(desk.writerSawKey).toBe(false);
+    const seen = desk.reviews.at(-1)!.id;
+    await recordReview(instructor, { writing, outcome: 'accepted', marks: allMet, remarks: [], reasons: '', seen });
+    expect((await selectOptionalWriting(learner, writing))?.rubric?.instructorsKey).toBe(fields.key);
+  },
+);
+
+it('an instructor who tries their own incident assesses it against the key', async () => {
+  const { instructor, slug } = await setUp();
+  const writing = await handedIn(instructor, await drafted(instructor, slug));
+  expect((await selectOptionalWriting(instructor, writing))?.rubric?.instructorsKey).toBe(fields.key);
+});
+
+it('the title of a withdrawn incident reaches only its instructors, and the learners who started it', async () => {
+  const [starter, classmate] = [await someActor(), await someActor()];
+  const place = await someCohort(starter, classmate);
+  const { id, slug } = await added(place);
+  await drafted(starter, slug);
+  await setWithdrawn(place.instructor, id, true);
+  const titles = await Promise.all([place.instructor, starter, classmate].map((one) => selectIncidentTitles(one)));
+  expect(titles).toEqual([{ [slug]: fields.title }, { [slug]: fields.title }, {}]);
+});

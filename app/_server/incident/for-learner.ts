@@ -73,6 +73,6 @@ export function mayAnalyse(shown: ShownIncident | null): Decision {
         ? allowed
         : denied('Your instructor has withdrawn this incident. Choose another one.');
     case 'out-of-reach':
-      return denied('You’re no longer in the cohort that set this incident. Choose another one.');
+      return denied('Only the cohort that set this incident can analyse it. Choose another one.');
   }
 }

@@ -44,9 +44,18 @@ it('a new incident joins the ticked ones, and a colleague’s older page doesn�
   const early = await added(place);
   expect(await storedOf(cohort)).toEqual([]);
   await choose(instructor, { cohort, tick: [], untick: others });
-  const late = await added(place);
+  const late = await added(place, { title: 'Another outage' });
   await choose(instructor, { cohort, tick: [], untick: [first] });
   expect(await storedOf(cohort)).toEqual([early.slug, late.slug, second]);
+});
+
+it('another try after a lost answer adds no second incident', async () => {
+  const place = await someCohort();
+  const [one, again] = await Promise.all([added(place), added(place)]);
+  expect(again).toEqual(one);
+  expect(await logOf(place.cohort)).toHaveLength(1);
+  await setWithdrawn(place.instructor, one.id, true);
+  expect(await added(place)).not.toEqual(one);
 });
 
 it('an instructor can neither tick, edit nor withdraw another cohort’s incident', async () => {
@@ -92,7 +101,8 @@ it('a cohort’s limit holds against two instructors who add at once', async () 
   const { cohort, instructor } = await someCohort();
   const row = { cohortId: cohort, ...fields, createdAt: new Date() };
   await database().ownIncident.createMany({ data: Array.from({ length: ownIncidentsMax - 1 }, () => row) });
-  const answers = await Promise.all([1, 2].map(() => saveOwn(instructor, { cohort, edited: null, fields })));
+  const add = (title: string) => saveOwn(instructor, { cohort, edited: null, fields: { ...fields, title } });
+  const answers = await Promise.all(['One', 'Another'].map(add));
   expect(answers.map(({ kind }) => kind).toSorted()).toEqual(['done', 'refused']);
 });
 

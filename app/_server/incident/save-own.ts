@@ -37,6 +37,10 @@ export const saveOwn = (actor: Actor | null, given: unknown): Promise<OwnSaved> 
           const choices = await lockChoices(transaction, cohort);
           const saving = { by: actor.id, cohort, fields };
           if (edited !== null) return edit(transaction, saving, edited);
+          // Another try after a lost answer. A second copy could never be deleted.
+          const same = { cohortId: cohort, ...columnsOf(fields), withdrawnAt: null };
+          const added = await transaction.ownIncident.findFirst({ where: same, select: { id: true } });
+          if (added !== null) return { kind: 'done', id: added.id } as const;
           return choices.filter(({ own }) => own !== null).length < ownIncidentsMax
             ? add(transaction, saving)
             : refused(`A cohort holds up to ${ownIncidentsMax} incidents of its own, including withdrawn ones.`);

@@ -20,11 +20,19 @@ export async function selectOptionalOwnReport(actor: Actor, slug: string): Promi
   });
 }
 
-/** The caller must also have asked `maySeeKey` (review/policy.ts), which decides when a learner sees it. */
-export async function selectOptionalOwnKey(actor: Actor, slug: string | null): Promise<string | null> {
+/**
+ * For the cohort's managers, and for a learner of it who has `earned` the key. The caller must also have asked
+ * `maySeeKey` (review/policy.ts).
+ */
+export async function selectOptionalOwnKey(
+  actor: Actor,
+  slug: string | null,
+  { earned }: { earned: boolean },
+): Promise<string | null> {
   const id = ownIdOf(slug);
   if (id === null) return null;
-  const row = await database().ownIncident.findFirst({ where: { id, ...knownTo(actor) }, select: { key: true } });
+  const where = { id, ...(earned ? knownTo(actor) : managedBy(actor)) };
+  const row = await database().ownIncident.findFirst({ where, select: { key: true } });
   return row?.key ?? null;
 }
 

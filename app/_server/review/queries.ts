@@ -58,7 +58,7 @@ export type WritingDetail = WritingRow & {
   may: { review: boolean; selfAssess: boolean };
   /** Its writer accepted it, but it belongs to a cohort, which counts it only if an instructor accepts it too. */
   acceptedByWriterOnly: boolean;
-  /** Its writer has assessed this text or another on the same subject, and so has seen the key. */
+  /** Its writer has assessed this text or another on the same subject, and so has seen the key. Never of an own incident. */
   writerSawKey: boolean;
   /** The later version that answers this one's return. */
   followedBy: string | null;
@@ -144,7 +144,7 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
       mode: attempt.mode,
     },
     reviews,
-    rubric: allowedTo(maySeeKey(actor, judged, standpoint)) ? await selectRubric(actor, row) : null,
+    rubric: allowedTo(maySeeKey(actor, judged, standpoint)) ? await selectRubric(actor, row, state) : null,
     may: {
       review: allowedTo(mayReview(actor, judged, standpoint)) && follower === null,
       selfAssess: allowedTo(maySelfAssess(actor, judged, standpoint)),
@@ -155,14 +155,22 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
       attempt?.mode !== 'practice' &&
       selfAcceptance(reviews) !== undefined &&
       !(state.kind === 'accepted' && !state.review.selfAssessed),
-    writerSawKey: selfAssessments > 0,
+    writerSawKey: selfAssessments > 0 && !isOwnIncident(incident),
     followedBy: follower?.id ?? null,
   };
 }
 
-/** Adds the key to an own incident, unless the actor is outside its cohort. */
-async function selectRubric(actor: Actor, writing: Pick<WritingRow, 'kind' | 'kata' | 'incident'>): Promise<Rubric> {
-  const instructorsKey = await selectOptionalOwnKey(actor, writing.incident);
+/**
+ * Adds the key to an own incident, unless the actor is outside its cohort. Only an instructor's acceptance gives it to
+ * a learner, who could otherwise leave, accept their own text and rejoin.
+ */
+async function selectRubric(
+  actor: Actor,
+  writing: Pick<WritingRow, 'kind' | 'kata' | 'incident'>,
+  state: WritingState,
+): Promise<Rubric> {
+  const earned = state.kind === 'accepted' && !state.review.selfAssessed;
+  const instructorsKey = await selectOptionalOwnKey(actor, writing.incident, { earned });
   return { ...rubricOf(writing), ...(instructorsKey !== null && { instructorsKey }) };
 }
 
