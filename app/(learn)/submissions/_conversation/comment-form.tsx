@@ -4,8 +4,10 @@ import { type KeyboardEvent, type ReactNode, useId, useState } from 'react';
 import { commentLengthMax } from '../../../../contract/conversation.ts';
 import { grouped } from '../../../../contract/text/counted.ts';
 import { plainText } from '../../../../contract/text/plain-text.ts';
+import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
 import { Button } from '../../../_ui/button.tsx';
 import { isShortcut } from '../../../_ui/shell/shortcut.ts';
+import { useWarningOnUnload } from '../../../_ui/use-unsaved.ts';
 import { setUnsent, useUnsent } from './unsent.ts';
 
 interface CommentFormProps {
@@ -29,6 +31,7 @@ const schema = plainText('a comment', commentLengthMax);
 export function CommentForm({ unsent, label, placeholder, verb, onSend, onLeave, children }: CommentFormProps) {
   const id = useId();
   const text = useUnsent(unsent);
+  useWarningOnUnload(text.trim() !== '');
   const [sending, setSending] = useState(false);
   const [refusal, setRefusal] = useState<string | null>(null);
   const send = async () => {
@@ -75,7 +78,7 @@ export function CommentForm({ unsent, label, placeholder, verb, onSend, onLeave,
       />
       {refusal !== null && (
         <p id={id} role="alert" className="text-13 text-shu">
-          {refusal}
+          <RefusalText message={refusal} />
         </p>
       )}
       <div className="flex flex-wrap items-center gap-2">

@@ -3,6 +3,7 @@
 import { type FormEvent, type KeyboardEvent, type ReactNode, useId } from 'react';
 import type { ZodType } from 'zod';
 import { grouped } from '../../../../contract/text/counted.ts';
+import { RefusalNote } from '../../../_ui/attempt/refusal-text.tsx';
 import { Button } from '../../../_ui/button.tsx';
 import { isShortcut } from '../../../_ui/shell/shortcut.ts';
 import type { Announcing } from './use-announcing.ts';
@@ -33,7 +34,7 @@ export function AnnounceForm({
   children,
 }: AnnounceFormProps) {
   const id = useId();
-  const { text, type, refusal, refuse, sending, store, isSaved } = announcing;
+  const { text, type, refusal, refuse, sending, store, unsaved, isSaved } = announcing;
   const isOver = text.length > lengthMax;
   const save = (event: FormEvent | KeyboardEvent) => {
     event.preventDefault();
@@ -63,11 +64,7 @@ export function AnnounceForm({
           {grouped(text.length)} of {grouped(lengthMax)}
         </span>
       </p>
-      {refusal && (
-        <p role="alert" className="note note-ochre mt-3">
-          {refusal}
-        </p>
-      )}
+      <RefusalNote message={refusal} className="mt-3" />
       <div className="mt-3 flex flex-wrap items-center gap-2">
         <Button type="submit" look={look} aria-disabled={sending}>
           {words.save}
@@ -77,6 +74,7 @@ export function AnnounceForm({
             {words.remove}
           </Button>
         )}
+        {unsaved && <span className="text-13 text-ink-3">Not saved yet</span>}
         {children}
       </div>
     </form>

@@ -13,7 +13,7 @@ export function NoticeButton({ cohort, saved }: { cohort: string; saved: string 
   const id = useId();
   const [open, setOpen] = useState(false);
   const close = () => setOpen(false);
-  const announcing = useAnnouncing(saved, (text) => setNotice({ cohort, text }), close);
+  const announcing = useAnnouncing(`notice ${cohort}`, saved, (text) => setNotice({ cohort, text }), close);
   return (
     <>
       <Button onClick={() => setOpen(true)}>{saved ? 'Edit notice' : 'Post notice'}</Button>

@@ -3,21 +3,27 @@
 import { useRouter } from 'next/navigation';
 import { useState, useTransition } from 'react';
 import type { CohortDone } from '../../../_server/cohort/cohorts.ts';
+import { useUnsaved } from '../../../_ui/use-unsaved.ts';
 
 const unreachable = {
   kind: 'refused',
   message: 'Couldn’t reach the server. Your text is still here. Try again.',
 } as const;
 
-/** `saved` is the server's text, or ''. `send` stores another, and `onDone` hears whether that removed it. */
+/**
+ * `key` names the text. `saved` is the server's, or ''. `send` stores another, and `onDone` hears whether that removed
+ * it.
+ */
 export function useAnnouncing(
+  key: string,
   saved: string,
   send: (text: string) => Promise<CohortDone>,
   onDone: (removed: boolean) => void,
 ) {
   const router = useRouter();
+  const [removed, setRemoved] = useState('');
   /** Null until the instructor types, so that the field follows a colleague's change but never loses their own. */
-  const [typed, setTyped] = useState<string | null>(null);
+  const { typed, setTyped, unsaved } = useUnsaved<string>(key, (one) => one !== saved && one !== removed);
   const [refusal, setRefusal] = useState<string | null>(null);
   const [sending, startSending] = useTransition();
   const text = typed ?? saved;
@@ -31,6 +37,7 @@ export function useAnnouncing(
         router.refresh();
         // A removed text stays in the field, so that a slip is easy to undo. So do keys pressed since it was sent.
         setTyped((latest) => (next === '' ? (latest ?? text) : latest === next ? null : latest));
+        setRemoved(next === '' ? text : '');
         onDone(next.trim() === '');
       });
     });
@@ -39,7 +46,7 @@ export function useAnnouncing(
     setTyped(next);
     setRefusal(null);
   };
-  return { text, type, refusal, refuse: setRefusal, sending, store, isSaved: saved !== '' };
+  return { text, type, refusal, refuse: setRefusal, sending, store, unsaved, isSaved: saved !== '' };
 }
 
 export type Announcing = ReturnType<typeof useAnnouncing>;

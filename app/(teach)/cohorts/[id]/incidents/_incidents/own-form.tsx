@@ -1,14 +1,16 @@
 'use client';
-/** Adds or edits an own incident. After any refusal, the typed values stay. */
+/** Adds or edits an own incident. The typed values stay after any refusal, and after a visit to another page. */
 import { useRouter } from 'next/navigation';
-import { startTransition, useEffect, useState } from 'react';
+import { startTransition, useState } from 'react';
 import { ownIncidentFieldsSchema } from '../../../../../../content/course/own-incident-fields.ts';
 import type { OwnIncidentFields } from '../../../../../../content/course/own-incident-fields.ts';
 import { saveOwnIncident } from '../../../../../_server/incident/actions.ts';
 import type { EditedIncident } from '../../../../../_server/incident/select-own.ts';
 import { RefusalNote } from '../../../../../_ui/attempt/refusal-text.tsx';
+import { useFreshPage } from '../../../../../_ui/attempt/use-fresh-page.ts';
 import { Button, buttonClass } from '../../../../../_ui/button.tsx';
 import { Link } from '../../../../../_ui/link.tsx';
+import { useUnsaved } from '../../../../../_ui/use-unsaved.ts';
 import { OwnField } from './own-field.tsx';
 import { useSending } from './use-sending.ts';
 
@@ -25,7 +27,7 @@ interface OwnFormProps {
 
 export function OwnForm({ cohort, incident }: OwnFormProps) {
   const list = `/cohorts/${cohort}/incidents`;
-  const { field, pending, refusal, submit } = useOwnForm({ cohort, incident }, list);
+  const { field, pending, refusal, restored, submit, forget } = useOwnForm({ cohort, incident }, list);
   return (
     <form
       method="post"
@@ -35,6 +37,7 @@ export function OwnForm({ cohort, incident }: OwnFormProps) {
         submit(event.currentTarget);
       }}
     >
+      {restored && <p className="note">These are your unsaved changes from earlier. Cancel discards them.</p>}
       <OwnField {...field('title')} label="Title" hint="Say what happened and when, but not why." />
       <OwnField
         {...field('url')}
@@ -58,7 +61,7 @@ export function OwnForm({ cohort, incident }: OwnFormProps) {
         <Button type="submit" look="primary" size="big" aria-disabled={pending}>
           {pending ? 'Saving' : incident ? 'Save incident' : 'Add incident'}
         </Button>
-        <Link className={buttonClass({ look: 'ghost', size: 'big' })} href={list}>
+        <Link className={buttonClass({ look: 'ghost', size: 'big' })} href={list} onNavigate={forget}>
           Cancel
         </Link>
       </p>
@@ -66,20 +69,34 @@ export function OwnForm({ cohort, incident }: OwnFormProps) {
   );
 }
 
+/** `edited` names the version that the typing began with, so that a save notices a colleague's changes since. */
+interface Typed {
+  fields: OwnIncidentFields;
+  edited: { id: string; version: string } | null;
+}
+
 function useOwnForm({ cohort, incident }: OwnFormProps, list: string) {
   const router = useRouter();
   const { pending, refusal, send } = useSending();
-  const [fields, setFields] = useState(incident?.fields ?? empty);
-  const [edited, setEdited] = useState(incident && { id: incident.id, version: incident.version });
+  const saved: Typed = {
+    fields: incident?.fields ?? empty,
+    edited: incident && { id: incident.id, version: incident.version },
+  };
+  const { typed, setTyped, unsaved, forget } = useUnsaved<Typed>(
+    `incident ${incident?.id ?? cohort}`,
+    (one) => JSON.stringify(one.fields) !== JSON.stringify(saved.fields),
+  );
+  const { fields, edited } = typed ?? saved;
+  const [restored] = useState(unsaved);
   const [checked, setChecked] = useState(false);
-  useWarningOnUnload(JSON.stringify(fields) !== JSON.stringify(incident?.fields ?? empty));
+  useFreshPage();
   const issuesOf = () => ownIncidentFieldsSchema.safeParse(fields).error?.issues ?? [];
   const issues = checked ? issuesOf() : [];
   const field = (name: keyof OwnIncidentFields) => ({
     name,
     value: fields[name],
     error: issues.find(({ path }) => path[0] === name)?.message ?? null,
-    onChange: (value: string) => setFields({ ...fields, [name]: value }),
+    onChange: (value: string) => setTyped({ edited, fields: { ...fields, [name]: value } }),
   });
   const submit = (form: HTMLFormElement) => {
     setChecked(true);
@@ -89,22 +106,16 @@ function useOwnForm({ cohort, incident }: OwnFormProps, list: string) {
       const answer = await saveOwnIncident({ cohort, edited, fields });
       if (answer.kind === 'refused') return answer.message;
       if (answer.kind === 'changed-elsewhere') {
-        setEdited(edited && { ...edited, version: answer.version });
+        setTyped((latest) => ({
+          fields: latest?.fields ?? fields,
+          edited: edited && { ...edited, version: answer.version },
+        }));
         return changedElsewhere;
       }
+      forget();
       startTransition(() => router.push(list));
       return null;
     });
   };
-  return { field, pending, refusal, submit };
-}
-
-/** The form keeps no draft, because a shared computer must not hold a key. */
-function useWarningOnUnload(unsaved: boolean): void {
-  useEffect(() => {
-    if (!unsaved) return;
-    const warn = (event: BeforeUnloadEvent) => event.preventDefault();
-    window.addEventListener('beforeunload', warn);
-    return () => window.removeEventListener('beforeunload', warn);
-  }, [unsaved]);
+  return { field, pending, refusal, restored, submit, forget };
 }

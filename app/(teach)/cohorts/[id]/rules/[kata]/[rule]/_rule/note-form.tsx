@@ -13,6 +13,7 @@ type NoteFormProps = Record<'cohort' | 'kata' | 'rule' | 'saved' | 'labelledBy',
 export function NoteForm({ saved, labelledBy, ...about }: NoteFormProps) {
   const [outcome, setOutcome] = useState<{ message: string } | null>(null);
   const announcing = useAnnouncing(
+    `note ${about.cohort} ${about.kata} ${about.rule}`,
     saved,
     (text) => setRuleNote({ ...about, text }),
     (removed) => setOutcome({ message: removed ? 'Removed.' : 'Saved.' }),
