@@ -1,6 +1,6 @@
 /**
  * Looks over a worksheet's XML before read-excel-file parses it. That library fills every gap with empty cells, needs
- * each cell's position, and reports neither number formats nor links.
+ * each cell's position, and reports no number formats, links or merged cells.
  */
 import { columnsMax } from '../row.ts';
 
@@ -10,6 +10,12 @@ export const elements = (xml: string, name: string): string[] =>
 
 export const attribute = (attributes: string, name: string): string | undefined =>
   new RegExp(`\\s(?:\\w+:)?${name}=(["'])(.*?)\\1`).exec(attributes)?.[2];
+
+/** Whether the first element is closed. */
+export function isWhole(xml: string): boolean {
+  const [tag, name] = /<([\w:]+)(?:\s[^<>]*)?\/?>/.exec(xml) ?? [];
+  return tag !== undefined && (tag.endsWith('/>') || xml.includes(`</${name}>`));
+}
 
 /** How many digits each cell style pads a number to. A format of 0000000 is how a workbook keeps an id's zeros. */
 export function paddings(styles: string): number[] {
@@ -28,11 +34,18 @@ export interface Link {
   target: string;
 }
 
+export interface Merge {
+  row: number;
+  column: number;
+  lastRow: number;
+}
+
 export interface PreparedSheet {
   xml: string;
   /** How many cells the library will create. */
   span: number;
   links: Link[];
+  merges: Merge[];
 }
 
 /** Counts from 1. */
@@ -56,6 +69,10 @@ export function prepareSheet(xml: string, relations: string, digits: readonly nu
     const [position, target] = [positionOf(attribute(one, 'ref')), targets.get(attribute(one, 'id'))];
     return position && target ? { ...position, target } : [];
   });
+  const merges = elements(xml, 'mergeCell').flatMap((one) => {
+    const [first, last] = (attribute(one, 'ref') ?? '').split(':').map(positionOf);
+    return first && last ? { ...first, lastRow: last.row } : [];
+  });
   const rows = new Map<number, string>();
   let [row, column, height, width] = [0, 0, 0, 0];
   for (const [tag, rowAttributes = '', attributes = '', inner = ''] of xml.matchAll(rowOrCell)) {
@@ -77,5 +94,5 @@ export function prepareSheet(xml: string, relations: string, digits: readonly nu
     [height, width] = [Math.max(height, row), Math.max(width, column)];
   }
   const data = [...rows].map(([number, cells]) => `<row r="${number}">${cells}</row>`).join('');
-  return { xml: `<worksheet><sheetData>${data}</sheetData></worksheet>`, span: height * width, links };
+  return { xml: `<worksheet><sheetData>${data}</sheetData></worksheet>`, span: height * width, links, merges };
 }

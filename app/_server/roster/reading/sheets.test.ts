@@ -95,6 +95,29 @@ it('reads rich text, links and formulas under a merged title', async () => {
   expect(linesOf(await readFile(workbook({ Roster: cells + links }, parts)))).toEqual([nneka, tomas, dale]);
 });
 
+it('gives a merged section to each person beside it, but never a merged address', async () => {
+  const cells = sheet(
+    ['Section', 'Name', 'Email'],
+    ['A', 'Nneka Okafor', n],
+    ['<c/>', 'Tomás Ruiz', t],
+    ['<c/>', 'Dale Whitlock', d],
+    ['B', 'Pat Moss'],
+  );
+  const merges = '<mergeCells><mergeCell ref="A2:A3"/><mergeCell ref="C4:C5"/></mergeCells>';
+  const expected = [`${nneka} §A`, `${tomas} §A`, dale, 'Pat Moss <> §B'];
+  expect(linesOf(await readFile(workbook({ Roster: cells + merges })))).toEqual(expected);
+});
+
+it('refuses a workbook that understates the size of a sheet, wherever that cuts it', async () => {
+  const file = Buffer.from(workbook({ Roster: roster }));
+  // The unpacked size stands 22 bytes before an entry's name in the archive's directory.
+  const at = file.lastIndexOf('xl/worksheets/0.xml') - 22;
+  for (let size = file.readUInt32LE(at) - 1; size >= 0; size--) {
+    file.writeUInt32LE(size, at);
+    expect(linesOf(await readFile(file))).toEqual([expect.stringContaining('damaged or incomplete')]);
+  }
+});
+
 it('reads elements with a prefix, and ignores empty cells however far away they are', async () => {
   const far = roster.replace('</sheetData>', '<row r="1048576"><c r="XFD1048576" s="0"/></row>$&');
   const prefixed = `<dimension ref="A1:XFD1048576"/>${far}`.replaceAll(/<(\/?)/g, '<$1x:');

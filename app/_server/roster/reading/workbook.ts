@@ -2,11 +2,13 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import readWorkbookFile from 'read-excel-file/universal';
 import { refused, type Refused } from '../../refusal.ts';
+import { holdsAddress } from './cells.ts';
 import { gridOf, type NamedGrid, withLink } from './grid.ts';
-import { attribute, elements, type Link, paddings, prepareSheet } from './sheet-xml.ts';
+import { attribute, elements, isWhole, type Link, type Merge, paddings, prepareSheet } from './sheet-xml.ts';
 
 const unpackedBytesMax = 32_000_000;
 const cellsMax = 5_000_000;
+const isNeeded = /^xl\/(worksheets\/|_rels\/|workbook|styles|sharedStrings)/;
 
 const copyInstead = 'Copy the list into a new workbook, or copy its columns and paste them here.';
 const tooLarge = refused(`This workbook unpacks to more than 32 MB. ${copyInstead}`);
@@ -37,6 +39,8 @@ function unpack(bytes: Uint8Array): Record<string, Uint8Array> | null {
 }
 
 async function readParts(parts: Record<string, Uint8Array>): Promise<{ kind: 'read'; grids: NamedGrid[] } | Refused> {
+  // fflate cuts a part short at its declared size, and half a sheet would pass for a smaller class.
+  if (!Object.entries(parts).every(([path, part]) => !isNeeded.test(path) || isWhole(strFromU8(part)))) return damaged;
   const text = (path: string) => strFromU8(parts[path] ?? new Uint8Array());
   const paths = new Map(
     elements(text('xl/_rels/workbook.xml.rels'), 'Relationship').map((one) => {
@@ -57,17 +61,9 @@ async function readParts(parts: Record<string, Uint8Array>): Promise<{ kind: 're
   const packed = zipSync({ ...parts, ...prepared }, { level: 0 });
   const read = await readWorkbookFile(packed.slice().buffer, { parseNumber: numberText });
   const grids = read.map(({ sheet, data = [] }, index) => {
-    const { hidden = false, links = [] } = sheets[index] ?? {};
-    return {
-      name: sheet,
-      hidden,
-      ...gridOf(
-        linked(
-          data.map((row) => row.map(cellText)),
-          links,
-        ),
-      ),
-    };
+    const { hidden = false, links = [], merges = [] } = sheets[index] ?? {};
+    const rows = data.map((row) => row.map(cellText));
+    return { name: sheet, hidden, ...gridOf(filledDown(linked(rows, links), merges)) };
   });
   return { kind: 'read', grids };
 }
@@ -85,6 +81,16 @@ function linked(rows: string[][], links: readonly Link[]): string[][] {
     const cells = rows[row - 1];
     // Excel keeps the link of a cell that was emptied.
     if (cells?.[column - 1]) cells[column - 1] = withLink(cells[column - 1]!, target);
+  }
+  return rows;
+}
+
+/** A section or a status that is merged across several people holds for each of them. An address never does. */
+function filledDown(rows: string[][], merges: readonly Merge[]): string[][] {
+  for (const { row, column, lastRow } of merges) {
+    const text = rows[row - 1]?.[column - 1];
+    if (!text || holdsAddress(text)) continue;
+    for (const cells of rows.slice(row, lastRow)) if (cells.some(holdsAddress)) cells[column - 1] ||= text;
   }
   return rows;
 }
