@@ -55,8 +55,10 @@ function byHeadings({ rows: all, titles, headings, columns }: Table): AddressCol
   };
   // The column that should hold the addresses is empty, and nothing says whose these are.
   const isStandIn = promised !== undefined && level === 1 && headings[best]!.whose !== 'spare';
+  // A school's list may have only the parents' addresses. Elsewhere, an adviser's name precedes the student's.
+  const followsParent = followsOther && before.kind !== 'email' && /parent|guardian/i.test(titles[best - 1]!);
   const open = rivals.filter(isOpen);
-  if (level > 0 && open.length === 0 && !isStandIn) return { kind: 'found', at: best };
+  if (level > 0 && open.length === 0 && !isStandIn && !followsParent) return { kind: 'found', at: best };
   return { kind: 'doubt', rivals: (level === 0 ? ranked : [best, ...open]).toSorted((one, other) => one - other) };
 }
 

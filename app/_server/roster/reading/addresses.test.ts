@@ -136,3 +136,10 @@ it('says which columns it took, and takes those that the instructor chooses inst
   ]);
   expect(linesOf(readText(text, { name: [3, 2] }))[0]).toBe(`Okafor Nneka <${n}> #1001 §A`);
 });
+
+it('asks about the only address if it follows a parent’s name, but not an adviser’s', () => {
+  const read = (heading: string) => linesOf(readText(`Student Name,${heading},Email\nNneka Okafor,Obi Okafor,${n}`));
+  expect(read('Parent Name')).toEqual(['asks 2']);
+  expect(read('Parent/Guardian')).toEqual(['asks 2']);
+  expect(read('Advisor Name')).toEqual([nneka]);
+});

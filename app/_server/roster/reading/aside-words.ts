@@ -10,12 +10,13 @@ export const gone = wordSet(`dropped withdrawn withdrew unenrolled disenrolled d
 
 /** The beginnings of words that mean the same in a column of statuses. */
 export const goneStatus = new RegExp(
-  `(?<!not |never )\\b${anyOf(`drop, withdr, cancel, inactiv, suspend, delet, remov, terminat, expired, declin, reject,
-    denied, left$, transferred out, leave of, on leave, wait ?list, waiting, unenrol, no longer, no show,
-    not (currently )?(enrol|regist|activ|current), inaktiv, abgem, abmeld, abgelehnt, abgebr, storn, exmatr, beurlaubt,
-    gesperrt, ausgeschieden, zuruckgetreten, rucktritt, warteliste, nicht (angem|zugel|aktiv), inactif, desinscri,
-    abandon, annul, radie, demission, desist, liste d attente, non inscrit, baja, retir, anulad, lista de espera,
-    no (matric|inscri), trancad, ritirat`)}`,
+  `(?<!(?:not|never|from|off|after) (?:the )?)\\b${anyOf(`drop, withdr, cancel, inactiv, suspend, delet, remov,
+    terminat, expired, declin, reject, denied, left$, transferred out, leave of, on leave, wait ?list, waiting,
+    unenrol, no longer, no show, wdrn, discontinu, deferred, intermit, deactiv, disabled,
+    not (currently )?(enrol|regist|activ|current|attend), inaktiv, abgem, abmeld, abgelehnt, abgebr, storn, exmatr,
+    beurlaubt, gesperrt, ausgeschieden, zuruckgetreten, rucktritt, warteliste, nicht (angem|zugel|aktiv), inactif,
+    desinscri, abandon, annul, radie, demission, desist, liste d attente, non inscrit, baja, retir, anulad,
+    lista de espera, no (matric|inscri), trancad, ritirat`)}`,
 );
 export const goneCodes = wordSet('w d wd dd dw dc dr wl wf wp wn ab');
 export const waitingList = wordSet('waitlist waitinglist warteliste listedattente listadeespera');
@@ -31,22 +32,23 @@ export const staff = wordSet(`instructor instructors coinstructor primaryinstruc
   editingteacher teachingassistant teachingassistants teachingstaff lecturer professor coursebuilder teacherenrollment
   taenrollment designerenrollment observerenrollment dozent dozentin dozierende lehrende lehrender lehrer lehrerin
   lehrkraft enseignant enseignante enseignantnonediteur professeur profesor profesora profesorsinpermisodeedicion
-  docente docent`);
+  docente docent teachingfellow`);
 
 /** Staff in a column of roles, or in a label. */
 export const staffRoles = wordSet(`ta tas gta uta gsi headta leadta courseassistant learningassistant grader graders
   marker tutor tutors tutorin tutoren tutora tuteur tutrice demonstrator faculty staff observer facilitator trainer
-  trainerin ubungsleiter hiwi formateur chargedetd ayudante`);
+  trainerin ubungsleiter hiwi formateur chargedetd ayudante studentassistant organizer organiser`);
 
 /** Staff only beside students. In a company's list, these are jobs. */
 export const staffBesideLearners = wordSet(`manager owner admin administrator designer assistant guest coordinator
   mentor reader`);
 
-export const learners = wordSet(`student students learner member participant studentenrollment studentin studierende
-  studierender teilnehmer teilnehmerin etudiant etudiante estudiante alumno alumna`);
+export const learners = wordSet(`student students learner learners classmates member participant participants
+  studentenrollment studentin studierende studierender teilnehmer teilnehmerin teilnehmende etudiant etudiante etudiants
+  estudiante estudiantes alumno alumna alumnos`);
 
-/** A date counts as a yes. */
-export const yes = /^(y|yes|true|1|x|ja|oui|si)$|\d{4}/;
+/** A date counts as a yes, and so does a place on a waiting list. */
+export const yes = /^(y|yes|true|x|ja|oui|si)$|[1-9]/;
 export const no = wordSet('n no false 0 nein non');
 
 /** Canvas, Blackboard and Brightspace add a student through whom an instructor sees the course. */

@@ -86,7 +86,8 @@ function findId(table: Table): number | null {
   const isCount = (at: number) =>
     cells(at).every((cell) => /^\d{1,4}$/.test(cell)) && cells(at).some((cell) => /^[1-9]\d?$/.test(cell));
   const any = isCanvas ? [] : headed(table, 'anyId', 'own', 'plain', 'unknown');
-  const likely = any.filter((at) => !isCount(at) && mostly(cells(at), (cell) => /\d/.test(cell)));
+  const isCivil = (at: number) => /national|passport|tax|social/i.test(titles[at]!);
+  const likely = any.filter((at) => !isCount(at) && !isCivil(at) && mostly(cells(at), (cell) => /\d/.test(cell)));
   // A spreadsheet may have rounded them all to the same number, which the preview then points out.
   const isRounded = (at: number) => cells(at).some((cell) => /\dE\+\d/i.test(cell));
   return (

@@ -1,5 +1,6 @@
 /** Finds the rows that hold headings: by their words if it can, and otherwise by their shape. */
 import { columnsMax } from '../row.ts';
+import { labelIn } from './aside.ts';
 import { filledIn, holdsAddress, isAddress, maybeAddress, mostly, plain, plainWords, wordSet } from './cells.ts';
 import { headingOf, isAllHeadings, isHeading } from './headings.ts';
 
@@ -44,12 +45,14 @@ function topOf(rows: Rows, found: readonly number[], addressed: readonly boolean
     const index = parts[0]![1];
     const people = parts.flatMap(([which, start]) => addressed.slice(start, found[which + 1]).filter(Boolean));
     const headings = rows[index]!.map(headingOf);
-    // A table of instructors may be longer than a small class.
+    // A table of instructors or a waiting list may be longer than a small class.
     const isOthers = headings.every(({ kind, whose }) => whose === 'other' || kind === null || kind === 'email');
-    const staff = isOthers && headings.some(({ whose }) => whose === 'other');
+    const isAside =
+      (isOthers && headings.some(({ whose }) => whose === 'other')) ||
+      parts.every(([, start]) => labelIn(rows[start - 1]));
     return {
       index,
-      people: Math.min(people.length, staff ? 0.5 : Infinity),
+      people: Math.min(people.length, isAside ? 0.5 : Infinity),
       known: new Set(headings.map(({ kind }) => kind)).size,
     };
   });

@@ -22,53 +22,56 @@ export const kindWords = {
     nombresyapellidos nombreapellidos apellidosynombre apellidosynombres apellidoynombre apellidosnombre nomecompleto
     nomeecognome nomecognome cognomeenome cognomenome nominativo studente nomeapelido aluno imieinazwisko
     nazwiskoiimie jmenoaprijmeni prijmeniajmeno adsoyad adisoyadi adivesoyadi numecomplet numesiprenume namalengkap
-    hovaten hoten ονοματεπωνυμο фио имяфамилия фамилияимя фамилияимяотчество піб 氏名 姓名 성명 الاسمالكامل שםמלא`,
+    hovaten hoten ονοματεπωνυμο фио имяфамилия фамилияимя фамилияимяотчество піб 氏名 姓名 성명 الاسمالكامل שםמלא
+    wieheißtdu wieheißensie commentvousappelezvous commenttappellestu comotellamas`,
   /** The whole name, or the other half if one half has its own heading, as in "Name; Vorname". */
   name: `name names naam nom nombre nome namn navn nimi jmeno meno nume nama ime имя імя име ad adi nev ten vardas
     vards ονομα 名前 名字 이름 الاسم نام שם नाम ชื่อ`,
   given: `firstname firstnames fname givenname givennames forename forenames first given firstmiddle firstmiddlename
-    firstandmiddlename firstandmiddlenames christianname namefirst
-    namegiven vorname vornamen prenom prenoms nombres primernombre
-    nomeproprio primeironome voornaam voornamen roepnaam fornamn fornavn etunimi etunimet eesnimi imie imiona prenume
-    keresztnev utonev krestnijmeno krstnemeno namadepan izena 名 الاسمالأول שםפרטי पहलानाम प्रथमनाम`,
+    firstandmiddlename firstandmiddlenames christianname namefirst firstnm fnm fnm1 namegiven vorname vornamen prenom
+    prenoms nombres primernombre nomeproprio primeironome voornaam voornamen roepnaam fornamn fornavn etunimi etunimet
+    eesnimi imie imiona prenume keresztnev utonev krestnijmeno krstnemeno namadepan izena 名 الاسمالأول שםפרטי पहलानाम
+    प्रथमनाम`,
   preferred: `preferredname preferredfirstname preferredgivenname preferredfirst prefname chosenname chosenfirstname
     nickname knownas goesby rufname spitzname prenomdusage nombrepreferido`,
   particle: 'tussenvoegsel tussenvoegsels voorvoegsel voorvoegsels infix nameprefix namenszusatz',
-  family: `lastname lastnames lname surname surnames familyname last family namelast namefamily
-    nachname familienname zuname nomdefamille
-    nomdusage nompatronymique apellido apellidos primerapellido apellidopaterno apellido1 1erapellido cognom cognoms
-    cognome apelido apelidos sobrenome ultimonome achternaam familienaam efternamn etternavn efternavn sukunimi
-    perekonnanimi pavarde uzvards nazwisko prijmeni priezvisko priimek soyad soyadi vezeteknev prezime numedefamilie
-    namabelakang namaakhir abizena ho hodem hovatendem фамилия прізвище презиме επωνυμο επιθετο 姓 姓氏 성 اسمالعائلة
-    الاسمالأخير نامخانوادگی שםמשפחה उपनाम अंतिमनाम कुलनाम นามสกุล`,
-  secondFamily: 'segundoapellido apellidomaterno apellido2 2oapellido secondsurname secondlastname segoncognom',
+  family: `lastname lastnames lname surname surnames familyname last family namelast namefamily lastnm sn surn paterno
+    appaterno nachname familienname zuname nomdefamille nomdusage nompatronymique apellido apellidos primerapellido
+    apellidopaterno apellido1 1erapellido cognom cognoms cognome apelido apelidos sobrenome ultimonome achternaam
+    familienaam efternamn etternavn efternavn sukunimi perekonnanimi pavarde uzvards nazwisko prijmeni priezvisko
+    priimek soyad soyadi vezeteknev prezime numedefamilie namabelakang namaakhir abizena ho hodem hovatendem фамилия
+    прізвище презиме επωνυμο επιθετο 姓 姓氏 성 اسمالعائلة الاسمالأخير نامخانوادگی שםמשפחה उपनाम अंतिमनाम कुलनाम นามสกุล`,
+  secondFamily: `segundoapellido apellidomaterno apmaterno materno apellido2 2oapellido secondsurname secondlastname
+    surname2 lastname2 maternalsurname maternallastname segoncognom`,
+  /** Stands in for a half of the name that has no column, or whose column has gaps. */
+  otherName: 'othername othernames secondname birthname geburtsname nomdenaissance',
   suffix: 'suffix namesuffix',
   /** Parts of a name that a roster does without. They are listed so that they are not taken for other parts. */
-  unusedName: `middle middlename middlenames middleinitial additionalname maidenname birthname formername zweitervorname
-    geburtsname nomdenaissance deuxiemeprenom segundonombre отчество`,
-  id: `studentid studentidnumber studentnumber studentno studentnr studentnum sid sisid sisuserid orgdefinedid idnumber
-    emplid employeeid employeenumber employeeno personnelnumber perm permnumber uin uid rollno rollnumber
-    registrationnumber registrationno regno enrolmentnumber enrollmentnumber enrollmentno matriculationnumber matricno
-    matricnumber matrikel matrikelnummer matrikelnr matrnr matnr mtknr idnummer personalnummer studentnummer
-    studentennummer studienummer matricule numeroetudiant numerodetudiant numerodeletudiant noetudiant netudiant
-    codeetudiant numerodidentification matricula numerodematricula numerodeid numerodeestudiante numerodecuenta
-    codigodeestudiante codigodelalumno carne legajo nia niu matricola codiceidentificativo numerodeidentificacao
-    numerindeksu nralbumu numeralbumu opiskelijanumero ogrencino ogrencinumarasi neptunkod nim mssv
-    индивидуальныйномер 学籍番号 学生番号 ID番号 学号 學號 학번`,
+  unusedName: `middle middlename middlenames middleinitial additionalname maidenname formername zweitervorname
+    deuxiemeprenom segundonombre отчество`,
+  id: `studentid studentidnumber studentnumber studentno studentnr studentnum sid sisid sisuserid orgdefinedid
+    idnumber studentcode snum pid emplid employeeid employeenumber employeeno personnelnumber perm permnumber uin uid
+    rollno rollnumber registrationnumber registrationno regno enrolmentnumber enrollmentnumber enrollmentno
+    matriculationnumber matricno matricnumber matrikel matrikelnummer matrikelnr matrnr matnr mtknr idnummer
+    personalnummer studentnummer studentennummer studienummer matricule numeroetudiant numerodetudiant
+    numerodeletudiant noetudiant netudiant codeetudiant numerodidentification matricula numerodematricula numerodeid
+    numerodeestudiante numerodecuenta codigodeestudiante codigodelalumno carne legajo nia niu matricola
+    codiceidentificativo numerodeidentificacao numerindeksu nralbumu numeralbumu opiskelijanumero ogrencino
+    ogrencinumarasi neptunkod nim mssv индивидуальныйномер 学籍番号 学生番号 ID番号 学号 學號 학번`,
   /** An id of anything, so the rest of the heading matters. */
   anyId: 'id userid identifier identifiant',
-  section: 'section sections sectionname sectionnumber sectionno sec seccion secao sezione sektion şube 분반',
+  section: 'section sections sectionname sectionnumber sectionno sec sect seccion secao sezione sektion şube 분반',
   /** Stands in for a section if there is none. */
   group: `group groups groupname class tutorial tutorialgroup lab labgroup recitation cohort sectionid sectioncode crn
     gruppe gruppen ubungsgruppe uebungsgruppe tutorium klasse groupe groupes groupetd groupedetd classe grupo grupos
     paralelo turma gruppo gruppi groep groepen klas grupp grupper ryhma ryhmat grupa grupy skupina skupiny csoport
     группа группы クラス グループ 班级 班級`,
-  status: `status state enrollment enrolment registration anmeldestatus teilnahmestatus belegstatus platz place statut
-    etat inscription estado estatus situacion situacao stato статус`,
+  status: `status stat state enrollment enrolment registration anmeldestatus teilnahmestatus belegstatus platz place
+    statut etat inscription estado estatus situacion situacao stato статус`,
   role: 'role roles type usertype enrollmenttype enrolmenttype rolle rollen funktion rol ruolo papel роль',
   /** A yes or a date in such a column means that the person has left. */
   dropped: `dropped isdropped withdrawn dropdate datedropped withdrawaldate withdrawdate abgemeldet abgemeldetam
-    abmeldedatum desinscrit baja fechadebaja`,
+    datewithdrawn waitlistposition waitlistpos abmeldedatum desinscrit baja fechadebaja`,
   /** A no in such a column means the same. */
   active: 'active isactive enrolled registered availability available aktiv angemeldet actif inscrit activo',
 };
@@ -94,13 +97,13 @@ export const spareWords = wordSet(`personal private home alternate alternative a
 export const otherWords = wordSet(`parent parents guardian guardians mother father mum mom dad family carer spouse kin
   emergency advisor adviser advisors counselor counsellor tutor mentor coach buddy partner manager supervisor boss
   sponsor approver employer hr instructor teacher lecturer professor faculty ta grader marker coordinator referee
-  organizer organiser owner sender creator by group team list department dept office course module program programme
-  project assignment file term response submission order transaction integration canvas eltern mutter vater
-  erziehungsberechtigte erziehungsberechtigten erziehungsberechtigter betreuer betreuerin betreuers dozent dozentin
-  dozenten lehrer vorgesetzter vorgesetzte vorgesetzten ausbilder gruppe gruppen kurs notfall pere mere tuteur
-  responsable representant enseignant encadrant referent conseiller groupe cours urgence padre padres madre tutora
-  apoderado acudiente representante asesor profesor docente jefe grupo curso emergencia responsavel pai mae genitore
-  ouder ouders родителя родителей 保護者 家长 家長 학부모 보호자`);
+  teammate roommate organizer organiser owner sender creator by group team list department dept
+  office course module program programme project assignment file term response submission order transaction
+  integration canvas eltern mutter vater erziehungsberechtigte erziehungsberechtigten erziehungsberechtigter betreuer
+  betreuerin betreuers dozent dozentin dozenten lehrer vorgesetzter vorgesetzte vorgesetzten ausbilder gruppe gruppen
+  kurs notfall pere mere tuteur responsable representant enseignant encadrant referent conseiller groupe cours urgence
+  padre padres madre tutora apoderado acudiente representante asesor profesor docente jefe grupo curso emergencia
+  responsavel pai mae genitore ouder ouders родителя родителей 保護者 家长 家長 학부모 보호자`);
 
 /** Words that add nothing to a heading. */
 export const fillerWords = wordSet(`what is are please enter type provide give the a an of s in address required
@@ -110,4 +113,4 @@ export const fillerWords = wordSet(`what is are please enter type provide give t
 /** Headings that are also values: Ad, Ho and Mr Last are people, and many columns say "student" in every row. */
 export const alsoValues = wordSet(`ad adi nev ime imie nimi nome meno nama ten ho mel sid nia niu nim first last given
   family mail student students learner participant employee attendee member trainee teilnehmer teilnehmerin etudiant
-  participante alumno estudiante studente aluno`);
+  participante alumno estudiante studente aluno paterno materno`);

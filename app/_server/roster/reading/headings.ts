@@ -22,12 +22,15 @@ const qualifiers = [ownWords, issuedWords, spareWords, otherWords];
 const unspacedMail =
   /メールアドレス|メール|电子邮件地址|电子邮件|电子邮箱|邮箱|電子郵件(信箱)?|電子メール|이메일( ?주소)?/g;
 
-/** Splits "Elternmail", but not Ismail, who is a person. */
+/** Splits "Elternmail" and "STUDENTLASTNAME", but not Ismail, who is a person. */
 const wordsOf = (cell: string): string[] =>
-  plainWords(cell.replaceAll(unspacedMail, ' email ')).flatMap((word) => {
-    const [, owner = ''] = /^(.+?)e?mail(?:address|adresse|adres)?$/.exec(word) ?? [];
-    return qualifiers.some((words) => words.has(owner)) ? [owner, 'email'] : word;
-  });
+  plainWords(cell.replaceAll(unspacedMail, ' email ').replace(/(student|employee) ?#/i, '$1 number')).flatMap(
+    (word) => {
+      const [, owner = '', name] =
+        /^(.+?)(?:e?mail(?:address|adresse|adres)?|((?:first|last|sur)?name))$/.exec(word) ?? [];
+      return !kinds.has(word) && qualifiers.some((words) => words.has(owner)) ? [owner, name ?? 'email'] : word;
+    },
+  );
 
 /** A known phrase within a heading, and the words around it. */
 interface Phrase extends Heading {
@@ -35,8 +38,10 @@ interface Phrase extends Heading {
 }
 
 function phrasesIn(words: readonly string[]): Phrase[] {
+  // "Last name / Surname" does not hold the phrase "name surname".
+  const endsHalf = (at: number) => words[at] === 'name' && /^(first|given|last|family)$/.test(words[at - 1] ?? '');
   return words.flatMap((_, start) =>
-    words.slice(start, start + 6).flatMap((_, more) => {
+    words.slice(start, endsHalf(start) ? start : start + 6).flatMap((_, more) => {
       const text = words.slice(start, start + more + 1).join('');
       const kind = kinds.get(text);
       return kind === undefined ? [] : { text, kind, whose: whoseOf(words.toSpliced(start, more + 1), kind) };
@@ -57,7 +62,8 @@ function whoseOf(around: readonly string[], kind: Kind | null): Heading['whose']
 }
 
 export function headingOf(cell: string): Heading {
-  const words = cell.length > 200 ? [] : wordsOf(cell);
+  // "As in the course list" says how to spell the name, not whose it is.
+  const words = cell.length > 200 ? [] : wordsOf(cell.replace(/\bas (in|on|per|it|shown|listed|written)\b.*/i, ''));
   const explains = ({ whose }: Phrase) => whose === 'own' || whose === 'plain';
   // "Last" alone is a name, but "Last access" is not.
   const phrases = phrasesIn(words).filter(
@@ -78,6 +84,15 @@ export function isHeading(cell: string): boolean {
   if (holdsAddress(cell)) return false;
   const { kind, whose } = headingOf(cell);
   return personKinds.has(kind) && whose !== 'unknown' && !alsoValues.has(plainWords(cell).join(''));
+}
+
+/** Takes the example out of "Email (such as ada@example.test)", so that a row of headings holds no address. */
+export function withoutExample(row: string[]): string[] {
+  const at = row.findIndex(holdsAddress);
+  const [heading = ''] =
+    /^[^@]+?(?= ?(\(|\be\.?g\b|\bfor example|\bsuch as))/i.exec(row[at]?.slice(0, 200) ?? '') ?? [];
+  const { kind, whose } = headingOf(heading);
+  return kind === 'email' && whose !== 'other' && row.some(isHeading) ? row.with(at, heading) : row;
 }
 
 /** Whether a row consists only of two or more column headings. Such a row holds no person, at any position. */

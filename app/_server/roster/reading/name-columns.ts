@@ -6,7 +6,7 @@ import { isEastern, isTitle, withoutAddress } from './names.ts';
 
 /** `table` holds only rows with an address, if there are any. `email` is null while it is in doubt. */
 export const findNameColumns = (table: Table, email: number | null): number[] =>
-  byHeadings(table) ?? byCells(table, email);
+  byHeadings(table, email) ?? byCells(table, email);
 
 /** What a form writes if it did not ask who answered. */
 const nobody = wordSet('anonymous anonym anonyme anonimo anoniem unknown');
@@ -16,7 +16,16 @@ const isName = (cell: string): boolean =>
 
 const trust: Readonly<Record<Heading['whose'], number>> = { own: 3, plain: 2, unknown: 1, spare: 0, other: 0 };
 
-function byHeadings({ rows, headings }: Table): number[] | null {
+const localPart = (row: readonly string[], email: number | null): string =>
+  plain(bareAddress(row[email ?? -1] ?? '').split('@')[0]!);
+
+/** Whether most addresses contain a word of column `at`. */
+const isSpelt = (rows: Table['rows'], at: number, email: number | null): boolean =>
+  mostly(rows, (row) =>
+    plainWords(row[at] ?? '').some((word) => word.length > 2 && localPart(row, email).includes(word)),
+  );
+
+function byHeadings({ rows, headings }: Table, email: number | null): number[] | null {
   const named = (at: number) => filledIn(rows, at).filter((cell) => isName(cell) && !/\d{3}/.test(cell));
   /** The best column of these kinds. One that most rows fill beats one with a better heading. */
   const find = (...kinds: Kind[]): number | undefined => {
@@ -42,12 +51,29 @@ function byHeadings({ rows, headings }: Table): number[] | null {
     return [first, between, last, find('secondFamily') ?? find('suffix')].filter((at) => at !== undefined);
   };
 
-  if (given !== undefined && family !== undefined) return join(given, family);
+  // "Contact first name" and "Which first name do you use?" add nothing to a column of complete names.
+  if (whole !== undefined && given !== undefined && headings[whole]!.whose !== 'unknown') {
+    const isDoubtful = headings[given]!.whose === 'unknown' && named(whole).every((cell) => cell.includes(' '));
+    const isTurned = family === undefined && mostly(named(whole), (cell) => cell.includes(','));
+    if (isTurned || (isDoubtful && (family === undefined || !contains(whole, family)))) return [whole];
+  }
+  const standIn = find('otherName');
+  const fuller = (at: number) => (standIn !== undefined && named(standIn).length > named(at).length ? standIn : at);
+  if (given !== undefined && family !== undefined) return join(given, fuller(family));
   const part = given ?? family;
   if (part === undefined) return whole !== undefined ? [whole] : preferred !== undefined ? [preferred] : null;
   if (whole !== undefined && (half === undefined || contains(whole, part))) return [whole];
+  // Under a heading that we cannot read, the addresses may still spell the other half.
+  const isHalf = (at: number) =>
+    headings[at]?.kind === null &&
+    headings[at].whose !== 'other' &&
+    mostly(rows, (row) => isName(row[at] ?? '') && !/\d/.test(row[at]!) && plain(row[at]!) !== localPart(row, email)) &&
+    isSpelt(rows, at, email) &&
+    !contains(at, part);
   const other =
-    half !== undefined && headings[half]!.whose !== 'unknown' ? half : family === undefined ? undefined : preferred;
+    half !== undefined && headings[half]!.whose !== 'unknown'
+      ? half
+      : (standIn ?? (family === undefined ? undefined : preferred) ?? [part + 1, part - 1].find(isHalf));
   if (other === undefined) return [part];
   return family === undefined ? join(part, other) : join(other, part);
 }
@@ -68,9 +94,7 @@ function byCells({ rows, titles, headings, columns }: Table, email: number | nul
   const counts = names.map((cells) => new Set(cells).size);
   const most = Math.max(0, ...counts);
   const enough = (at: number) => (counts[at] ?? 0) > most * 0.6 && isVaried(names[at]!);
-  const local = (row: readonly string[]) => plain(bareAddress(row[email ?? -1] ?? '').split('@')[0]!);
-  const spells = (at: number) =>
-    mostly(rows, (row) => plainWords(row[at] ?? '').some((word) => word.length > 2 && local(row).includes(word)));
+  const spells = (at: number) => isSpelt(rows, at, email);
   const single = (at: number) => mostly(names[at]!, (cell) => !/[\s,]/.test(cell));
 
   const spelt = columns.find((at) => enough(at) && spells(at));
@@ -79,7 +103,8 @@ function byCells({ rows, titles, headings, columns }: Table, email: number | nul
   const isPlausible = (at: number) => !understood || (!titles[at]?.includes('?') && (!single(at) || enough(at + 1)));
   const found = spelt ?? columns.find((at) => enough(at) && isPlausible(at));
   if (found === undefined) return [];
-  const begins = (at: number) => mostly(rows, (row) => local(row).startsWith(plain(row[at] ?? '')[0] ?? '@'));
+  const begins = (at: number) =>
+    mostly(rows, (row) => localPart(row, email).startsWith(plain(row[at] ?? '')[0] ?? '@'));
   const isGiven = (at: number, family: number) => enough(at) && begins(at) && spells(family) && !begins(family);
   if (!mostly(names[found]!, (cell) => cell.includes(','))) {
     const given = [found - 1, found + 1].find((at) => isGiven(at, found) && (single(at) || single(found)));

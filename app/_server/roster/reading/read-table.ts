@@ -3,12 +3,12 @@
  * is a person, a title or headings, or is set aside with a reason.
  */
 import { type Aside, type Choice, columnsMax, type Layout, type ReadRow } from '../row.ts';
-import { asideByLabel, asideInBody, other } from './aside.ts';
+import { asideByLabel, asideByName, asideInBody, labelIn, other } from './aside.ts';
 import { filledIn, holdsAddress, isAddress } from './cells.ts';
 import { type Columns, findColumns } from './columns.ts';
 import type { Grid } from './grid.ts';
 import { findHeadings, titlesAt } from './heading-row.ts';
-import { headingOf } from './headings.ts';
+import { headingOf, withoutExample } from './headings.ts';
 import { type Entry, readRow } from './read-row.ts';
 
 export interface TableRead {
@@ -26,7 +26,8 @@ const setAside = (entries: readonly Entry[], aside: Aside | null): Found[] =>
   entries.map((entry) => (aside ? { ...entry, aside } : entry));
 
 /** Skips empty rows and repeated headings, but counts them in the row numbers. */
-export function readTable({ rows: cells, numbers, separator }: Grid, choice: Choice): TableRead {
+export function readTable({ rows: given, numbers, separator }: Grid, choice: Choice): TableRead {
+  const cells = given.map(withoutExample);
   const { all, top, guessed } = findHeadings(cells);
   const titles = titlesAt(cells, numbers, top);
   const rows = separator === ',' ? closeGaps(cells, titles) : cells;
@@ -38,13 +39,13 @@ export function readTable({ rows: cells, numbers, separator }: Grid, choice: Cho
   const layout = columns && layoutOf(body, titles, columns);
   if (columns?.email === null) return { rows: [], layout, regular: true, headings };
 
-  const asideOf = columns && asideInBody(body, titles, columns);
+  // Above a list's only table, "Instructor" is more likely a field that was left empty.
+  const asideOf = columns && asideInBody(body, titles, columns, all.length > 1 ? labelIn(rows[top - 1]) : null);
   const people = rows.map((row, index): Found[] => {
     if (places[index] === 'body') {
       const entries = readRow(row, columns, mark);
       const [first] = entries as [Entry];
-      // "Instructor: Ira Hale" may stand in any list.
-      const labelled = entries.length === 1 && first.email !== '' ? asideByLabel(first.name.split(':')[0]!) : null;
+      const labelled = entries.length === 1 && first.email !== '' ? asideByName(first.name) : null;
       return setAside(entries, asideOf?.(row, first) ?? labelled);
     }
     if (index === top && guessed) return setAside(readRow(row, columns, mark), other('Looks like headings'));

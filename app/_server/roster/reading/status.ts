@@ -30,14 +30,15 @@ function statusJudge(title: string, heading: Heading | undefined, values: Readon
     (heading?.kind === 'status' || !values.isDisjointFrom(words.present)) &&
     !words.unrelated.test(plainWords(title).join(' '));
   // "DC" may be a state, and "W" a campus.
-  const isCoded = isStatus && /stat(us|ut)/i.test(title);
+  const isCoded = isStatus && /stat(?!e)/i.test(title);
+  const isGrade = /grade$/i.test(title);
   const flag = heading?.whose === 'plain' || heading?.whose === 'own' ? heading.kind : null;
   return (cell) => {
     const word = plain(cell);
     if (words.gone.has(word) || (isStatus && words.goneStatus.test(plainWords(cell).join(' '))))
       return { kind: 'dropped', reason: reasonIn(cell) };
     const isFlagged = (flag === 'dropped' && words.yes.test(word)) || (flag === 'active' && words.no.has(word));
-    return isFlagged || (isCoded && words.goneCodes.has(word))
+    return isFlagged || (isCoded && words.goneCodes.has(word)) || (isGrade && word === 'w')
       ? { kind: 'dropped', reason: `${title}: ${reasonIn(cell)}` }
       : null;
   };
@@ -53,5 +54,11 @@ function roleJudge(heading: Heading | undefined, values: ReadonlySet<string>): J
     (besideLearners && words.staffBesideLearners.has(role));
   // Moodle lists all of a person's roles, and German adds "/in".
   const rolesIn = (cell: string) => cell.split(/[,;/(*:]/).map(plain);
-  return (cell) => (rolesIn(cell).some(isStaff) ? { kind: 'staff', reason: reasonIn(cell) } : null);
+  // "Lead Instructor" and "Graduate TA" teach, but a "Staff Engineer" does not.
+  const teaches = (word: string) =>
+    words.staff.has(word) || (besideLearners && words.staffRoles.has(word) && word !== 'staff');
+  const isQualified = (cell: string) =>
+    heading?.kind === 'role' && (plainWords(cell).some(teaches) || /teaching assistant/i.test(cell));
+  return (cell) =>
+    rolesIn(cell).some(isStaff) || isQualified(cell) ? { kind: 'staff', reason: reasonIn(cell) } : null;
 }
