@@ -128,6 +128,7 @@ export default {
     packages('^app/_server/assignment/', 'temporal-polyfill'),
     packages('^app/_server/installation/', 'prom-client'),
     packages('^app/_server/roster/reading/', 'iconv-lite', 'parse5', 'read-excel-file', 'fflate'),
+    packages('^app/_server/gradebook/', 'write-excel-file'),
     core(server),
     may(ui, contract, publicContent),
     may(pages, contract, publicContent, records, server, ui),
