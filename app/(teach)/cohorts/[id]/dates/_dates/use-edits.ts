@@ -1,6 +1,7 @@
 'use client';
 /** Unsaved edits over saved values. When the page refreshes, edits stay and all other fields show what is saved. */
 import { useEffect, useState } from 'react';
+import { useWarningOnUnload } from '../../../../../_ui/use-unsaved.ts';
 import { type Fields, isSame } from './fields.ts';
 
 interface Edit {
@@ -29,12 +30,7 @@ export function useEdits(saved: Fields, typed: Fields): Edits {
     );
   }, [savedText]);
   const dirty = Object.entries(edits).some(([field, { value }]) => !isSame(field, value, saved[field]!));
-  useEffect(() => {
-    if (!dirty) return;
-    const onLeave = (event: BeforeUnloadEvent) => event.preventDefault();
-    window.addEventListener('beforeunload', onLeave);
-    return () => window.removeEventListener('beforeunload', onLeave);
-  }, [dirty]);
+  useWarningOnUnload(dirty);
   return {
     values: { ...saved, ...Object.fromEntries(Object.entries(edits).map(([field, { value }]) => [field, value])) },
     dirty,
