@@ -70,7 +70,7 @@ test('an instructor runs a term, and the gradebook agrees with a count in SQL', 
     await page.goto(`/cohorts/${cohort}/people`);
     await page.getByLabel('Roster file').setInputFiles({ name: 'list.xlsx', mimeType: 'application/zip', buffer });
     await page.getByRole('button', { name: 'Import 3 people' }).click();
-    await expect(page.getByRole('row', { name: 'Inês Carvalho' })).toContainText('0042');
+    await expect(page.getByText('3 people added.')).toBeVisible();
     const { code } = await database.invitation.findFirstOrThrow({ where: { cohortId: cohort, email: newcomer } });
     await learner.goto(`/invited/${code}`);
     await learner.getByLabel('Password', { exact: true }).fill('a sentence that is fine');

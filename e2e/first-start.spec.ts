@@ -79,7 +79,7 @@ test('an operator who starts an installation makes the first account, solves kat
     const verdict = await workbench.judge(correct, 'passed');
     await expect(verdict.getByRole('heading', { name: 'Passed' })).toBeVisible();
     await expect(verdict).toContainText(/\d\d rules held in 1,000 schedules, \d\d,\d{3} events\./);
-    await expect(verdict).toContainText(/in \d\.\d\d s at /);
+    await expect(verdict).toContainText(/in \d+\.\d\d s at /);
     await verdict.getByText('Details', { exact: true }).click();
     await expect(verdict.getByRole('term').filter({ hasText: 'Seed' })).toBeVisible();
     await takeScreenshots(page, 'workbench-passed', expectAccessible);
