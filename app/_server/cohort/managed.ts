@@ -32,11 +32,9 @@ export async function selectManagedCohort(actor: Actor, id: string): Promise<Man
 }
 
 /** Lists the learners who share their work here, by name, without removed accounts. Empty in an archived cohort. */
-export async function listSharing({ id: cohortId }: ManagedCohort): Promise<SharingLearner[]> {
-  const rows = await database().membership.findMany({
-    where: { ...sharing, cohortId, account: { removedAt: null } },
-    select: { accountId: true, account: { select: { name: true } } },
-    orderBy: [{ account: { name: 'asc' } }, { accountId: 'asc' }],
+export const listSharing = ({ id: cohortId }: ManagedCohort): Promise<SharingLearner[]> =>
+  database().account.findMany({
+    where: { removedAt: null, memberships: { some: { ...sharing, cohortId } } },
+    select: { id: true, name: true },
+    orderBy: [{ name: 'asc' }, { id: 'asc' }],
   });
-  return rows.map(({ accountId, account }) => ({ id: accountId, name: account.name }));
-}

@@ -8,6 +8,9 @@ import { mayManageCohort } from './policy.ts';
 /** Inactivity makes a learner stuck but triggers no event, so the page checks for it at this interval. */
 const silenceMs = 60_000;
 
+/** The pulse changes at that interval anyway, so it need not count submissions that are older than this. */
+const recentMs = 10 * 60_000;
+
 interface Counts {
   /** The cohort's members and their roles. */
   members: string;
@@ -35,13 +38,15 @@ export async function selectOptionalPulse(actor: Actor, cohortId: string): Promi
   });
   if (cohort === null || mayManageCohort(actor, cohort.memberships[0]?.role ?? null).kind === 'denied') return null;
   if (cohort.archivedAt !== null) return 'archived';
+  const tick = Math.floor(now().getTime() / silenceMs);
   const [counts] = await database().$queryRaw<Counts[]>`
     with member as (select "accountId", role, "sharesSince" from "Membership" where "cohortId" = ${cohortId}::uuid and "leftAt" is null),
       learner as (select "accountId" from member where role = 'learner'),
       sharing as (select "accountId" from member where role = 'learner' and "sharesSince" is not null)
     select
       (select count(*) || '/' || count("sharesSince") || '/' || count(*) filter (where role = 'learner') from member) as members,
-      (select count(*) from "Submission" join sharing using ("accountId"))::int
+      (select count(*) from "Submission" join sharing using ("accountId")
+          where state in ('queued', 'running', 'done') and "createdAt" >= ${new Date(tick * silenceMs - recentMs)})::int
         - (select count(*) from "Submission" join sharing using ("accountId") where state in ('queued', 'running'))::int as judged,
       (select count(*)::int from "Attempt" join learner using ("accountId")) as attempts,
       (select count(*) || '/' || coalesce(sum(extract(epoch from "deadlineAt")), 0)
@@ -50,7 +55,7 @@ export async function selectOptionalPulse(actor: Actor, cohortId: string): Promi
       (select count(*)::int from "Review" r join "Writing" w on w.id = r."writingId" join learner using ("accountId")) as reviews,
       (select count(*) || '/' || coalesce(max(extract(epoch from "waitingSince")), 0)
         from "Conversation" where "cohortId" = ${cohortId}::uuid and "waitingSince" is not null) as requests`;
-  return [...Object.values(counts!), Math.floor(now().getTime() / silenceMs)].join(' ');
+  return [...Object.values(counts!), tick].join(' ');
 }
 
 /** The number of members, with which a pulse begins. */

@@ -9,16 +9,26 @@ import { countWaiting } from './waiting.ts';
 /** `waiting`: how many writings await this actor's review. */
 export type Teaching = { instructs: boolean; waiting: number };
 
-/** Instructors of archived cohorts count too, because they can reopen them. Read once per request and actor. */
+/** Archived cohorts count too, because their instructors can reopen them. */
+const listInstructed = async (actor: Actor): Promise<string[]> =>
+  (await listOwnMemberships(actor.id)).flatMap(({ id, role }) => (role === 'instructor' ? id : []));
+
+/** Read once per request and actor. */
 export const selectTeaching: (actor: Actor) => Promise<Teaching> = cache(async (actor) => {
-  const memberships = await listOwnMemberships(actor.id);
-  if (!memberships.some(({ role }) => role === 'instructor')) return { instructs: false, waiting: 0 };
-  return { instructs: true, waiting: await countWaiting(actor) };
+  const instructs = (await listInstructed(actor)).length > 0;
+  return { instructs, waiting: instructs ? await countWaiting(actor) : 0 };
 });
+
+/** Most instructors have one cohort, and the navigation bar has then counted its texts already. */
+export async function countWaitingIn(actor: Actor, cohort: string): Promise<number> {
+  const [first, ...others] = await listInstructed(actor);
+  if (first === cohort && others.length === 0) return (await selectTeaching(actor)).waiting;
+  return countWaiting(actor, { cohort });
+}
 
 /** Returns the actor if they teach or operate the installation. Everyone else gets a 404. */
 export async function requireTeacher(): Promise<Actor> {
   const actor = await requireActor();
-  if (!actor.operator && !(await selectTeaching(actor)).instructs) notFound();
+  if (!actor.operator && (await listInstructed(actor)).length === 0) notFound();
   return actor;
 }

@@ -7,8 +7,7 @@ import { selectFirstSteps } from '../../../_server/cohort/first-steps.ts';
 import { selectOptionalPulse } from '../../../_server/cohort/pulse.ts';
 import { selectOptionalCohort } from '../../../_server/cohort/queries.ts';
 import { selectOptionalBoard } from '../../../_server/cohort/select-board.ts';
-import { requireTeacher } from '../../../_server/review/teaching.ts';
-import { countWaiting } from '../../../_server/review/waiting.ts';
+import { countWaitingIn, requireTeacher } from '../../../_server/review/teaching.ts';
 import { NoticeLine } from '../../../_ui/announcement/notice-line.tsx';
 import { Checklist } from '../../../_ui/checklist.tsx';
 import { TopBar } from '../../../_ui/shell/top-bar.tsx';
@@ -40,7 +39,7 @@ export default async function CohortPage({ params }: CohortPageProps) {
   const [board, side, waiting, notice] = await Promise.all([
     selectOptionalBoard(actor, id),
     selectSide(actor, id),
-    countWaiting(actor, { cohort: id }),
+    countWaitingIn(actor, id),
     cohort.archived ? null : selectOptionalNotice(cohort),
   ]);
   const nowMs = now().getTime();

@@ -24,8 +24,8 @@ import { moveInGrid } from './grid-keys.ts';
 import { unpackRows } from './packed-rows.ts';
 import { useBoardView } from './use-board-view.ts';
 
-/** The server renders this many rows, which is more than fit a window. The browser renders the rest. */
-const firstRows = 40;
+/** The server renders this many rows, which fill a laptop's window. The browser renders the rest. */
+const firstRows = 25;
 
 interface BoardProps {
   cohort: string;
