@@ -70,9 +70,8 @@ async function askForHelp(database: PrismaClient, cohortId: string, instructorId
       generate_series(1, case when c."waitingSince" is null then 2 else 3 end) as turn`;
 }
 
-/** Moves every pass and every text by a millisecond, which makes each learner's work new to the site. */
+/** Rewrites every attempt, which makes each learner's work new to the site. */
 export async function changeAllWork(database: PrismaClient): Promise<void> {
-  await database.$executeRaw`update "Submission" set "createdAt" = "createdAt" + interval '1 ms' where outcome = 'passed'`;
-  await database.$executeRaw`update "Writing" set "createdAt" = "createdAt" + interval '1 ms'`;
-  await database.$executeRaw`vacuum "Submission", "Writing"`;
+  await database.$executeRaw`update "Attempt" set number = number`;
+  await database.$executeRaw`vacuum "Attempt"`;
 }

@@ -5,6 +5,7 @@ import type { Actor } from '../../app/_server/account/actor.ts';
 import { end } from '../../app/_server/attempt/end.ts';
 import { listAttempts } from '../../app/_server/attempt/history.ts';
 import { readPasses } from '../../app/_server/cohort/learner-rows.ts';
+import { readVersions } from '../../app/_server/cohort/rows-by-learner.ts';
 import { withClock } from '../../records/clock.ts';
 import { database } from '../../app/_server/database.ts';
 import { selectStanding } from '../../app/_server/standing/queries.ts';
@@ -110,7 +111,8 @@ it('a failure from memory gains a pass of `Process`, which the part’s own suit
   expect(await regrade()).toMatchObject({ judged: 2, gains: [{ id, part: 'process', worth: 'counts' }] });
   expect(await clocksStanding(remembering)).toMatchObject({ submission: { id, outcome: 'passed', part: 'process' } });
   expect(await listAttempts(remembering, { limit: 1 })).toMatchObject([{ passed: { part: 'process' } }]);
-  expect((await readPasses([remembering.id])).get(remembering.id)).toMatchObject([{ id, part: 'process' }]);
+  const passes = await readPasses(await readVersions([remembering.id]));
+  expect(passes.get(remembering.id)).toMatchObject([{ id, part: 'process' }]);
   expect(await find()).toMatchObject({ judged: 0 });
 });
 

@@ -17,7 +17,7 @@ export function rulesOf(tried: readonly Tried[], titleOf: TitleOfRule): BrokenRu
     );
 }
 
-const brokenIn = remembered(({ tries }: Tried) => brokenRulesOf(tries));
+export const brokenIn = remembered((tries: Tried['tries']) => brokenRulesOf(tries));
 
 interface Tally {
   /** For each learner who broke the rule, the language in which they last did. */
@@ -29,7 +29,7 @@ interface Tally {
 function rulesOfKata(kata: string, learners: readonly Tried[], titleOf: TitleOfRule): BrokenRule[] {
   const tallies = new Map<string, Tally>();
   for (const learner of learners)
-    for (const { rule, tries, mended, last } of brokenIn(learner)) {
+    for (const { rule, tries, mended, last } of brokenIn(learner.tries)) {
       const tally = tallies.get(rule) ?? tallies.set(rule, { languages: [], mendedAfter: [] }).get(rule)!;
       tally.languages.push(last.language);
       if (mended) tally.mendedAfter.push(tries);

@@ -1,6 +1,7 @@
 /** How long a cohort's learners took to pass each kata. Pure. */
 import { catalogue } from '../../../content/catalogue.ts';
 import type { Measured } from '../../../content/course/measure.ts';
+import { remembered } from '../../../content/course/remembered.ts';
 import { kataOf, type Syllabus } from '../../../content/course/syllabus.ts';
 import { isWhole } from '../../../content/standing/evidence.ts';
 import type { Evidence, WhyNot } from '../../../content/standing/standing.ts';
@@ -23,7 +24,7 @@ export function timesOf(learners: readonly Measured[], { requirements, optional 
 /** A pass in time still sets a time if it only lacks the argument that the requirement also asks for. */
 const lacksArgument: readonly WhyNot[] = ['no-argument', 'argument-in-overtime', 'argument-too-short'];
 
-function fastestMs(evidence: readonly Evidence[]): number | null {
+const fastestMs = remembered((evidence: readonly Evidence[]): number | null => {
   const times = evidence.flatMap((one) => {
     const { counting } = one;
     const inTime =
@@ -32,4 +33,4 @@ function fastestMs(evidence: readonly Evidence[]): number | null {
     return one.kind === 'attempt' ? one.submission.usedMs : one.usedMs;
   });
   return times.length > 0 ? Math.min(...times) : null;
-}
+});

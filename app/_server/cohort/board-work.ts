@@ -3,6 +3,7 @@ import { isPasted } from '../../../content/attempt/arrival.ts';
 import { hasPoints } from '../../../content/course/course.ts';
 import { duePartsOf, latenessOf, totalOf, type Due } from '../../../content/course/credit.ts';
 import type { Measured } from '../../../content/course/measure.ts';
+import { remembered } from '../../../content/course/remembered.ts';
 import { kataOf, type Syllabus } from '../../../content/course/syllabus.ts';
 import { isWhole } from '../../../content/standing/evidence.ts';
 import type { RequirementStanding } from '../../../content/standing/standing.ts';
@@ -25,8 +26,9 @@ export function workOf(learner: Measured, { syllabus, dueOf, wordsOf, nowMs }: R
   const forPoints = hasPoints(syllabus.course);
   const { credits } = learner;
   const cells = learner.standings.map((standing): BoardCell => {
-    const cell = cellOf(standing, learner);
-    const credit = credits.find(({ kata }) => kata === kataOf(standing.requirement));
+    const kata = kataOf(standing.requirement);
+    const cell = { ...cellOf(standing, triesAt(kata, learner), learner.records) };
+    const credit = credits.find((one) => one.kata === kata);
     if (credit === undefined) return cell;
     cell.lateness = latenessOf(duePartsOf(credit, syllabus.course), dueOf(credit.kata), nowMs);
     if (forPoints && cell.state === 'met' && credit.metMs === null)
@@ -42,27 +44,31 @@ export function workOf(learner: Measured, { syllabus, dueOf, wordsOf, nowMs }: R
   };
 }
 
-function cellOf(standing: RequirementStanding, learner: Measured): BoardCell {
-  const { requirement, state, have, need, evidence } = standing;
-  const tries = triesAt(kataOf(requirement), learner);
+type Tries = readonly TryInLanguage[];
+type Records = Measured['records'];
+
+const cellOf = remembered((standing: RequirementStanding, tries: Tries, records: Records): BoardCell => {
+  const { state, have, need, evidence } = standing;
   const best = evidence[0]?.counting.kind === 'counts' && isWhole(evidence[0]) ? evidence[0] : null;
   return {
     state,
     have,
     need,
     bestMs: best?.kind === 'attempt' ? best.submission.usedMs : best?.kind === 'analysis' ? best.usedMs : null,
-    tries: textsFor(standing, learner) ?? tries.length,
+    tries: textsFor(standing, records) ?? tries.length,
     stages: stagesHeld(sincePass(tries).findLast(({ progress }) => progress)?.progress),
     pasted: best?.kind === 'attempt' && isPasted(best.submission.pastedPercent),
     lateness: 'not-late',
   };
-}
+});
 
 /** How many texts the learner submitted for a requirement. Null if it asks for code. */
-function textsFor({ requirement: { demand, katas } }: RequirementStanding, { records }: Measured): number | null {
+function textsFor({ requirement: { demand, katas } }: RequirementStanding, records: Records): number | null {
   const kind = demand === 'explanations' ? 'explanation' : demand === 'two-analyses' ? 'analysis' : null;
   return kind && records.filter((record) => record.kind === kind && katas.includes(record.kata)).length;
 }
 
-export const triesAt = (kata: string | null, { katas }: Measured): readonly TryInLanguage[] =>
-  katas.find((tried) => tried.kata === kata)?.tries ?? [];
+const noTries: Tries = [];
+
+export const triesAt = (kata: string | null, { katas }: Measured): Tries =>
+  katas.find((tried) => tried.kata === kata)?.tries ?? noTries;

@@ -22,13 +22,19 @@ async function learnerWith(verdicts: object[]) {
   return { accountId, facts: async () => (await listLearnerFacts([accountId])).get(accountId)! };
 }
 
-it('reuses an unchanged learner’s work, and sees a verdict or an attempt that changes in place', async () => {
+it('reuses an unchanged learner’s work, and sees a regrade, an attempt’s end and a deletion', async () => {
   const { accountId, facts } = await learnerWith([{ kind: 'failed', violations: [violation('one-leader')] }]);
   const [first, again] = [await facts(), await facts()];
   expect(again.records).toBe(first.records);
   expect(again.katas).toBe(first.katas);
 
-  await database().submission.updateMany({ where: { accountId }, data: { verdict: { kind: 'passed' } } });
+  const { id } = await database().submission.findFirstOrThrow({ where: { accountId } });
+  await database().regrade.create({ data: { submissionId: id, suite: '', at: now, outcome: 'passed' } });
+  await facts();
+  await database().submission.update({
+    where: { id },
+    data: { verdict: { kind: 'passed' }, regrade: { update: { addedAt: now } } },
+  });
   expect(await facts()).toMatchObject({
     katas: [{ tries: [{ outcome: 'passed' }] }],
     records: [{ attempt: { end: null } }],
@@ -37,6 +43,25 @@ it('reuses an unchanged learner’s work, and sees a verdict or an attempt that 
   expect((await facts()).records).toMatchObject([{ attempt: { end: 'abandoned' } }]);
   await database().submission.deleteMany({ where: { accountId } });
   expect(await facts()).toMatchObject({ katas: [], records: [] });
+});
+
+it('sees a verdict arrive, and a text’s review', async () => {
+  const { accountId, facts } = await learnerWith([{ kind: 'failed', violations: [violation('one-leader')] }]);
+  const { attemptId, source } = await database().submission.findFirstOrThrow({ where: { accountId } });
+  const { id } = await database().submission.create({
+    data: { accountId, attemptId, kata, source, language: 'python', createdAt: later(9) },
+  });
+  expect((await facts()).katas[0]!.tries).toHaveLength(1);
+  await database().submission.update({ where: { id }, data: { state: 'done', verdict: { kind: 'crashed' } } });
+  expect((await facts()).katas[0]!.tries).toHaveLength(2);
+
+  const { id: writingId } = await database().writing.create({
+    data: { accountId, kata, kind: 'explanation', text: source, words: 9, complete: true, createdAt: now },
+  });
+  expect((await facts()).records).toMatchObject([{ review: { kind: 'waiting' } }]);
+  const marked = { selfAssessed: true, marks: {}, remarks: [], reasons: 'Too vague.', createdAt: now };
+  await database().review.create({ data: { writingId, reviewerId: accountId, outcome: 'returned', ...marked } });
+  expect((await facts()).records).toMatchObject([{ review: { kind: 'returned' } }]);
 });
 
 it('tells tries apart that differ only in their rules, their stages or the rules that held', async () => {

@@ -9,15 +9,16 @@ import { now } from '../../../records/clock.ts';
 import { dateOf } from './bulk-sql.ts';
 import { readActivity, readPasses, readWritings } from './learner-rows.ts';
 import type { ActivityRow, AttemptColumns, PassRow, UnendedRow, WritingRow } from './learner-rows.ts';
+import { readVersions } from './rows-by-learner.ts';
 import { readTries } from './tries.ts';
 
 /** Returns one entry per account id in `ids`. The caller must have checked the policy. */
 export async function listLearnerFacts(ids: readonly string[]): Promise<Map<string, Activity>> {
-  const [tries, passes, writings, activity] = await Promise.all([
-    readTries(ids),
-    readPasses(ids),
-    readWritings(ids),
-    readActivity(ids),
+  const [versions, activity] = await Promise.all([readVersions(ids), readActivity(ids)]);
+  const [tries, passes, writings] = await Promise.all([
+    readTries(versions),
+    readPasses(versions),
+    readWritings(versions),
   ]);
   const at = now();
   return new Map(

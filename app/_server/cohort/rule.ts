@@ -3,7 +3,6 @@
  * it.
  */
 import { triedIn, type Tried } from '../../../content/course/measure.ts';
-import { brokenRulesOf } from '../../../content/trouble/broken-rules.ts';
 import { clearestOf } from '../../../content/trouble/clearest.ts';
 import { familyOf, languageOfRule } from '../../../content/trouble/rule-language.ts';
 import { findKata } from '../../../content/catalogue.ts';
@@ -14,7 +13,10 @@ import { violationSchema, type Violation } from '../../../contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
 import { readCourse } from '../assignment/read-course.ts';
 import { database } from '../database.ts';
+import { brokenIn } from './board-rules.ts';
+import { uuids } from './bulk-sql.ts';
 import { listSharing, selectManagedCohort, type ManagedCohort, type SharingLearner } from './managed.ts';
+import { readVersions } from './rows-by-learner.ts';
 import { readTries } from './tries.ts';
 
 export interface CohortRule {
@@ -41,7 +43,8 @@ export async function selectOptionalRule(
   const cohort = await selectManagedCohort(actor, asked.id);
   if (cohort === null) return null;
   const [sharing, course] = await Promise.all([listSharing(cohort), readCourse(cohort.id)]);
-  const rows = [...(await readTries(sharing.map(({ id }) => id)))].flatMap(([accountId, katas]) => {
+  const versions = await readVersions(sharing.map(({ id }) => id));
+  const rows = [...(await readTries(versions))].flatMap(([accountId, katas]) => {
     const tried = katas.find((one) => one.kata === kata.slug);
     const counted = tried && triedIn(course, tried);
     return counted ? { ...counted, accountId } : [];
@@ -78,12 +81,12 @@ function boardOf(
   learners: readonly SharingLearner[],
   rows: readonly (Tried & { accountId: string })[],
 ): RuleBoard {
-  const byId = new Map(rows.map((row) => [row.accountId, { tries: row.tries, lastAt: row.triedAt }]));
+  const byId = new Map(rows.map((row) => [row.accountId, row]));
   const breakers = learners.flatMap((learner): Breaker[] => {
-    const { tries, lastAt } = byId.get(learner.id) ?? {};
-    const broken = tries && brokenRulesOf(tries).find((one) => one.rule === rule);
-    return broken && lastAt
-      ? [{ learner, tries: broken.tries, mended: broken.mended, judged: tries.length, lastAt }]
+    const tried = byId.get(learner.id);
+    const broken = tried && brokenIn(tried.tries).find((one) => one.rule === rule);
+    return broken
+      ? [{ learner, tries: broken.tries, mended: broken.mended, judged: tried.tries.length, lastAt: tried.triedAt }]
       : [];
   });
   const judged = [...byId.values()].reduce((sum, { tries }) => sum + tries.length, 0);
@@ -108,7 +111,7 @@ export async function selectOptionalClearest({ kata, rule, language, sharing }: 
           row_number() over (partition by broken.events order by "createdAt", id) as place
         from "Submission"
         cross join unnest(string_to_array("brokenRules", ','), string_to_array("brokenRuleEvents", ',')) as broken (rule, events)
-        where "accountId" = any(${sharing.map(({ id }) => id)}::uuid[]) and kata = ${kata.slug}
+        where "accountId" = any(${uuids(sharing.map(({ id }) => id))}) and kata = ${kata.slug}
           and language = any(${familyOf(language)}::text[]) and broken.rule = ${rule.id}) as tries
       where place <= ${candidatesPerLength}
       order by events, place

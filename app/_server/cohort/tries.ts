@@ -7,7 +7,7 @@ import { languageSchema } from '../../../contract/languages.ts';
 import { Prisma } from '../../../prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { dateOf, ms, uuids } from './bulk-sql.ts';
-import { rowsByLearner } from './rows-by-learner.ts';
+import { rowsByLearner, type Versions } from './rows-by-learner.ts';
 
 interface Row {
   kata: string;
@@ -38,8 +38,8 @@ const readRows = rowsByLearner<Row>(
 const resolved = new WeakMap<readonly Row[], readonly Tried[]>();
 
 /** By account id, and then in the order of the katas' slugs. Omits internal errors, which are not learners' failures. */
-export async function readTries(ids: readonly string[]): Promise<Map<string, readonly Tried[]>> {
-  const rows = await readRows(ids);
+export async function readTries(versions: Versions): Promise<Map<string, readonly Tried[]>> {
+  const rows = await readRows(versions);
   if (known.size > knownMax) known = new Map();
   const results = known;
   const fresh = [...rows].filter(([, own]) => !resolved.has(own));

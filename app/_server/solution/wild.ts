@@ -2,6 +2,7 @@
 import { wild } from '../../../content/generated/wild.ts';
 import type { WildMistake } from '../../../content/kata.ts';
 import { brokenRulesOf } from '../../../content/trouble/broken-rules.ts';
+import { readVersions } from '../cohort/rows-by-learner.ts';
 import { readTries } from '../cohort/tries.ts';
 
 export interface RuleInTheWild {
@@ -16,7 +17,7 @@ const wildByKata = new Map<string, readonly WildMistake[]>(wild);
 export async function listWild(accountId: string, kata: string): Promise<RuleInTheWild[]> {
   const known = wildByKata.get(kata);
   if (known === undefined) return [];
-  const tried = (await readTries([accountId])).get(accountId)!.find((one) => one.kata === kata);
+  const tried = (await readTries(await readVersions([accountId]))).get(accountId)!.find((one) => one.kata === kata);
   const broken = brokenRulesOf(tried?.tries ?? []).map(({ rule }) => rule);
   const byRule = Map.groupBy(known, ({ rules }) => broken.find((rule) => rules.includes(rule)));
   return broken.flatMap((rule) => (byRule.has(rule) ? { rule, mistakes: byRule.get(rule)! } : []));
