@@ -45,7 +45,8 @@ async function send(page: Page, name: string, text: string): Promise<void> {
   await page.keyboard.press('Control+Enter');
 }
 
-test('a learner asks from a verdict by keyboard, and reads the answer without leaving the attempt', async ({
+// course-term.spec.ts asks and answers too.
+test('a learner asks from a verdict by keyboard, and reads the answer without leaving the attempt @full', async ({
   signedIn: page,
   teacher,
   store,
