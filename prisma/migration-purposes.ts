@@ -20,5 +20,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20261225125838_publication_undo': 'Adds titles, word counts and undo steps to imported outage reports.',
   '20261226184000_stage_progress': 'Rewrites every submission to derive how far it got through its kata’s stages.',
   '20261227102909_courses':
-    'Adds points, locks, student ids, excuses, comments, notices, saved remarks and a cohort’s own incidents, and rewrites every submission to index its result.',
+    'Adds points, locks, student IDs, excuses, comments, notices, saved remarks and a cohort’s own incidents, and rewrites every submission to index its result.',
 };

@@ -61,7 +61,7 @@ export async function readRoster(given: unknown): Promise<Read> {
   );
 }
 
-const field = z.string().max(1000, 'A name, email address, student id or section is too long.');
+const field = z.string().max(1000, 'A name, email address, student ID or section is too long.');
 const personFields = { name: field, email: field, studentId: field.optional(), section: field.optional() };
 const rowSchema = z.object({ row: z.int(), ...personFields, namesake: z.boolean().optional() });
 const rosterSchema = z

@@ -11,7 +11,7 @@ export interface Comparison {
 }
 
 /**
- * Matches by the email on the previous roster, then by the account's email, then by student id, then by name. The last
+ * Matches by the email on the previous roster, then by the account's email, then by student ID, then by name. The last
  * two catch an email that the new roster changes or corrects.
  */
 export function compareRoster(rows: readonly RosterRow[], people: readonly Person[]): Comparison {

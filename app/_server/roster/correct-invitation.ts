@@ -1,4 +1,4 @@
-/** Corrects one person's name, email, student id or section. Their link stays the same. */
+/** Corrects one person's name, email, student ID or section. Their link stays the same. */
 import { plainEmail } from '../../../records/account/email-address.ts';
 import { nameSchema } from '../account/fields.ts';
 import { keepChange } from '../../../records/change/keep-change.ts';
@@ -36,7 +36,7 @@ export const correctInvitation = (
     const { studentId, section } = detailsOf(typed, null);
     const holder =
       studentId === null ? undefined : others.find((person) => person.listed && person.studentId === studentId);
-    if (holder) return refused(`${holder.name} already has this student id.`);
+    if (holder) return refused(`${holder.name} already has this student ID.`);
     // An empty field erases a detail, and a form without the field leaves it.
     const details = {
       ...(typed.studentId !== undefined && { studentId }),

@@ -1,4 +1,4 @@
-/** Student ids and sections, and the link from a learner to their row, through which a gradebook reads them. */
+/** Student IDs and sections, and the link from a learner to their row, through which a gradebook reads them. */
 import { expect, it } from 'vitest';
 import { makeCohort } from '../cohort/cohorts.ts';
 import { joinCohort } from '../cohort/members.ts';
@@ -48,9 +48,9 @@ it('keeps the id and section, updates them, and does not erase them for a list w
 });
 
 it.each([
-  [{ studentId: '1'.repeat(65) }, 'The student id must be 64 characters or fewer.'],
-  [{ studentId: '2.03E+11' }, 'A spreadsheet has rounded this student id.'],
-  [{ studentId: '0041' }, 'Same student id as row 1.'],
+  [{ studentId: '1'.repeat(65) }, 'The student ID must be 64 characters or fewer.'],
+  [{ studentId: '2.03E+11' }, 'A spreadsheet has rounded this student ID.'],
+  [{ studentId: '0041' }, 'Same student ID as row 1.'],
   [{ section: 'A'.repeat(201) }, 'The section must be 200 characters or fewer.'],
   [{ section: 'A\u0000\ud800' }, 'The section has an unreadable character.'],
 ])('refuses a row with %j', async (details, message) => {
@@ -144,7 +144,7 @@ it('lets an instructor correct or erase the details of a learner who has joined,
     { ...grace, studentId: '2', section: 'A' },
   ]);
   const correct = async (typed: object) => correctInvitation(operator.id, await rowOf('Grace'), { ...grace, ...typed });
-  expect(await correct({ studentId: '1' })).toMatchObject({ message: 'Ada Lovelace already has this student id.' });
+  expect(await correct({ studentId: '1' })).toMatchObject({ message: 'Ada Lovelace already has this student ID.' });
   expect(await correct({ email: 'other@example.test' })).toMatchObject({ message: 'Grace has already joined.' });
   await correct({ studentId: '3' });
   expect((await people())[1]).toMatchObject({ studentId: '3', section: 'A' });

@@ -1,4 +1,4 @@
-/** A person's student id and section, which the registrar knows them by. Shared with the browser. */
+/** A person's student ID and section, which the registrar knows them by. Shared with the browser. */
 import { z } from 'zod';
 import { withoutInvisibleMarks } from '../../../content/prose/invisible-marks.ts';
 
@@ -10,9 +10,9 @@ const detailSchema = (label: string, lengthMax: number) =>
     .refine((text) => text.length <= lengthMax, `The ${label} must be ${lengthMax} characters or fewer.`)
     .refine((text) => !/[\p{Cc}\p{Cs}\ufffd]/u.test(text), `The ${label} has an unreadable character.`);
 
-export const studentIdSchema = detailSchema('student id', 64).refine(
+export const studentIdSchema = detailSchema('student ID', 64).refine(
   (id) => !/^\d([.,]\d+)?E\+\d+$/i.test(id),
-  'A spreadsheet has rounded this student id.',
+  'A spreadsheet has rounded this student ID.',
 );
 
 /** Canvas names all of a person's sections in one cell. */

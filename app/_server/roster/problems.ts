@@ -10,7 +10,7 @@ export interface Problem {
 }
 
 /**
- * Returns one entry per row, null if the row is fine. If two rows share an email or a student id, the later one is
+ * Returns one entry per row, null if the row is fine. If two rows share an email or a student ID, the later one is
  * at fault. `instructors` holds the instructors' emails.
  */
 export function findProblems(rows: readonly RosterRow[], instructors: ReadonlySet<string>): (Problem | null)[] {
@@ -27,7 +27,7 @@ export function findProblems(rows: readonly RosterRow[], instructors: ReadonlySe
     if (earlier === undefined) rowOfId.set(id, given.row);
     return (
       ownProblem(given) ??
-      (earlier === undefined ? null : { field: 'studentId', message: `Same student id as row ${earlier}.` })
+      (earlier === undefined ? null : { field: 'studentId', message: `Same student ID as row ${earlier}.` })
     );
   });
 }

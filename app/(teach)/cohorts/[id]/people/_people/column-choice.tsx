@@ -124,7 +124,7 @@ function Columns({ layout: { columns, taken, rivals }, choice, onChoose }: Choic
           </Select>
         )}
       </Field>
-      {email !== 'each' && detail('studentId', 'Student id from')}
+      {email !== 'each' && detail('studentId', 'Student ID from')}
       {email !== 'each' && detail('section', 'Section from')}
     </>
   );

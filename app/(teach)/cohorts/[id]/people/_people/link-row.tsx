@@ -29,7 +29,7 @@ export function LinkRow({ person, roster, onAsk }: LinkRowProps) {
         <bdi>{shownName}</bdi>
         {(studentId ?? section) !== null && (
           <span className="block truncate text-12 font-normal text-ink-3">
-            {studentId !== null && <Detail label="Student id" value={studentId} />}
+            {studentId !== null && <Detail label="Student ID" value={studentId} />}
             {studentId !== null && section !== null && ' · '}
             {section !== null && <Detail label="Section" value={section} />}
           </span>

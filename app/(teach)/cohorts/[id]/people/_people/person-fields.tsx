@@ -24,7 +24,7 @@ export function CorrectFields({ person }: { person: Person }) {
         data-first-focus={!isSettled || undefined}
       />
       <div className="grid grid-cols-2 gap-3">
-        <Field label="Student id" name="studentId" initial={person.studentId ?? ''} />
+        <Field label="Student ID" name="studentId" initial={person.studentId ?? ''} />
         <Field label="Section" name="section" initial={person.section ?? ''} />
       </div>
     </>
@@ -55,7 +55,7 @@ export function MatchField({ person, unmatched }: { person: Person; unmatched: r
   return (
     <>
       <p>
-        The learner’s work will count under this row’s student id and section. Names and addresses aren’t verified, so
+        The learner’s work will count under this row’s student ID and section. Names and addresses aren’t verified, so
         be sure it’s them.
       </p>
       <label>

@@ -10,7 +10,7 @@ import type { Line } from './sheet.ts';
 
 /** Which of a person's details the list has columns for. */
 export type Detail = 'studentId' | 'section';
-export const detailLabels: Readonly<Record<Detail, string>> = { studentId: 'Student id', section: 'Section' };
+export const detailLabels: Readonly<Record<Detail, string>> = { studentId: 'Student ID', section: 'Section' };
 
 const words: Record<RowState, string> = {
   new: 'new',
