@@ -52,7 +52,8 @@ test('a learner in Taipei reads what a cohort in New York has due by their own c
   await expect(page.getByRole('columnheader', { name: 'Clocks' })).toContainText('due 8 Mar');
 });
 
-test('what was due yesterday is late for the learner and in the matrix, and can be started all the same', async ({
+// course-term.spec.ts starts an overdue kata too, and finds it late at home and on the cohort's page.
+test('what was due yesterday is late for the learner and in the matrix, and can be started all the same @full', async ({
   signedIn: page,
   browser,
   installation,
