@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 
-export const languages = ['typescript', 'javascript', 'python'] as const;
+export const languages = ['typescript', 'javascript', 'python', 'go'] as const;
 // Marked pure, so that the editor's files can read this table without carrying zod.
 export const languageSchema = /* @__PURE__ */ z.enum(languages);
 export type Language = z.infer<typeof languageSchema>;
@@ -17,24 +17,27 @@ export type EngineChoice =
       /** If this language parses a source that the chosen one rejects, the error suggests switching. */
       superset?: Language;
     }
-  | { kind: 'python' };
+  | { kind: 'python' }
+  | { kind: 'go' };
 
 export interface LanguageRecord {
   name: string;
   /** File endings, in lower case. Starters, solutions and downloads use the first. */
   endings: readonly [string, ...string[]];
   /** The id of Monaco's tokenizer and language service. */
-  monacoId: 'typescript' | 'javascript' | 'python';
+  monacoId: 'typescript' | 'javascript' | 'python' | 'go';
   /** The highlight.js grammar for listings outside the editor. */
-  grammar: 'typescript' | 'python';
-  /** What formats a source and counts its lines: one of Prettier's parsers, or Ruff. */
-  parser: 'typescript' | 'babel' | 'ruff';
+  grammar: 'typescript' | 'python' | 'go';
+  /** What formats a source and counts its lines: one of Prettier's parsers, Ruff or gofmt. */
+  parser: 'typescript' | 'babel' | 'ruff' | 'gofmt';
   /** The file in a kata's folder that holds its contract. */
-  contract: 'api.d.ts' | 'api.pyi';
+  contract: 'api.d.ts' | 'api.pyi' | 'api.go';
   comments: { line: string; block?: readonly [open: string, close: string] };
   /** Languages of one family count as one for the Fluent distinction. */
   family: string;
   engine: EngineChoice;
+  /** Set if it needs a toolchain, which an operator adds to a worker. */
+  optional?: true;
 }
 
 const slashComments = { line: '//', block: ['/*', '*/'] } as const;
@@ -72,6 +75,18 @@ export const languageRecords: Readonly<Record<Language, LanguageRecord>> = {
     comments: { line: '#' },
     family: 'python',
     engine: { kind: 'python' },
+  },
+  go: {
+    name: 'Go',
+    endings: ['.go'],
+    monacoId: 'go',
+    grammar: 'go',
+    parser: 'gofmt',
+    contract: 'api.go',
+    comments: slashComments,
+    family: 'go',
+    engine: { kind: 'go' },
+    optional: true,
   },
 };
 
