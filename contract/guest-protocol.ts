@@ -1,5 +1,5 @@
 /**
- * The guest protocol (docs/protocol.md): how the judge talks to a program that is not JavaScript. A kata's facade knows
+ * The guest protocol (docs/engines.md): how the judge talks to a program that is not JavaScript. A kata's facade knows
  * no language, an engine's transport knows no kata, and these types are all that they share.
  */
 import type { ExportKind, Guest, LocatedRemark } from './judge-session.ts';
