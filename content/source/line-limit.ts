@@ -5,6 +5,11 @@ import type { LineLimit } from '../kata.ts';
 /** Null if the kata limits no function's length. */
 export const lineLimitOf = (kata: string): LineLimit | null => findKata(kata)?.lineLimit ?? null;
 
-/** The limited function's name in a language. Python spells `handlePayment` as `handle_payment`. */
+const spellings: Partial<Record<Language, (name: string) => string>> = {
+  python: (name) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),
+  go: (name) => name.replace(/^[a-z]/, (letter) => letter.toUpperCase()),
+};
+
+/** The limited function's name in a language: `handlePayment` is `handle_payment` in Python and `HandlePayment` in Go. */
 export const limitedFunctionIn = (language: Language, limit: LineLimit): string =>
-  language === 'python' ? limit.function.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`) : limit.function;
+  spellings[language]?.(limit.function) ?? limit.function;
