@@ -9,7 +9,7 @@ export const kata: Kata = {
   shortTitle: 'Payments',
   summary: 'Move money once, however often the request arrives.',
   limitMinutes: 30,
-  languages: ['typescript', 'javascript', 'python'],
+  languages: ['typescript', 'javascript', 'python', 'go'],
   prose: 'argument',
   status: 'open',
   source: 'IETF draft 07, Idempotency-Key header',
