@@ -7,7 +7,7 @@ export const kata: Kata = {
   summary: 'Order events by cause, and tell “before” from “at the same time”.',
   invitation: 'Start with logical clocks',
   limitMinutes: 20,
-  languages: ['typescript', 'javascript', 'python'],
+  languages: ['typescript', 'javascript', 'python', 'go'],
   status: 'open',
   source: 'Lamport 1978; Fidge 1988; Mattern 1988',
   schedules: 1000,
