@@ -3,7 +3,7 @@ import type { KnipConfig } from 'knip';
 export default {
   entry: [
     'app/**/{page,layout,loading,error,not-found,global-error,route,template,default}.{ts,tsx}',
-    'app/_ui/editor/{bundle,python,*.worker}.ts',
+    'app/_ui/editor/{bundle,python,go,*.worker}.ts',
     // ops/editor-bundle.ts substitutes it for one of Monaco's modules.
     'app/_ui/editor/create-worker.ts',
     'worker/main.ts',

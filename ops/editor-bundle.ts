@@ -50,7 +50,7 @@ const optionsFor = (nextFolder: string): BuildOptions => ({
   ],
 });
 
-const scripts = ['bundle.ts', 'python.ts'].map(source);
+const scripts = ['bundle.ts', 'python.ts', 'go.ts'].map(source);
 const workers = ['editor', 'typescript', 'prettier', 'ruff'].map((name) => source(`${name}.worker.ts`));
 /** The package's worker is ready to run, and 17 MB, so it is copied instead of bundled. */
 const copyPyright = (options: BuildOptions) =>

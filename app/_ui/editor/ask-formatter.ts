@@ -31,7 +31,9 @@ export function openFormatter(language: Language): Formatter {
   };
   const ask = <Answer>(question: FormatterQuestion) =>
     new Promise<Answer | null>((resolve) => {
-      worker ??= createWorker(filesOf[language].formatter[0], 'formatter');
+      const { workers } = filesOf[language];
+      if (!workers) return resolve(null);
+      worker ??= createWorker(workers.formatter[0], 'formatter');
       worker.onerror = (event) => {
         event.preventDefault();
         stop();

@@ -2,22 +2,30 @@
 import type { Language } from '../../../contract/languages.ts';
 
 type WorkerFile = `${'editor' | 'typescript' | 'prettier' | 'ruff' | 'pyright'}.worker.js`;
-export type EditorFile = 'bundle.js' | 'bundle.css' | 'codicon.ttf' | 'python.js' | 'ruff_wasm_bg.wasm' | WorkerFile;
+type Script = `${'bundle' | 'python' | 'go'}.js`;
+export type EditorFile = Script | 'bundle.css' | 'codicon.ttf' | 'ruff_wasm_bg.wasm' | WorkerFile;
 
 interface LanguageFiles {
   /** Exports the language's `supportFor`, unless the bundle holds it: see language-support.ts. */
-  script?: EditorFile;
-  checker: WorkerFile;
-  /** The worker that formats and counts lines, and the files that it fetches. */
-  formatter: readonly [WorkerFile, ...EditorFile[]];
+  script?: Script;
+  /** Absent if the server checks and formats the language. */
+  workers?: {
+    checker: WorkerFile;
+    /** The worker that formats and counts lines, and the files that it fetches. */
+    formatter: readonly [WorkerFile, ...EditorFile[]];
+  };
 }
 
-const typescript: LanguageFiles = { checker: 'typescript.worker.js', formatter: ['prettier.worker.js'] };
+const typescript: LanguageFiles = { workers: { checker: 'typescript.worker.js', formatter: ['prettier.worker.js'] } };
 
 export const filesOf: Readonly<Record<Language, LanguageFiles>> = {
   typescript,
   javascript: typescript,
-  python: { script: 'python.js', checker: 'pyright.worker.js', formatter: ['ruff.worker.js', 'ruff_wasm_bg.wasm'] },
+  python: {
+    script: 'python.js',
+    workers: { checker: 'pyright.worker.js', formatter: ['ruff.worker.js', 'ruff_wasm_bg.wasm'] },
+  },
+  go: { script: 'go.js' },
 };
 
 /** Maps each name to one with a hash of the content. Empty in development, where files keep their names. */

@@ -4,8 +4,9 @@ import { addressOf, filesOf, type EditorFile } from './editor-files.ts';
 
 /** What the editor needs at once for a language, beside its scripts. The formatter also counts lines. */
 export function filesAhead(language: Language, countsLines: boolean): EditorFile[] {
-  const { checker, formatter } = filesOf[language];
-  return ['codicon.ttf', 'editor.worker.js', checker, ...(countsLines ? formatter : [])];
+  const { workers } = filesOf[language];
+  const own = workers ? [workers.checker, ...(countsLines ? workers.formatter : [])] : [];
+  return ['codicon.ttf', 'editor.worker.js', ...own];
 }
 
 const fetched = new Set<EditorFile>();

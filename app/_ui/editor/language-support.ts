@@ -11,7 +11,7 @@ import type { TypeState } from './type-state.ts';
 export interface LanguageSupport {
   configuration: monaco.languages.LanguageConfiguration;
   tokens: monaco.languages.IMonarchLanguage;
-  tabSize: number;
+  indentation: { tabSize: number; insertSpaces: boolean };
   afterPaste?(editor: monaco.editor.ICodeEditor): void;
   /** The editor calls this before it creates the solution's model. */
   startChecker(task: CheckerTask): Checker;

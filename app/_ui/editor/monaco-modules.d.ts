@@ -9,6 +9,10 @@ declare module 'monaco-editor/languages/definitions/python/python.js' {
   export { conf, language } from 'monaco-editor/languages/definitions/typescript/typescript.js';
 }
 
+declare module 'monaco-editor/languages/definitions/go/go.js' {
+  export { conf, language } from 'monaco-editor/languages/definitions/typescript/typescript.js';
+}
+
 declare module 'monaco-editor/editor/browser/config/tabFocus.js' {
   import type { IEvent } from 'monaco-editor/editor/editor.api.js';
   /** Whether Tab moves the focus, in every editor of the page. */

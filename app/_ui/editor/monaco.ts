@@ -47,7 +47,7 @@ import { startWorker } from './start-worker.ts';
 export type Monaco = typeof monaco;
 export type MonacoId = LanguageRecord['monacoId'];
 /** The languages that Monaco's TypeScript service checks. */
-export type ServedId = Exclude<MonacoId, 'python'>;
+export type ServedId = Extract<MonacoId, 'typescript' | 'javascript'>;
 
 const typescriptWorker = (name: string) => createWorker('typescript.worker.js', name);
 const editorWorker = () => createWorker('editor.worker.js', 'editor');

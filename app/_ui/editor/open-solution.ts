@@ -28,7 +28,7 @@ export function openSolution(task: SolutionTask): OpenSolution {
   const uri = monaco.Uri.parse(solutionPath(language));
   monaco.editor.getModel(uri)?.dispose();
   const model = monaco.editor.createModel(sources[language] ?? '', editedAs(language), uri);
-  model.updateOptions({ tabSize: support.tabSize, indentSize: 'tabSize', insertSpaces: true });
+  model.updateOptions({ ...support.indentation, indentSize: 'tabSize' });
   return {
     model,
     examine: () => checker.examine(model),

@@ -9,7 +9,7 @@ import { indentWithSpaces, pythonConfiguration, pythonTokens } from './python-sy
 export const supportFor: SupportFor = (monaco) => ({
   configuration: pythonConfiguration(monaco),
   tokens: pythonTokens,
-  tabSize: 4,
+  indentation: { tabSize: 4, insertSpaces: true },
   afterPaste: indentWithSpaces,
   startChecker(task) {
     let service: PythonService | undefined;

@@ -16,6 +16,6 @@ const call: monaco.languages.IMonarchLanguageRule = [
 export const typescriptSupport: SupportFor = () => ({
   configuration: conf,
   tokens: { ...language, tokenizer: { ...language.tokenizer, common: [call, ...language.tokenizer.common!] } },
-  tabSize: 2,
+  indentation: { tabSize: 2, insertSpaces: true },
   startChecker: checkTypeScript,
 });

@@ -14,6 +14,7 @@ export interface Token {
 const grammars: Record<LanguageRecord['grammar'], () => Promise<{ default: LanguageFn }>> = {
   typescript: () => import('highlight.js/lib/languages/typescript'),
   python: () => import('highlight.js/lib/languages/python'),
+  go: () => import('highlight.js/lib/languages/go'),
 };
 const lowlight = createLowlight();
 type Nodes = ReturnType<typeof lowlight.highlight>['children'];

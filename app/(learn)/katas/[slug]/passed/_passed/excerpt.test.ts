@@ -28,3 +28,7 @@ test('marks skip Python’s comments and imports, but not a private field of Jav
   ];
   expect(linesWith(lines, ['vote'])).toEqual([4, 5]);
 });
+
+test('marks skip Go’s list of imports', () => {
+  expect(linesWith(['import (', '\t"sync"', ')', '\tmu sync.Mutex'], ['sync'])).toEqual([4]);
+});

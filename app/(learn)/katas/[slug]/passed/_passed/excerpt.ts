@@ -10,8 +10,8 @@ const lead = 2;
 
 export const linesOf = (source: string): string[] => source.trimEnd().split(/\r\n|\r|\n/);
 
-/** In any of our languages. */
-const commentOrImport = /^(\/[/*]|\*|#(\s|$)|"""|import\b|from\s+[\w.]+\s+import\b)/;
+/** In any of our languages. A path alone on its line is in Go's list of imports. */
+const commentOrImport = /^(\/[/*]|\*|#(\s|$)|"""|import\b|from\s+[\w.]+\s+import\b|"[\w/]+"$)/;
 
 /** The lines that contain one of `words`, except comments and imports. */
 export const linesWith = (lines: readonly string[], words: readonly string[]): number[] =>
