@@ -2,14 +2,14 @@
  * `npm run bench`: measures the judge on this machine, and prints each figure beside its target.
  *
  *     npm run --silent bench -- [--json] [--thorough] [--each] [--shortest] [--against COMMIT] [--kata SLUG]
- *                               [--only languages|python|variants]
+ *                               [--only languages|python|go|variants]
  *
  * - `--against` measures only what a verdict costs: here, at that commit, and in a fresh `node` process. It takes about
  *   a quarter of an hour.
  * - `--each` adds a row for each counterexample of each mutant: its length, and twice the shortest known.
- * - `--only languages` measures only what Python costs beside JavaScript, in about a minute per kata. `--only python`
- *   adds Python's mutants, and with `--shortest` searches only those. `--only variants` measures only what a variant
- *   costs beside its kata, in about a minute each.
+ * - `--only languages` measures only what Python and Go cost beside JavaScript, in a few minutes per kata.
+ *   `--only python` or `--only go` measures one of them and its mutants, and with `--shortest` searches only those.
+ *   `--only variants` measures only what a variant costs beside its kata, in about a minute each.
  * - `--shortest` measures nothing. It searches for shorter counterexamples for about twenty minutes, and keeps them in
  *   each kata's mutants folder.
  * - `--thorough` judges every correct solution over a million schedules, 200,000 with each of five seeds, which takes
@@ -19,11 +19,13 @@
  */
 import { parseArgs } from 'node:util';
 import { suiteFiles } from '../content/kata-files/suite-files.ts';
+import { isGuest } from '../content/testing/solutions.ts';
+import { languages } from '../contract/languages.ts';
 import { measureAgainst } from './bench/against.ts';
 import { checkOut } from './bench/check-out.ts';
 import { type Figure, table } from './bench/figures.ts';
 import { type MeasuredKata, measuredKatas } from './bench/katas.ts';
-import { measureLanguages } from './bench/languages.ts';
+import { measureLanguage } from './bench/languages.ts';
 import * as measure from './bench/measure.ts';
 import * as speed from './bench/speed.ts';
 import { measureVariant } from './bench/variants.ts';
@@ -40,18 +42,23 @@ const say = (line: string) => void process.stderr.write(`${line}\n`);
 const print = (figures: readonly Figure[]) =>
   console.log(values.json ? JSON.stringify(figures, null, 2) : table(figures));
 
-const katas = (await measuredKatas()).filter(({ slug }) => values.kata === undefined || slug === values.kata);
+const guests = languages.filter(isGuest);
+const parts = ['languages', ...guests, 'variants'];
+if (values.only !== undefined && !parts.includes(values.only)) {
+  say(`There is no part "${values.only}". Use --only with one of these: ${parts.join(', ')}.`);
+  process.exit(2);
+}
+const onlyGuest = guests.find((language) => language === values.only);
+const measuresGuests = values.only !== 'variants' && values.against === undefined;
+const measured = onlyGuest ? [onlyGuest] : measuresGuests ? guests : [];
+const katas = (await measuredKatas(measured)).filter(({ slug }) => values.kata === undefined || slug === values.kata);
 if (katas.length === 0) {
   say(`No open kata is named "${values.kata}".`);
   process.exit(2);
 }
-if (![undefined, 'languages', 'python', 'variants'].includes(values.only)) {
-  say(`There is no part "${values.only}". Use --only languages, python or variants.`);
-  process.exit(2);
-}
 const judge = createJudge({ katas: suiteFiles(), children, log: say });
 if (values.shortest) {
-  await searchShortest(judge, katas, values.only === 'python' || values.only === 'languages', say);
+  await searchShortest(judge, katas, onlyGuest !== undefined || values.only === 'languages', say);
   await judge.close();
   process.exit(0);
 }
@@ -66,9 +73,9 @@ if (values.against !== undefined) {
 }
 
 const figures: Figure[] = [];
-const take = async (what: string, measured: Promise<Figure[]>) => {
+const take = async (what: string, taken: Promise<Figure[]>) => {
   const startedAt = performance.now();
-  figures.push(...(await measured));
+  figures.push(...(await taken));
   say(`${what}: ${Math.round(performance.now() - startedAt)} ms`);
 };
 const ofKata = async (kata: MeasuredKata) => {
@@ -78,8 +85,8 @@ const ofKata = async (kata: MeasuredKata) => {
   await take(`${kata.slug}, mutants`, measure.measureMutants(judge, kata, values.each === true));
   if (kata.slug === 'logical-clocks') await take('throughput', measure.measureThroughput(judge, kata, children));
 };
-if (values.only !== 'variants')
-  for (const kata of katas) await take(`${kata.slug}, languages`, measureLanguages(kata, say));
+for (const kata of katas)
+  for (const guest of kata.guests) await take(`${kata.slug} in ${guest.language}`, measureLanguage(kata, guest, say));
 if (values.only === undefined || values.only === 'variants')
   for (const kata of katas) await take(`${kata.slug}, as a variant`, measureVariant(kata, say));
 if (values.only === undefined) {
@@ -87,8 +94,10 @@ if (values.only === undefined) {
   for (const kata of katas) await ofKata(kata);
   await take('memory', measure.measureMemory());
 }
-if (values.only === undefined || values.only === 'python')
-  for (const kata of katas) await take(`${kata.slug}, Python mutants`, measure.measurePythonMutants(judge, kata));
+if (values.only === undefined || onlyGuest)
+  for (const kata of katas)
+    for (const guest of kata.guests)
+      await take(`${kata.slug}, mutants in ${guest.language}`, measure.measureGuestMutants(judge, kata, guest));
 await judge.close();
 
 print(figures);

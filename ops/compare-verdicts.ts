@@ -27,13 +27,12 @@ await runCommand(async () => {
   const judges = { before: earlier.createJudge(options), now: createJudge({ ...options, katas: suiteFiles() }) };
   if (!earlier.judgesPython) console.log(`Skipping Python, which ${earlier.commit} cannot judge.`);
   let differing = 0;
-  for (const kata of await measuredKatas()) {
+  for (const kata of await measuredKatas(earlier.judgesPython ? ['python'] : [])) {
     if (!earlier.judges(kata.slug)) {
       console.log(`Skipping ${kata.slug}, which ${earlier.commit} cannot judge.`);
       continue;
     }
-    const python = [...kata.python.solutions, ...kata.python.mutants];
-    const programs = [...kata.solutions, ...kata.mutants, ...(earlier.judgesPython ? python : [])];
+    const programs = [kata, ...kata.guests].flatMap(({ solutions, mutants }) => [...solutions, ...mutants]);
     const { same, reworded, different } = await compareKata(judges, kata, programs, seed, console.log);
     console.log(`${kata.slug}: ${same} the same, ${reworded} reworded, ${different} different`);
     differing += different;

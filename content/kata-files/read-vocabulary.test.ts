@@ -1,7 +1,9 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import type { Language } from '../../contract/languages.ts';
 import { judgedKatas } from '../catalogue.ts';
 import { promptFaults } from '../testing/prompt-faults.ts';
+import { guestsOf } from '../testing/solutions.ts';
 import { readKataTexts, textsIn } from './read-kata.ts';
 import { readRules, ruleIn } from './read-rules.ts';
 import { readTable } from './read-vocabulary.ts';
@@ -9,44 +11,48 @@ import { readTable } from './read-vocabulary.ts';
 /** Names in camelCase, error codes, and JavaScript's own words. */
 const javaScript =
   /\b(?:[a-z]+[A-Z]\w*|[A-Z]+_[A-Z]+|null|undefined|arrays?|promises|Math|Node\.js|Prettier|exports?|constructor|resolve[sd] to)\b|(?<!-)\breject(?:s|ing)?\b|`(?:true|false|from|to)`/g;
+/** The words of those that another language has too. */
+const shared: Partial<Record<Language, string[]>> = { go: ['`true`', '`false`', '`from`', '`to`'] };
 
-describe.each(judgedKatas.filter(({ languages }) => languages.includes('python')))(
-  '$slug in Python',
-  async ({ slug }) => {
+describe.each(judgedKatas.flatMap((kata) => guestsOf(kata).map((language) => ({ slug: kata.slug, language }))))(
+  '$slug in $language',
+  async ({ slug, language }) => {
     const folder = join(import.meta.dirname, '../katas', slug);
     const texts = await readKataTexts(slug);
-    const python = textsIn('python', slug, texts);
+    const worded = textsIn(language, slug, texts);
     const rules = (await readRules())[slug]!;
+    const javaScriptIn = (text: string) =>
+      (text.match(javaScript) ?? []).filter((word) => !shared[language]?.includes(word));
 
     test('the prompt and the hints use no word of JavaScript’s', () => {
-      expect([python.prompt, ...python.hints].join('\n').match(javaScript)).toBeNull();
+      expect(javaScriptIn([worded.prompt, ...worded.hints].join('\n'))).toEqual([]);
     });
 
     test('the rules use no word of JavaScript’s', () => {
       const words = rules
-        .map((rule) => ruleIn('python', slug, rule))
+        .map((rule) => ruleIn(language, slug, rule))
         .flatMap(({ title, explanation, source }) => [title, explanation, source])
         .join('\n');
-      expect(words.match(javaScript)).toBeNull();
+      expect(javaScriptIn(words)).toEqual([]);
     });
 
     test('the prompt keeps its markers and its budget of words', () => {
       expect(
         promptFaults(
-          { ...texts, ...python },
+          { ...texts, ...worded },
           rules.map(({ id }) => id),
         ),
       ).toEqual([]);
     });
 
     test('the contract has every name in the table', () => {
-      const declared = texts.contracts.python!.match(/\w+/g);
-      for (const name of Object.values(readTable(folder, 'python').names))
-        expect(declared).toContain(name.replaceAll('`', ''));
+      const declared = texts.contracts[language]!.match(/\w+/g);
+      for (const name of Object.values(readTable(folder, language).names))
+        expect(declared).toEqual(expect.arrayContaining(name.match(/\w+/g)!));
     });
 
     test('the prompt or a hint has every phrase that the table rewords', () => {
-      for (const phrase of Object.keys(readTable(folder, 'python').texts))
+      for (const phrase of Object.keys(readTable(folder, language).texts))
         expect([texts.prompt, ...texts.hints].join('\n')).toContain(phrase);
     });
 

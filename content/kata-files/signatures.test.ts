@@ -5,20 +5,22 @@ import { fileNameIn, type Language } from '../../contract/languages.ts';
 import { judgedKatas as katas } from '../catalogue.ts';
 import { readKataTexts } from './read-kata.ts';
 import { readTable } from './read-vocabulary.ts';
+import { type EngineKind, engineOf, isGuest } from '../testing/solutions.ts';
 import { typeProblems } from '../testing/type-problems.ts';
 
-const namesIn = (source: string): string[] =>
-  [...source.matchAll(/^export (?:declare )?(?:async )?(?:class|function|const) (\w+)/gm)]
-    .map(([, name]) => name!)
-    .sort();
-const namesInPython = (source: string): string[] =>
-  [...source.matchAll(/^(?:(?:class|def|async def) (\w+)|(\w+)(?::.*)? =)/gm)].map(([, a, b]) => a ?? b!).sort();
-const isPython = (language: Language): boolean => language === 'python';
+/** Each match's first group that is set is an exported name. */
+const exportIn: Record<EngineKind, RegExp> = {
+  javascript: /^export (?:declare )?(?:async )?(?:class|function|const) (\w+)/gm,
+  python: /^(?:(?:class|def|async def) (\w+)|(\w+)(?::.*)? =)/gm,
+  go: /^(?:func|const|var) ([A-Z]\w*)/gm,
+};
+const namesIn = (language: Language, source = ''): string[] =>
+  [...source.matchAll(exportIn[engineOf(language)])].map(([, a, b]) => a ?? b!).sort();
 
 test.each(katas)('$slug: type-checks against the contract, as the editor would', async ({ slug, languages }) => {
   const { contracts, signatures } = await readKataTexts(slug);
   const files = languages
-    .filter((language) => !isPython(language))
+    .filter((language) => !isGuest(language))
     .map((language) => [fileNameIn(language, 'memory'), signatures[language] ?? ''] as const);
   expect(typeProblems(slug, contracts.typescript!, files)).toEqual([]);
 });
@@ -28,19 +30,21 @@ test.each(katas)(
   async ({ slug, languages, fromMemory }) => {
     const { contracts, signatures } = await readKataTexts(slug);
     const part = fromMemory && (await import(`../katas/${slug}/suite/parts/${fromMemory.part}.ts`));
-    const asked = part ? Object.keys(part.default.exports).sort() : namesIn(contracts.typescript!);
+    const asked = part ? Object.keys(part.default.exports).sort() : namesIn('typescript', contracts.typescript);
     for (const language of languages) {
       const { names } = readTable(join(import.meta.dirname, '../katas', slug), language);
-      const defined = (isPython(language) ? namesInPython : namesIn)(signatures[language] ?? '');
-      expect(defined).toEqual(asked.map((name) => names[name] ?? name));
+      const defined = namesIn(language, signatures[language]);
+      // A function of Go's stands for a class, under another name. The content contract has the judge check which.
+      if (language === 'go') expect(defined).toHaveLength(asked.length);
+      else expect(defined).toEqual(asked.map((name) => names[name] ?? name));
     }
   },
 );
 
 test.each(katas)('$slug: explains nothing', async ({ slug, languages }) => {
   const { signatures } = await readKataTexts(slug);
-  expect(signatures.python ?? '').not.toMatch(/#|"""/);
-  for (const language of languages.filter((one) => !isPython(one))) {
+  for (const language of languages.filter(isGuest)) expect(signatures[language]).not.toMatch(/#|"""|\/[/*]/);
+  for (const language of languages.filter((one) => !isGuest(one))) {
     const comments = [...signatures[language]!.matchAll(/\/\*\*?([\s\S]*?)\*\/|\/\/(.*)/g)].map(
       ([, block, line]) => block ?? line!,
     );

@@ -1,6 +1,6 @@
 /**
- * Finds JavaScript's words in what a Python learner would read. JavaScript's verdicts serve too, reworded as if they
- * were Python's: their mutants reach far more sentences, and are judged anyway.
+ * Finds JavaScript's words in what another language's learner would read. JavaScript's verdicts serve too, reworded as
+ * if they were that language's: their mutants reach far more sentences, and are judged anyway.
  */
 import type { Cited } from '../../app/_ui/story/scene.ts';
 import { stateReaderOf } from '../../app/_ui/story/state.ts';

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type EngineChoice, type Language, languageOfFile, languageRecords } from '../../contract/languages.ts';
+import type { Kata } from '../kata.ts';
 
 export interface Program {
   file: string;
@@ -13,6 +14,11 @@ export interface Program {
 export type EngineKind = EngineChoice['kind'];
 
 export const engineOf = (language: Language): EngineKind => languageRecords[language].engine.kind;
+
+/** Whether the language speaks the guest protocol. It then has names of its own, and its verdicts cost seconds. */
+export const isGuest = (language: Language): boolean => engineOf(language) !== 'javascript';
+
+export const guestsOf = ({ languages }: Pick<Kata, 'languages'>): Language[] => languages.filter(isGuest);
 
 /** The solutions that one engine runs, sorted by file. */
 export function solutionsOf(slug: string, engine: EngineKind = 'javascript'): Program[] {

@@ -3,8 +3,9 @@ import { fileURLToPath } from 'node:url';
 import { join } from 'node:path';
 import { judgedKatas } from '../../content/catalogue.ts';
 import { type Mutant, mutantsOf } from '../../content/testing/mutants.ts';
-import { type Program, solutionsOf } from '../../content/testing/solutions.ts';
+import { engineOf, guestsOf, type Program, solutionsOf } from '../../content/testing/solutions.ts';
 import type { Suite } from '../../contract/judge-session.ts';
+import type { Language } from '../../contract/languages.ts';
 
 export type { Program };
 
@@ -15,17 +16,32 @@ export interface MeasuredKata {
   /** In JavaScript or TypeScript, like `mutants`, so they also run outside the sandbox. */
   solutions: Program[];
   mutants: Mutant[];
-  python: { solutions: Program[]; mutants: Mutant[] };
+  guests: Guest[];
+}
+
+/** A kata's programs in a language that runs only in the sandbox. */
+export interface Guest {
+  language: Language;
+  solutions: Program[];
+  mutants: Mutant[];
 }
 
 const folder = fileURLToPath(new URL('../../content/katas', import.meta.url));
 
-export async function measuredKatas(): Promise<MeasuredKata[]> {
+/** `languages` are the guests to include. */
+export async function measuredKatas(languages: readonly Language[] = []): Promise<MeasuredKata[]> {
   return Promise.all(
-    judgedKatas.map(async ({ slug, schedules }) => {
+    judgedKatas.map(async (kata) => {
+      const { slug, schedules } = kata;
       const { default: suite } = (await import(join(folder, slug, 'suite/index.ts'))) as { default: Suite };
-      const python = { solutions: solutionsOf(slug, 'python'), mutants: await mutantsOf(slug, 'python') };
-      return { slug, schedules, suite, solutions: solutionsOf(slug), mutants: await mutantsOf(slug), python };
+      const wanted = guestsOf(kata).filter((language) => languages.includes(language));
+      const guests = await Promise.all(wanted.map((language) => guestOf(slug, language)));
+      return { slug, schedules, suite, solutions: solutionsOf(slug), mutants: await mutantsOf(slug), guests };
     }),
   );
+}
+
+async function guestOf(slug: string, language: Language): Promise<Guest> {
+  const engine = engineOf(language);
+  return { language, solutions: solutionsOf(slug, engine), mutants: await mutantsOf(slug, engine) };
 }

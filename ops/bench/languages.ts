@@ -3,19 +3,23 @@
  * that a busy machine slows both alike.
  */
 import { suiteFiles } from '../../content/kata-files/suite-files.ts';
-import type { Program } from '../../content/testing/solutions.ts';
+import { engineOf, type Program } from '../../content/testing/solutions.ts';
 import { findTwins } from '../../content/testing/twins.ts';
 import { createJudge, type Judge } from '../../grader/judge.ts';
 import { atMost, type Figure, figuresOf, median } from './figures.ts';
 import { grade } from './grade.ts';
-import type { MeasuredKata } from './katas.ts';
+import type { Guest, MeasuredKata } from './katas.ts';
 import { withProcessorTime } from './processor-time.ts';
 
 const seeds = [1, 2, 3, 4, 5];
 
 /** Empty if the kata has no Python. No other judge may be working: the figures cover every sandbox process. */
-export async function measureLanguages(kata: MeasuredKata, log: (line: string) => void): Promise<Figure[]> {
-  const twins = await findTwins(kata.slug);
+export async function measureLanguage(
+  kata: MeasuredKata,
+  guest: Guest,
+  log: (line: string) => void,
+): Promise<Figure[]> {
+  const twins = await findTwins(kata.slug, engineOf(guest.language));
   if (!twins) return [];
   const katas = suiteFiles().filter(({ slug }) => slug === kata.slug);
   const options = { katas, children: 1, log, submissionsPerIsolate: 0 };
@@ -28,13 +32,13 @@ export async function measureLanguages(kata: MeasuredKata, log: (line: string) =
   try {
     for (const judge of [bare, whole]) await judge.warm();
     // A process compiles the interpreter for its first Python verdict, and optimises it afterwards.
-    const cold = await timed(bare, twins.python, 0);
-    await timed(whole, twins.python, 0);
+    const cold = await timed(bare, twins.twin, 0);
+    await timed(whole, twins.twin, 0);
     const rounds = [];
     for (const seed of seeds) {
-      const javascript = await timed(bare, twins.javascript, seed);
-      const python = await timed(bare, twins.python, seed);
-      rounds.push({ javascript, python, replayed: await timed(whole, twins.python, seed) });
+      const javascript = await timed(bare, twins.original, seed);
+      const python = await timed(bare, twins.twin, seed);
+      rounds.push({ javascript, python, replayed: await timed(whole, twins.twin, seed) });
     }
     const differing = rounds.filter(({ javascript, python }) => javascript.traceHash !== python.traceHash).length;
     const ratio = median(rounds.map(({ javascript, python }) => python.cpuMs / javascript.cpuMs));

@@ -2,12 +2,13 @@
  * The measurements. Each takes what it needs and returns figures; ratios are of one run, as machines are shared and
  * noisy.
  */
+import { languageRecords } from '../../contract/languages.ts';
 import { violationsOf } from '../../contract/verdict.ts';
 import type { Judge } from '../../grader/judge.ts';
 import { type Figure, median, worst, atLeast, atMost, figuresOf, type Row } from './figures.ts';
 import { firstViolation } from './first-violation.ts';
 import { grade, gradeInFreshProcess } from './grade.ts';
-import type { MeasuredKata, Program } from './katas.ts';
+import type { Guest, MeasuredKata, Program } from './katas.ts';
 import { sandboxChildren } from './processor-time.ts';
 import { lengthOf, readShortestKnown, timesTheShortest } from './shortest-known.ts';
 
@@ -75,10 +76,10 @@ export async function measureMutants(judge: Judge, kata: MeasuredKata, each: boo
   ]);
 }
 
-/** Whether each Python mutant is killed by its named rule. One seed each, because a verdict costs seconds. */
-export async function measurePythonMutants(judge: Judge, kata: MeasuredKata): Promise<Figure[]> {
-  const { mutants } = kata.python;
-  if (mutants.length === 0) return [];
+/** Whether each of a guest's mutants is killed by its named rule. One seed each, because a verdict costs seconds. */
+export async function measureGuestMutants(judge: Judge, kata: MeasuredKata, guest: Guest): Promise<Figure[]> {
+  const { mutants } = guest;
+  const { name } = languageRecords[guest.language];
   const verdictMs: number[] = [];
   let killed = 0;
   for (const mutant of mutants) {
@@ -87,9 +88,9 @@ export async function measurePythonMutants(judge: Judge, kata: MeasuredKata): Pr
     if (violationsOf(verdict).some(({ invariant }) => invariant === mutant.invariant)) killed++;
   }
   return figuresOf(kata.slug, [
-    ['Python mutants killed by the expected rule, one seed', killed, `of ${mutants.length}`, atLeast(mutants.length)],
-    ['failing Python verdict, shrunk and explained, median', median(verdictMs), 'ms'],
-    ['failing Python verdict, shrunk and explained, worst', worst(verdictMs), 'ms'],
+    [`${name} mutants killed by the expected rule, one seed`, killed, `of ${mutants.length}`, atLeast(mutants.length)],
+    [`failing ${name} verdict, shrunk and explained, median`, median(verdictMs), 'ms'],
+    [`failing ${name} verdict, shrunk and explained, worst`, worst(verdictMs), 'ms'],
   ]);
 }
 

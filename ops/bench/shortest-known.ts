@@ -8,6 +8,9 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { judgedKatas } from '../../content/catalogue.ts';
+import { type Mutant, mutantsOf } from '../../content/testing/mutants.ts';
+import { engineOf, isGuest } from '../../content/testing/solutions.ts';
+import { languages } from '../../contract/languages.ts';
 import { inProcessGuest } from '../../grader/kit/testing/in-process-guest.ts';
 import type { Judge } from '../../grader/judge.ts';
 import { type Violation, violationsOf } from '../../contract/verdict.ts';
@@ -40,12 +43,13 @@ export const timesTheShortest = (known: ShortestKnown, kata: string, mutant: str
 
 /**
  * Judges each mutant with several seeds and many times the usual effort, and records any new shortest counterexamples.
- * Python runs only in the sandbox, so its mutants get the usual effort. `onlyPython` leaves the others as they are.
+ * Guests run only in the sandbox, so their mutants get the usual effort. It keeps the records of the guests that `katas`
+ * leave out, and with `onlyGuests` also JavaScript's.
  */
 export async function searchShortest(
   judge: Judge,
   katas: readonly MeasuredKata[],
-  onlyPython: boolean,
+  onlyGuests: boolean,
   say: (line: string) => void,
 ): Promise<void> {
   const known = readShortestKnown();
@@ -53,12 +57,12 @@ export async function searchShortest(
     const before = known[kata.slug] ?? {};
     // Mutants that are gone are forgotten.
     const after: ShortestKnown[string] = {};
-    for (const mutant of [...kata.mutants, ...kata.python.mutants]) {
+    const wanted = [...(onlyGuests ? [] : kata.mutants), ...kata.guests.flatMap(({ mutants }) => mutants)];
+    for (const mutant of await everyMutantOf(kata)) {
       const lengths = (after[mutant.file] = { ...before[mutant.file] });
-      const inPython = mutant.language === 'python';
-      if (onlyPython && !inPython) continue;
+      if (!wanted.includes(mutant)) continue;
       for (const seed of seeds) {
-        const found = inPython
+        const found = isGuest(mutant.language)
           ? violationsOf(await grade(judge, kata, mutant, { seed }))
           : await searched(kata, mutant, seed);
         for (const violation of found)
@@ -68,6 +72,12 @@ export async function searchShortest(
     }
     writeFileSync(fileOf(kata.slug), `${JSON.stringify(after, null, 2)}\n`);
   }
+}
+
+/** In the file's order: by engine, then by name. */
+async function everyMutantOf({ slug }: MeasuredKata): Promise<Mutant[]> {
+  const engines = [...new Set(languages.map(engineOf))];
+  return (await Promise.all(engines.map((engine) => mutantsOf(slug, engine)))).flat();
 }
 
 const seeds = [1, 2, 3];

@@ -1,0 +1,157 @@
+/** What the content contract expects the real judge to say about a kata's starters, solutions and mutants. */
+import { afterAll, expect } from 'vitest';
+import type { Language } from '../../contract/languages.ts';
+import { isUnfinished } from '../../contract/stages.ts';
+import { byDepth, isFull } from '../../contract/testing/depth.ts';
+import type { Trace } from '../../contract/trace.ts';
+import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../contract/verdict.ts';
+import { createJudge } from '../../grader/judge.ts';
+import { complaints, judge } from '../../grader/sandbox/testing/shared-judge.ts';
+import { readShortestKnown, timesTheShortest } from '../../ops/bench/shortest-known.ts';
+import { readKataTexts } from '../kata-files/read-kata.ts';
+import { suiteFiles } from '../kata-files/suite-files.ts';
+import type { Kata } from '../kata.ts';
+import { javaScriptIn } from './javascript-words.ts';
+import { killsEarly } from './kills-early.ts';
+import { troubleSeeing, troubleSeeingSample } from './legible.ts';
+import { wrongMarks } from './marks.ts';
+import type { Mutant } from './mutants.ts';
+import { guestsOf, isGuest, type Program } from './solutions.ts';
+
+export const timeout = { timeout: 300_000 };
+const otherSeed = 7301;
+
+export type ExpectTypical = (sample: Trace) => void;
+
+export interface Expectations {
+  /** The starter is admitted, and gets exactly as far as the first language's. */
+  starterFails(language: Language): Promise<void>;
+  /** If `original` is given, it must get the same trace hashes. */
+  passes(solution: Program, original?: Program): Promise<void>;
+  /** If `compared`, another process must return the same bytes at full depth. */
+  isKilledLegibly(mutant: Mutant, compared: boolean): Promise<void>;
+  /** Only for JavaScript's mutants. Mostly spares the shrinking. */
+  isKilled(mutant: Mutant): Promise<void>;
+}
+
+const outcomeOf = (verdict: Verdict): string =>
+  verdict.kind === 'failed'
+    ? `failed: ${verdict.violations.map(({ invariant, message }) => `${invariant}: ${message}`).join(' | ')}`
+    : verdict.kind === 'crashed'
+      ? `crashed: ${verdict.error}`
+      : verdict.kind === 'rejected'
+        ? JSON.stringify(verdict)
+        : verdict.kind;
+
+/** Covers only required rules. */
+const idsOf = (verdict: Verdict, outcome: RuleResult['outcome']): string[] =>
+  (rulesOf(verdict) ?? []).filter((rule) => !rule.bonus && rule.outcome === outcome).map(({ id }) => id);
+
+/** How far a program got, which must not depend on its language. */
+const progressOf = (verdict: Verdict) => ({
+  kind: verdict.kind,
+  stages: 'stages' in verdict ? verdict.stages?.map(({ id, outcome }) => [id, outcome]) : undefined,
+  broken: idsOf(verdict, 'broken'),
+});
+
+const expectTrueMarks = (verdict: Verdict): void =>
+  expect(violationsOf(verdict).flatMap((violation) => wrongMarks(verdict.kata, violation))).toEqual([]);
+
+const bytesOf = (verdict: Verdict) => JSON.stringify({ ...verdict, elapsedMs: 0 });
+
+/** Call it where the tests are declared: it adds a hook that closes its second judge. */
+export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expectations {
+  const { slug } = kata;
+  const judged = suiteFiles().find((one) => one.slug === slug)!;
+  /** Has its own sandbox process, with a different history of jobs. That history must not affect a verdict. */
+  const elsewhere = createJudge({ katas: [judged], children: 1, log: (line) => void complaints.push(line) });
+  afterAll(async () => {
+    await elsewhere.close();
+    expect(complaints.splice(0)).toEqual([]);
+  });
+  const known = readShortestKnown();
+  const advice = `For a new mutant, run: npm run bench -- --shortest --kata ${slug}`;
+
+  /** Two fifths of the schedules include all the directed ones, which come first. */
+  const schedulesIn = (language: Language): number =>
+    isGuest(language) && !isFull ? Math.ceil((2 * kata.schedules) / 5) : kata.schedules;
+
+  /** Judges with the submission's default seed and, at full depth, with `seeds`. */
+  async function judgeWith({ language, source }: Program, seeds: readonly number[], compared: boolean) {
+    const request = { kata: slug, language, source, schedules: schedulesIn(language) };
+    const verdicts = [await judge.grade(request)];
+    if (isFull && compared) expect(bytesOf(await elsewhere.grade(request))).toBe(bytesOf(verdicts[0]!));
+    for (const seed of byDepth([], seeds)) verdicts.push(await judge.grade({ ...request, seed }));
+    for (const verdict of verdicts) expectTrueMarks(verdict);
+    for (const reader of isGuest(language) ? [language] : guestsOf(kata)) {
+      const found = verdicts.flatMap((verdict) => javaScriptIn(verdict, judged.wordings?.[reader]));
+      expect(found, `JavaScript’s words, which words/${reader}.json must replace`).toEqual([]);
+    }
+    return verdicts;
+  }
+
+  const judgeStarter = async (language: Language): Promise<Verdict> =>
+    judge.grade({ kata: slug, language, source: (await readKataTexts(slug)).starters[language] ?? '', seed: 1 });
+  let firstStarter: Promise<Verdict> | undefined;
+
+  async function starterFails(language: Language): Promise<void> {
+    const first = await (firstStarter ??= judgeStarter(kata.languages[0]!));
+    const verdict = language === kata.languages[0] ? first : await judgeStarter(language);
+    expect(progressOf(verdict), outcomeOf(verdict)).toEqual(progressOf(first));
+    expect(['failed', 'crashed']).toContain(verdict.kind);
+    expectTrueMarks(verdict);
+    // A starter has started no stage, and so is no error.
+    if ('stages' in verdict) {
+      expect(isUnfinished(verdict), outcomeOf(verdict)).toBe(true);
+      expect(verdict.stages?.filter(({ outcome }) => outcome !== 'not-started')).toEqual([]);
+    }
+    // Code that does nothing breaks few rules, and must not get the credit for the others.
+    expect(idsOf(verdict, 'held').length).toBeLessThan(verdict.invariants / 2);
+  }
+
+  async function passes(solution: Program, original?: Program): Promise<void> {
+    const verdicts = await judgeWith(solution, [2, otherSeed], true);
+    for (const verdict of verdicts) {
+      expect(outcomeOf(verdict)).toBe('passed');
+      // Otherwise the suite has a rule that no schedule puts to the test.
+      expect(idsOf(verdict, 'not-reached')).toEqual([]);
+      expect(idsOf(verdict, 'held')).toHaveLength(verdict.invariants);
+      if (verdict.kind !== 'passed') continue;
+      expect(troubleSeeingSample(verdict.kata, verdict.sample)).toEqual([]);
+      expectTypical?.(verdict.sample);
+    }
+    if (!original) return;
+    const { language, source, file } = original;
+    for (const { seed, traceHash } of verdicts) {
+      const same = await judge.grade({ kata: slug, language, source, seed, schedules: schedulesIn(solution.language) });
+      expect(traceHash, `the trace hash of ${file}`).toBe(same.traceHash);
+    }
+  }
+
+  async function isKilledLegibly(mutant: Mutant, compared: boolean): Promise<void> {
+    const { file, language, invariant: named } = mutant;
+    for (const verdict of await judgeWith(mutant, isGuest(language) ? [2, otherSeed] : [otherSeed], compared)) {
+      expect(outcomeOf(verdict)).toMatch(/^failed/);
+      const killing = verdict.kind === 'failed' && verdict.violations.find(({ invariant }) => invariant === named);
+      if (!killing) throw new Error(`not killed for ${named}: ${outcomeOf(verdict)}`);
+      expect(timesTheShortest(known, slug, file, killing), advice).toBeLessThanOrEqual(2);
+      expect(verdict.violations.flatMap((violation) => troubleSeeing(verdict.kata, violation))).toEqual([]);
+      const shown = verdict.violations.filter(({ bonus }) => !bonus).map(({ invariant }) => invariant);
+      expect(idsOf(verdict, 'broken')).toEqual(expect.arrayContaining(shown));
+    }
+  }
+
+  /** A static rule reads the source, so one schedule is enough. */
+  async function killsStatically({ language, source, invariant }: Mutant): Promise<boolean> {
+    if (!judged.staticFile) return false;
+    return idsOf(await judge.grade({ kata: slug, language, source, schedules: 1 }), 'broken').includes(invariant);
+  }
+
+  async function isKilled(mutant: Mutant): Promise<void> {
+    if ((await killsEarly(judged, mutant, otherSeed)) || (await killsStatically(mutant)))
+      expect(known[slug], advice).toHaveProperty([mutant.file]);
+    else await isKilledLegibly(mutant, false);
+  }
+
+  return { starterFails, passes, isKilledLegibly, isKilled };
+}

@@ -1,0 +1,67 @@
+/**
+ * The content contract's part for a language that speaks the guest protocol. Its verdicts cost seconds, so `npm test`
+ * judges only the twin and the first mutant.
+ */
+import { describe, expect, test } from 'vitest';
+import { type Language, languageRecords } from '../../contract/languages.ts';
+import { isFull } from '../../contract/testing/depth.ts';
+import { judge } from '../../grader/sandbox/testing/shared-judge.ts';
+import { readKataTexts } from '../kata-files/read-kata.ts';
+import { type Kata, pythonModuleOf } from '../kata.ts';
+import { type Expectations, timeout } from './expectations.ts';
+import { mutantsOf, sampleOf } from './mutants.ts';
+import { engineOf, solutionsOf } from './solutions.ts';
+import { findTwins } from './twins.ts';
+
+export async function testGuestOf(kata: Kata, language: Language, expected: Expectations): Promise<void> {
+  const { slug, fromMemory } = kata;
+  const { name, optional } = languageRecords[language];
+  const engine = engineOf(language);
+  const solutions = solutionsOf(slug, engine);
+  const mutants = await mutantsOf(slug, engine);
+  const twins = await findTwins(slug, engine);
+  const { contracts, signatures } = await readKataTexts(slug);
+
+  test(`has three solutions and ten mutants in ${name}, and the twin of a JavaScript solution`, () => {
+    expect(solutions.length).toBeGreaterThanOrEqual(3);
+    expect(mutants.length).toBeGreaterThanOrEqual(10);
+    expect(twins, 'Name the twin in solutions.json, with twinOf').toBeDefined();
+  });
+
+  describe(optional ? `in ${name} @${language}` : `in ${name}`, () => {
+    test('admits the starter and does not pass it', timeout, () => expected.starterFails(language));
+
+    test('admits the signatures of an attempt from memory', timeout, async () => {
+      const request = {
+        kata: slug,
+        language,
+        source: signatures[language]!,
+        ...(fromMemory && { part: fromMemory.part }),
+      };
+      const report = await judge.run(request);
+      expect(['ran', 'crashed'], JSON.stringify(report).slice(0, 500)).toContain(report.kind);
+    });
+
+    const isTwin = ({ file }: { file: string }) => file === twins?.twin.file;
+    test.each(solutions.filter((solution) => isFull || isTwin(solution)))(
+      'passes solutions/$file, and puts every rule to the test',
+      timeout,
+      (solution) => expected.passes(solution, isTwin(solution) ? twins?.original : undefined),
+    );
+
+    test.each(sampleOf(mutants))('kills $file for the invariant it names, and shows it legibly', timeout, (mutant) =>
+      expected.isKilledLegibly(mutant, true),
+    );
+
+    test('runs its visible scenario', timeout, async () => {
+      const source = twins!.twin.source + (engine === 'python' ? importOfAll(slug, contracts[language]!) : '');
+      expect(await judge.run({ kata: slug, language, source })).toMatchObject({ kind: 'ran', complaints: [] });
+    });
+  });
+}
+
+/** No compiler checks that Python's module has every name that its stub exports. */
+function importOfAll(slug: string, stub: string): string {
+  const exported = /^__all__ = \[(.*?)\]/ms.exec(stub)![1]!.match(/\w+/g)!;
+  return `\nfrom ${pythonModuleOf(slug)} import ${exported.join(', ')}\n`;
+}
