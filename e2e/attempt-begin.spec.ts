@@ -25,13 +25,17 @@ test('from memory, prompt and hints never reach the browser, and paste and drop 
 }) => {
   const workbench = new Workbench(signedIn);
   await signedIn.goto('/katas/logical-clocks');
-  await expect(workbench.start.getByRole('radio', { name: /^From memory.*only the Process class/ })).toBeVisible();
+  await expect(
+    workbench.start.getByRole('radio', { name: /^From memory.*only the first stage, Process/ }),
+  ).toBeVisible();
   await workbench.ask('from-memory');
-  await expect(signedIn.getByRole('dialog')).toContainText(/only the Process class.*you can’t paste or drop text/);
+  await expect(signedIn.getByRole('dialog')).toContainText(
+    /only the first stage, Process.*you can’t paste or drop text/,
+  );
   await takeScreenshots(signedIn, 'attempt-from-memory-dialog', expectAccessible);
   await signedIn.getByRole('dialog').getByRole('button', { name: 'Not now' }).click();
   await workbench.begin('from-memory');
-  await expect(workbench.prompt).toContainText(/only the Process class.*hidden until this attempt ends/);
+  await expect(workbench.prompt).toContainText(/only the first stage, Process.*hidden until this attempt ends/);
   const bytes = await (await context.request.get('/katas/logical-clocks')).text();
   expect(bytes).toContain('class Process');
   expect(promptSentences.length).toBeGreaterThan(20);

@@ -6,7 +6,7 @@ import type { PageAttempt } from './page-attempt.ts';
 
 export const modeNames: Record<Mode, string> = { practice: 'Practice', timed: 'Timed', 'from-memory': 'From memory' };
 
-/** "You write only the `Process` class." Empty if an attempt from memory asks for the whole kata. */
+/** "You write only the first stage, `Process`." Empty if an attempt from memory asks for the whole kata. */
 export const memoryTask = ({ fromMemory }: Pick<Kata, 'fromMemory'>): string =>
   fromMemory ? `You write ${fromMemory.asks}.` : '';
 

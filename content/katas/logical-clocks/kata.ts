@@ -11,7 +11,7 @@ export const kata: Kata = {
   status: 'open',
   source: 'Lamport 1978; Fidge 1988; Mattern 1988',
   schedules: 1000,
-  fromMemory: { part: 'process', asks: 'only the `Process` class' },
+  fromMemory: { part: 'process', asks: 'only the first stage, `Process`' },
   concepts: ['happens-before', 'vector-clocks'],
   explanation: {
     question: 'How can counters put events in causal order without a wall clock?',

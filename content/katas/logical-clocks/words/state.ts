@@ -1,6 +1,7 @@
 /** The viewer's state tables: each process's clocks, and the judge's if they differ. */
 import { absence, lanesOf, type LaneState, laneStatesOf } from '../../../words/lane-states.ts';
 import type { Scene } from '../../../words/scene.ts';
+import { spelt } from '../../../words/spelling.ts';
 import type { PartsReader, StateCell, StatePart } from '../../../words/state-view.ts';
 import { isCorrupted } from './corrupted.ts';
 import { lamportIn, vectorIn } from './stamps.ts';
@@ -12,7 +13,7 @@ export function clocksState(scene: Scene): PartsReader {
   const columns = lanesOf(scene.trace).map(scene.names.head);
   const corrupted = isCorrupted(scene);
   const [ownTitle, countedTitle] = corrupted
-    ? ['Stamps given to verify', 'Before the judge corrupted them']
+    ? [`Stamps given to ${spelt(scene.trace, 'verify')}`, 'Before the judge corrupted them']
     : ['Clocks', 'Expected by the judge'];
   return (index) => {
     const states = statesAfter(index);
