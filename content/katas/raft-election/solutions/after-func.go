@@ -1,4 +1,4 @@
-// A mutex and time.AfterFunc: the node has no goroutine of its own.
+// A mutex and time.AfterFunc. The twin of closures.ts: the same draws and messages, and so the same trace hash.
 package solution
 
 import (
@@ -108,11 +108,11 @@ func (n *Node) heartbeat() {
 }
 
 func (n *Node) awaitLeader() {
-	timeout := time.Duration(150+150*n.env.Random()) * time.Millisecond
+	timeout := time.Duration(150+int(151*n.env.Random())) * time.Millisecond
 	n.after(timeout, n.campaign)
 }
 
-// after replaces the node's one timer. The caller holds n.mu, and so will act.
+// after replaces the only timer. The caller holds n.mu, and act runs with it held.
 func (n *Node) after(d time.Duration, act func()) {
 	if n.timer != nil {
 		n.timer.Stop()
