@@ -7,14 +7,14 @@ import type { LineCount } from './line-count.ts';
 /** Counts the lines of a package-level function, from signature to closing brace, without blank lines and comments. */
 export function countGoLines(formatted: string, name: string): LineCount {
   const declarations = declarationsIn(tokensOf(formatted));
-  const seen = new Set<string>();
-  let found = declarations.get(name);
-  // `var name = other` counts as `other`, as in JavaScript and Python.
-  while (found?.alias !== undefined && !seen.has(found.alias) && declarations.has(found.alias)) {
-    seen.add(found.alias);
-    found = declarations.get(found.alias);
-  }
-  return found ? { kind: 'counted', lines: linesIn(found.tokens) } : { kind: 'absent' };
+  // `var name = other` counts as `other`, as in JavaScript and Python. A set visits what is added to it, once.
+  const names = new Set([name]);
+  const aliases = new Map(declarations.flatMap(({ name: from, alias }) => (alias ? [[from, alias]] : [])));
+  for (const one of names) names.add(aliases.get(one) ?? one);
+  const found = declarations.filter((one) => names.has(one.name)).map(({ tokens }) => tokens);
+  return found.length > 0
+    ? { kind: 'counted', lines: Math.max(...[...new Set(found)].map(linesIn)) }
+    : { kind: 'absent' };
 }
 
 interface Token {
@@ -34,7 +34,7 @@ const tokenPattern = new RegExp(
     /'(?:[^'\\\n]|\\[^\n])*'?/,
     /\d[\w.]*/,
     /[\p{L}\p{Nd}_]+/u,
-    /\+\+|--|\n|\S/,
+    /\+\+|--|==|\n|\S/,
   ]
     .map(({ source }) => source)
     .join('|'),
@@ -69,34 +69,37 @@ function split(tokens: readonly Token[], separator: string, depth: number): Toke
 }
 
 interface Declaration {
+  name: string;
   tokens: readonly Token[];
   /** The name that a variable is set to, if its value is only that. */
   alias?: string;
 }
 
-/** The package's functions, and its variables that are declared with a value. A method's name follows a bracket. */
-function declarationsIn(tokens: readonly Token[]): Map<string, Declaration> {
-  return new Map(
-    split(tokens, ';', 0).flatMap((declaration): [string, Declaration][] => {
-      const [keyword, next] = declaration;
-      if (keyword?.text === 'func' && next) return [[next.text, { tokens: declaration }]];
-      if (keyword?.text !== 'var') return [];
-      if (next?.text !== '(') return variablesIn(declaration.slice(1), 0);
-      return split(declaration.slice(2, -1), ';', 1).flatMap((variables) => variablesIn(variables, 1));
-    }),
+/** The package's functions and variables. A method gets the name "(", because its receiver comes first. */
+const declarationsIn = (tokens: readonly Token[]): Declaration[] =>
+  split(tokens, ';', 0).flatMap((declaration) => {
+    const [keyword, next] = declaration;
+    if (keyword?.text === 'func' && next)
+      return next.text === 'init' ? setBy(declaration) : [{ name: next.text, tokens: declaration }];
+    if (keyword?.text !== 'var') return [];
+    if (next?.text !== '(') return variablesIn(declaration.slice(1), 0);
+    return split(declaration.slice(2, -1), ';', 1).flatMap((variables) => variablesIn(variables, 1));
+  });
+
+/** An `init` function counts as each variable that it sets. */
+const setBy = (tokens: readonly Token[]): Declaration[] =>
+  tokens.flatMap(({ text }, at) =>
+    tokens[at + 1]?.text === '=' && tokens[at - 1]?.text !== '.' ? { name: text, tokens } : [],
   );
-}
 
 /** Reads `a, b T = x, y`. If a call produces the function, the whole call counts. */
-function variablesIn(tokens: readonly Token[], depth: number): [string, Declaration][] {
+function variablesIn(tokens: readonly Token[], depth: number): Declaration[] {
   const [left = [], right] = split(tokens, '=', depth);
   if (!right) return [];
-  const values = split(right, ',', depth);
-  return split(left, ',', depth).flatMap(([name], at): [string, Declaration][] => {
-    const [only, more] = (values[at] ?? []).filter(({ text }) => text !== '(' && text !== ')');
-    const isCall = values[at]?.[0] === only && values[at]?.length !== 1;
-    return name ? [[name.text, only && !more && !isCall ? { tokens, alias: only.text } : { tokens }]] : [];
-  });
+  const values = split(right, ',', depth).map((value) => value.map(({ text }) => text).join(' '));
+  return split(left, ',', depth).flatMap(([name], at) =>
+    name ? { name: name.text, tokens, alias: /^(?:\( )*(\S+)(?: \))*$/.exec(values[at] ?? '')?.[1] } : [],
+  );
 }
 
 /** A raw string counts with each of its lines that is not blank. */
