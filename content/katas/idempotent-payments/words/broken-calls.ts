@@ -3,7 +3,7 @@ import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
 import { duration } from '../../../words/moment.ts';
 import { inLine, member, numberIn, textIn } from '../../../words/reading.ts';
 import { spelt } from '../../../words/spelling.ts';
-import { answerInWords, isRequest } from './calls.ts';
+import { answerInWords, isRequest, nameInWords } from './calls.ts';
 import { chargeAsked, chargesInWords, letterOf, orderedBy, type PaymentMoment } from './moment.ts';
 import { figure, inMoney, sumInMoney } from './money.ts';
 import { living } from './records.ts';
@@ -114,16 +114,16 @@ function overwritten(moment: PaymentMoment): Breach | null {
 /** Names the argument that breaks the contract. */
 function malformed({ scene: { trace }, event }: PaymentMoment): Breach {
   const call = event.sent?.at(-1);
-  const name = inLine(call?.type ?? 'a call', 8);
+  const calls = `calls ${call ? nameInWords(trace, call) : 'a call'}`;
   const created = numberIn(member(call?.body, 'record'), 'createdAt');
-  const isCreate = name === 'create';
+  const isCreate = call?.type === 'create';
   if (isCreate && textIn(call?.body, 'cardToken') === null)
-    return breach(`no ${spelt(trace, 'cardToken')}`, `without a ${spelt(trace, 'cardToken')},`, `calls ${name}`);
-  if (!isCreate && !textIn(call?.body, 'key')) return breach('empty key', 'with an empty key,', `calls ${name}`);
+    return breach(`no ${spelt(trace, 'cardToken')}`, `without a ${spelt(trace, 'cardToken')},`, calls);
+  if (!isCreate && !textIn(call?.body, 'key')) return breach('empty key', 'with an empty key,', calls);
   return breach(
     'invalid call',
     created === null ? 'with wrong arguments,' : `with a wrong ${spelt(trace, 'createdAt')},`,
-    `calls ${name}`,
+    calls,
   );
 }
 

@@ -12,7 +12,13 @@ export function callRowsOf(trace: Trace): CallRow[] {
     const answer = sent?.[0];
     const from = lanes[message.from]!.split(' ').at(-1)!;
     return [
-      { event, at, from, call: askInWords(message), answer: answer ? resultInWords(trace, answer) : 'not received' },
+      {
+        event,
+        at,
+        from,
+        call: askInWords(trace, message),
+        answer: answer ? resultInWords(trace, answer) : 'not received',
+      },
     ];
   });
 }

@@ -46,23 +46,28 @@ export function answerInWords(status: unknown, body: unknown): string {
   return id === null ? inLine(status, 12) : `${inLine(status, 12)}, ${inLine(id, 10)}`;
 }
 
-/** A call as tables and message labels show it: "insert claim", "create 19.99 EUR". */
-export function askInWords(message: TraceMessage): string {
-  const { name, status, money } = callOf(message);
-  switch (name) {
-    case 'insert':
-      return status === 'in_progress' ? 'insert claim' : 'insert';
-    case 'update':
-      return status === 'in_progress' ? 'update claim' : status === 'completed' ? 'update: completed' : 'update';
-    case 'create':
-      return money ? `create ${inMoney(money)}` : 'create';
-    case 'get':
-    case 'delete':
-      return name;
-    case 'other':
-      return inLine(message.type ?? 'a call', 24);
-  }
+/** Go's store has two methods for an update, and its `Get` returns no null. `special` is the spelling's key for that. */
+const speltApart = (trace: Trace, special: string, word: string): string =>
+  spelt(trace, trace.spelling && Object.hasOwn(trace.spelling, special) ? special : word);
+
+/** A call's name as the submission's language spells it: "create", "Charge". */
+export function nameInWords(trace: Trace, { type = 'a call', body }: TraceMessage): string {
+  if (type !== 'update') return names.has(type) ? spelt(trace, type) : inLine(type, 24);
+  return speltApart(trace, member(body, 'options') === undefined ? 'plain update' : 'conditional update', type);
 }
+
+/** A call as tables and message labels show it: "insert claim", "create 19.99 EUR". */
+export function askInWords(trace: Trace, message: TraceMessage, verb = nameInWords(trace, message)): string {
+  const { name, status, money } = callOf(message);
+  if (money) return `${verb} ${inMoney(money)}`;
+  if (name !== 'insert' && name !== 'update') return verb;
+  if (status === 'in_progress') return `${verb} claim`;
+  return name === 'update' && status === 'completed' ? `${verb}: completed` : verb;
+}
+
+/** What a request does by making the call: "insert claim", "charges 19.99 EUR". */
+export const deedInWords = (trace: Trace, message: TraceMessage): string =>
+  askInWords(trace, message, message.type === 'create' ? 'charges' : undefined);
 
 /** A call's result: "true", "ch_1", "STORE_UNAVAILABLE". */
 export function resultOf({ type = '' }: TraceMessage): string {
@@ -71,7 +76,30 @@ export function resultOf({ type = '' }: TraceMessage): string {
 }
 
 /** The result as the submission's language spells it: "True", "StoreUnavailable". */
-export const resultInWords = (trace: Trace, message: TraceMessage): string => spelt(trace, resultOf(message));
+export function resultInWords(trace: Trace, message: TraceMessage): string {
+  const result = resultOf(message);
+  return result === 'null' ? speltApart(trace, 'no record', result) : spelt(trace, result);
+}
+
+const asks = new WeakMap<Trace, ReadonlyMap<number, TraceMessage>>();
+
+/** An answer with its call's name: "insert → true". */
+export function replyInWords(trace: Trace, message: TraceMessage): string {
+  if (!asks.has(trace))
+    asks.set(
+      trace,
+      new Map(
+        trace.events.flatMap((event) =>
+          event.message && isAsked(trace, event.message)
+            ? (event.sent ?? []).map(({ id }) => [id, event.message!] as const)
+            : [],
+        ),
+      ),
+    );
+  const ask = asks.get(trace)!.get(message.id);
+  if (!ask) return typeInLine(trace, message.type ?? '', 24);
+  return inLine(`${nameInWords(trace, ask)} → ${resultInWords(trace, message)}`, 24);
+}
 
 /** Whether an answer is an error code, rather than a result. */
 export const isError = ({ type = '' }: TraceMessage): boolean => !type.includes(' → ');
@@ -92,9 +120,11 @@ export function failureOf(message: TraceMessage): MessageWords {
 }
 
 export function paymentMessage(trace: Trace, message: TraceMessage): MessageWords {
-  if (isAsked(trace, message)) return { label: askInWords(message), brief: callOf(message).name };
+  if (isAsked(trace, message)) return { label: askInWords(trace, message), brief: spelt(trace, callOf(message).name) };
   if (isError(message)) return failureOf(message);
-  const result = resultInWords(trace, message);
   // The legend calls an in-progress record a claim.
-  return { label: typeInLine(trace, message.type ?? '', 24), brief: result === 'in_progress' ? 'claim' : result };
+  return {
+    label: replyInWords(trace, message),
+    brief: resultOf(message) === 'in_progress' ? 'claim' : resultInWords(trace, message),
+  };
 }

@@ -1,7 +1,7 @@
 /** One event, with the context that its words need. */
 import type { TraceEvent } from '../../../../contract/trace.ts';
-import { askInWords, type Call, callOf } from './calls.ts';
-import { type Money, moneyOf } from './money.ts';
+import { type Call, callOf } from './calls.ts';
+import { inMoney, type Money, moneyOf } from './money.ts';
 import type { PaymentsScene } from './scene.ts';
 
 export interface PaymentMoment {
@@ -33,9 +33,9 @@ export function chargeAsked({ sent = [] }: TraceEvent): Call | null {
 }
 
 /** "charges 19.99 EUR". */
-export function chargesInWords({ sent = [] }: TraceEvent): string {
-  const create = sent.find(({ type }) => type === 'create');
-  return create ? askInWords(create).replace('create', 'charges') : 'charges';
+export function chargesInWords(event: TraceEvent): string {
+  const money = chargeAsked(event)?.money;
+  return money ? `charges ${inMoney(money)}` : 'charges';
 }
 
 export const letterOf = ({ scene }: PaymentMoment, { node }: TraceEvent): string => scene.names.short(node);

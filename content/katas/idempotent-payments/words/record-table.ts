@@ -36,7 +36,7 @@ function recordTable(
     title: `Store, ${keyInShort(key, 28)}`,
     columns: [beforeAt === null ? 'before' : `at ${duration(beforeAt)}`, 'now'],
     rows: [
-      row('status', ({ status }) => status),
+      row('status', ({ status }) => say(status)),
       row('written by', ({ by }) => by),
       ...((now ?? before)?.created === undefined ? [] : [row(say('createdAt'), ({ created }) => timeOf(created))]),
       row('answer', ({ response }) => response ?? say('null')),

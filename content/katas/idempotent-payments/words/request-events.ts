@@ -2,8 +2,8 @@
 import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
 import { capitalised, inLine, textIn } from '../../../words/reading.ts';
 import type { EventWords } from '../../../words/telling.ts';
-import { sentenceIn, spelt, typeInLine } from '../../../words/spelling.ts';
-import { answerInWords, askInWords, failureOf, isError } from './calls.ts';
+import { sentenceIn, spelt } from '../../../words/spelling.ts';
+import { answerInWords, askInWords, deedInWords, failureOf, isError, replyInWords } from './calls.ts';
 import { orderInWords } from './orders.ts';
 import type { PaymentsScene } from './scene.ts';
 
@@ -21,7 +21,7 @@ export function requestEvent(scene: PaymentsScene, index: number): EventWords {
     case 'timer':
       return { deed: 'Wakes up', outcome, ...words };
     case 'crash': {
-      const call = inLine(event.state.waitingFor, 8);
+      const call = spelt(scene.trace, inLine(event.state.waitingFor, 8));
       return {
         deed: 'Its server is killed',
         outcome: `before ${call} returns`,
@@ -43,19 +43,19 @@ function charging(scene: PaymentsScene, index: number): Pick<EventWords, 'label'
   if (key) return { label: [`${key} downstream key`], brief: `${key} key` };
   const [first] = sent;
   if (!first || !cited.has(index)) return { label: [], brief: '' };
-  const call = askInWords(first).replace(/^create/, 'charges');
+  const call = deedInWords(trace, first);
   return { label: [call], brief: call.split(' ')[0]! };
 }
 
 function heardInWords(trace: Trace, { message }: TraceEvent): string {
   if (!message) return 'an answer';
-  return isError(message) ? failureOf(message).label : typeInLine(trace, message.type ?? '', 24);
+  return isError(message) ? failureOf(message).label : replyInWords(trace, message);
 }
 
 /** "calls create 19.99 EUR without a claim"; empty if it calls nothing. */
-function callsInWords({ unclaimed, unrecognised }: PaymentsScene, { sent = [] }: TraceEvent): string {
+function callsInWords({ trace, unclaimed, unrecognised }: PaymentsScene, { sent = [] }: TraceEvent): string {
   const calls = sent.map((one) => {
-    const [call, key] = [askInWords(one), unrecognised.get(one.id)];
+    const [call, key] = [askInWords(trace, one), unrecognised.get(one.id)];
     if (unclaimed.has(one.id)) return `${call} without a claim`;
     return key ? `${call} with ${key === 'new' ? 'a new' : 'no'} downstream key` : call;
   });

@@ -58,7 +58,7 @@ function doing({ trace }: PaymentsScene, latest: number, waitsFor: readonly Aske
     return `answered ${answerInWords(state.answer, state.body)}${state.lost === true ? ', lost' : ''}`;
   if (waitsFor.length === 0) return 'running';
   const since = duration(trace.events[waitsFor[0]!.from]!.at);
-  return `waiting for ${waitsFor.map(({ message }) => askInWords(message)).join(' and ')} since ${since}`;
+  return `waiting for ${waitsFor.map(({ message }) => askInWords(trace, message)).join(' and ')} since ${since}`;
 }
 
 /** Maps a call's message id to the event that received its answer. */

@@ -13,7 +13,7 @@ const callMsMax = 30_000;
 export function storeEvent(scene: PaymentsScene, index: number, message: TraceMessage): EventWords {
   const event = scene.trace.events[index]!;
   const letter = scene.names.short(message.from);
-  const deed = `Receives ${letter}’s ${askInWords(message)}`;
+  const deed = `Receives ${letter}’s ${askInWords(scene.trace, message)}`;
   const answer = event.sent?.[0];
   const outcome = answerInText(scene.trace, event);
   if (answer && isError(answer)) return { deed, outcome, label: [failureOf(answer).label], brief: 'fails' };
@@ -36,7 +36,7 @@ export function storeEvent(scene: PaymentsScene, index: number, message: TraceMe
 export function processorEvent(scene: PaymentsScene, index: number, message: TraceMessage): EventWords {
   const event = scene.trace.events[index]!;
   const words = scene.moveAt.has(index) ? moved(scene, index) : unmoved(scene.trace, event);
-  return { deed: `Receives ${scene.names.short(message.from)}’s ${askInWords(message)}`, ...words };
+  return { deed: `Receives ${scene.names.short(message.from)}’s ${askInWords(scene.trace, message)}`, ...words };
 }
 
 type Outcome = Omit<EventWords, 'deed'>;
