@@ -22,7 +22,10 @@ func HandlePayment(env payments.Env, req payments.Request) payments.Response {
 	if key == "" {
 		return refusal(400, "Idempotency-Key is missing")
 	}
-	mine := payments.Record{RequestHash: env.Hash(req.Body), CreatedAt: time.Now()}
+	mine := payments.Record{
+		RequestHash: env.Hash(req.Body),
+		CreatedAt:   time.Now(),
+	}
 	earlier, err := claim(env.Store, key, mine)
 	switch {
 	case errors.Is(err, errInFlight):
@@ -35,13 +38,15 @@ func HandlePayment(env payments.Env, req payments.Request) payments.Response {
 		return *earlier
 	}
 	resp := charge(env.Processor, key, req.Body)
-	// If this fails, the claim still guards the key, and only we know the outcome.
+	// Answer even if this fails: only we know the outcome.
 	_ = settle(env.Store, key, mine, resp)
 	return resp
 }
 
 // claim wins the key, or returns the response that is stored under it.
-func claim(store payments.Store, key string, mine payments.Record) (*payments.Response, error) {
+func claim(
+	store payments.Store, key string, mine payments.Record,
+) (*payments.Response, error) {
 	inserted, err := store.Insert(key, mine, payments.KeyTTL)
 	if err != nil || inserted {
 		return nil, err
@@ -66,7 +71,9 @@ func claim(store payments.Store, key string, mine payments.Record) (*payments.Re
 	return nil, errInFlight
 }
 
-func charge(processor payments.Processor, key string, p payments.Payment) payments.Response {
+func charge(
+	processor payments.Processor, key string, p payments.Payment,
+) payments.Response {
 	paid, err := processor.Charge(p, key)
 	switch {
 	case err == nil:
@@ -81,7 +88,10 @@ func charge(processor payments.Processor, key string, p payments.Payment) paymen
 }
 
 // settle stores a final response, and releases the key after a transient one.
-func settle(store payments.Store, key string, mine payments.Record, resp payments.Response) error {
+func settle(
+	store payments.Store, key string, mine payments.Record,
+	resp payments.Response,
+) error {
 	if resp.Status >= 500 {
 		return store.Delete(key)
 	}
@@ -91,16 +101,18 @@ func settle(store payments.Store, key string, mine payments.Record, resp payment
 }
 
 func refusal(status int, reason string) payments.Response {
-	return payments.Response{Status: status, Body: map[string]string{"error": reason}}
+	body := map[string]string{"error": reason}
+	return payments.Response{Status: status, Body: body}
 }
 
 const Schema = `
 CREATE TABLE idempotency_keys (
 	idempotency_key text PRIMARY KEY,
 	request_hash    text NOT NULL,
-	status          text NOT NULL CHECK (status IN ('in_progress', 'completed')),
+	status          text NOT NULL,
 	response        jsonb,
-	created_at      timestamptz NOT NULL DEFAULT now()
+	created_at      timestamptz NOT NULL DEFAULT now(),
+	CHECK (status IN ('in_progress', 'completed'))
 );`
 
 var FailureModes = []payments.FailureMode{
