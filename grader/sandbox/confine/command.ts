@@ -24,14 +24,15 @@ const shellVariables = ['PWD', 'OLDPWD', 'SHLVL', '_'];
 
 const otherUser = [`--reuid=${childId}`, `--regid=${childId}`, '--clear-groups'];
 
-/** Confines `program` according to `step`. If its root is empty, it sees only `visible`. */
+/** Confines `program` according to `step`. If its root is empty, it sees only `visible`. No file of its may exceed `fileBytes`. */
 export function confinedCommand(
   step: Step,
   program: readonly string[],
   visible: readonly Visible[],
+  fileBytes: number,
   tool: FindTool,
 ): string[] {
-  return [...enter(step, tool), ...keep(step, visible, tool), ...drop(step, tool), ...program];
+  return [...enter(step, tool), ...keep(step, visible, tool), ...drop(step, fileBytes, tool), ...program];
 }
 
 function enter({ apart, userNamespace, drops }: Step, tool: FindTool): string[] {
@@ -52,10 +53,10 @@ function keep(step: Step, visible: readonly Visible[], tool: FindTool): string[]
   ];
 }
 
-function drop({ apart, userNamespace, drops }: Step, tool: FindTool): string[] {
+function drop({ apart, userNamespace, drops }: Step, fileBytes: number, tool: FindTool): string[] {
   if (drops === 'nothing') return [];
   return [
-    ...[tool('prlimit'), '--fsize=0', '--core=0'],
+    ...[tool('prlimit'), `--fsize=${fileBytes}`, '--core=0'],
     // A process without capabilities cannot leave a changed root, and the kernel refuses a new user namespace there.
     ...(apart === 'files' ? [tool('unshare'), `--root=${newRoot}`] : []),
     tool('setpriv'),

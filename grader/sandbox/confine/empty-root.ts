@@ -7,7 +7,7 @@ import { dirname } from 'node:path';
 export interface Visible {
   path: string;
   /** A `library` folder includes the mounts below it, because a user namespace may not omit them. */
-  kind: 'file' | 'folder' | 'library';
+  kind: 'file' | 'folder' | 'library' | 'writable folder';
 }
 
 /** It is mounted over only in the child's mount namespace. Every Linux has this folder, and none keeps code in it. */
@@ -41,8 +41,15 @@ const outermost = (all: readonly Visible[]): Visible[] =>
     ({ path }) => !all.some((other) => path.startsWith(`${other.path}/`)),
   );
 
+const options: Record<Visible['kind'], string> = {
+  file: 'bind,ro',
+  folder: 'bind,ro',
+  library: 'rbind,ro',
+  'writable folder': 'bind,rw,noexec',
+};
+
 const tableRow = ({ path, kind }: Visible): string =>
-  `${field(path)} ${field(newRoot + path)} none ${kind === 'library' ? 'rbind' : 'bind'},ro,nosuid,nodev`;
+  `${field(path)} ${field(newRoot + path)} none ${options[kind]},nosuid,nodev`;
 
 /** A mount table writes white space and backslashes in octal. */
 const field = (path: string): string =>

@@ -17,6 +17,8 @@ export interface Program {
   env: Readonly<Record<string, string>>;
   /** The files and folders that it reads, besides its executable and the system's libraries. */
   reads: readonly string[];
+  /** The one folder in which it may write, and the size of a file there. Default: it writes nothing. */
+  writes?: { folder: string; fileBytes: number };
   /** Set for a Node.js process that uses `process.send`. */
   ipc?: true;
   /** Set for a trial, which keeps our priority: it runs against the clock, and starving it would weaken the walls. */
@@ -57,7 +59,7 @@ function nicerBy(steps: number): string[] {
 export function startConfined(step: Step, program: Program): Confined {
   const own = getPriority();
   const niceness = program.urgent ? own : childNiceness(own);
-  const confined = confinedCommand(step, program.command, visibleTo(program), findTool);
+  const confined = confinedCommand(step, program.command, visibleTo(program), program.writes?.fileBytes ?? 0, findTool);
   const [command, ...rest] = [...nicerBy(niceness - own), ...confined];
   const kept = hasKeeper(step);
   const stdio: StdioOptions = ['pipe', 'pipe', 'pipe', program.ipc ? 'ipc' : 'ignore', kept ? 'pipe' : 'ignore'];
@@ -107,11 +109,12 @@ export function startConfined(step: Step, program: Program): Confined {
 const signalOf = (code: number): string | undefined =>
   Object.entries(constants.signals).find(([, number]) => number === code - 128)?.[0];
 
-function visibleTo({ command: [executable], reads }: Program): Visible[] {
+function visibleTo({ command: [executable], reads, writes }: Program): Visible[] {
   const linked = executable === process.execPath ? nodeLibraries() : [];
-  return [...libraries, '/etc/ld.so.cache', executable, ...linked, ...reads].flatMap((path): Visible[] => {
+  const readable = [...libraries, '/etc/ld.so.cache', executable, ...linked, ...reads].flatMap((path): Visible[] => {
     if (!existsSync(path)) return [];
     if (libraries.includes(path)) return [{ path, kind: 'library' }];
     return [{ path, kind: statSync(path).isDirectory() ? 'folder' : 'file' }];
   });
+  return writes ? [...readable, { path: writes.folder, kind: 'writable folder' }] : readable;
 }
