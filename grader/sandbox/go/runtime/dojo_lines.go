@@ -1,0 +1,43 @@
+// Finds the learner's lines. Nothing here allocates or grows a stack, so a watched life behaves like any other.
+
+package runtime
+
+const dojoFile = "solution.go"
+
+var dojoFrames [48]uintptr
+
+// DojoLine returns the learner's innermost line on this goroutine's stack, or 0.
+func DojoLine() (line int32) {
+	gp := getg()
+	systemstack(func() { line = dojoLineOf(gp) })
+	return line
+}
+
+// dojoLineOf must run on the system stack. A goroutine such as `go env.Send(…)` has only the line that started it.
+func dojoLineOf(gp *g) int32 {
+	for _, pc := range dojoFrames[:gcallers(gp, 0, dojoFrames[:])] {
+		if line := dojoLineAt(pc - 1); line > 0 {
+			return line
+		}
+	}
+	return dojoLineAt(gp.gopc - 1)
+}
+
+func dojoLineAt(pc uintptr) int32 {
+	if f := findfunc(pc); f.valid() {
+		if file, line := funcline1(f, pc, false); file == dojoFile {
+			return line
+		}
+	}
+	return 0
+}
+
+// DojoFunction returns the name and the first line of the function that holds pc. The line is 0 unless the function is
+// the learner's.
+func DojoFunction(pc uintptr) (name string, line int32) {
+	f := findfunc(pc)
+	if !f.valid() || dojoLineAt(f.entry()) == 0 {
+		return "", 0
+	}
+	return funcname(f), f.startLine
+}

@@ -1,0 +1,53 @@
+// Virtual time. An event lasts until every goroutine is blocked, and the clock moves only between events.
+
+package runtime
+
+var (
+	dojoNanos int64 = 1 // 0 means "no timer" to the runtime
+	dojoEpoch int64 = 1_735_689_600e9
+	// Timers fire only in a timer's event, even if they fell due while the node was paused.
+	dojoTimersHeld          = true
+	dojoCaller     guintptr // the goroutine that handles the judge's event
+	dojoSettling   bool
+)
+
+// DojoBegin sets the clock for an event.
+func DojoBegin(nanos int64, timersFire bool) {
+	dojoNanos, dojoTimersHeld = nanos+1, !timersFire
+	dojoCaller.set(getg())
+}
+
+func dojoWall() (sec int64, nsec int32) {
+	wall := dojoEpoch + dojoNanos - 1
+	return wall / 1e9, int32(wall % 1e9)
+}
+
+// DojoSettle returns once every other goroutine is blocked, and every timer that may fire has done so.
+func DojoSettle() {
+	if !dojoTimersHeld || !runqempty(getg().m.p.ptr()) || !sched.runq.empty() {
+		dojoSettling = true
+		gopark(nil, nil, waitReasonZero, traceBlockGeneric, 1)
+	}
+	dojoTimersHeld = true
+}
+
+// DojoNextTimer returns when the program's next timer is due, or -1.
+func DojoNextTimer() int64 {
+	next := int64(0)
+	for _, entry := range getg().m.p.ptr().timers.heap {
+		t := entry.timer
+		if t.state&timerZombie == 0 && t.when > 0 && t != scavenger.timer && (next == 0 || t.when < next) {
+			next = t.when
+		}
+	}
+	return next - 1
+}
+
+// dojoIdle runs when no goroutine can, and wakes the one that waits for that.
+func dojoIdle() (*g, bool) {
+	if !dojoSettling {
+		dojoDeadlock(dojoCaller.ptr())
+	}
+	dojoSettling = false
+	return dojoCaller.ptr(), false
+}

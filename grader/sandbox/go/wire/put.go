@@ -1,0 +1,63 @@
+package wire
+
+import (
+	"math"
+	"unsafe"
+)
+
+// Each of these functions adds a value to the call that Begin started.
+
+// PutNull adds null.
+func PutNull() { out = append(out, tagNull) }
+
+// PutFloat adds a finite number.
+func PutFloat(value float64) { out = append(out, math.Float64bits(value)) }
+
+// PutInt adds a whole number.
+func PutInt(value int) { PutFloat(float64(value)) }
+
+// PutIntUnless adds a whole number, or null if it is absent.
+func PutIntUnless(value, absent int) {
+	if value == absent {
+		PutNull()
+	} else {
+		PutInt(value)
+	}
+}
+
+// PutBool adds a truth value.
+func PutBool(value bool) {
+	if value {
+		out = append(out, tagBool|1)
+	} else {
+		out = append(out, tagBool)
+	}
+}
+
+// PutWord adds a word's text.
+func PutWord(word Word) { out = append(out, tagWord|uint64(word)) }
+
+// PutList adds the head of a list. That many values must follow.
+func PutList(length int) { out = append(out, tagList|uint64(length)) }
+
+// PutInts adds a list of whole numbers.
+func PutInts(list []int) {
+	PutList(len(list))
+	for _, value := range list {
+		PutInt(value)
+	}
+}
+
+// PutText adds a text.
+func PutText(text string) { putBytes(tagText, text) }
+
+// PutForeign stands in for a value that the contract does not allow, such as "State(7)". The suite's rules then name it.
+func PutForeign(description string) { putBytes(tagForeign, description) }
+
+func putBytes(tag uint64, text string) {
+	out = append(out, tag|uint64(len(text)))
+	if from := len(out); text != "" {
+		out = append(out, make([]uint64, (len(text)+7)/8)...)
+		copy(unsafe.Slice((*byte)(unsafe.Pointer(&out[from])), len(text)), text)
+	}
+}

@@ -1,0 +1,113 @@
+// Package wire is Go's side of the guest protocol, for every kata. A kata's driver sets Handle, and perhaps more.
+package wire
+
+import (
+	"math"
+	"runtime"
+)
+
+// Done is the call that ends an event.
+var Done = NewWord("done")
+
+var (
+	start, timer         = NewWord("start"), NewWord("timer")
+	setTimer, clearTimer = NewWord("setTimer"), NewWord("clearTimer")
+	line, random         = NewWord("line"), NewWord("random")
+)
+
+var (
+	// Handle reads one of the kata's own events, and acts on it.
+	Handle func(event Word)
+	// Observe runs once all goroutines are blocked, and may wake some of them again.
+	Observe = func() {}
+	// Report writes the values of "done". It must not run the learner's code.
+	Report = func() {}
+	// HasTimers is set by a kata in which time passes.
+	HasTimers bool
+)
+
+var (
+	watched bool
+	now     int64
+	// All of Go's timers share one of the judge's, which is due at this time.
+	alarm int64 = never
+)
+
+const never, alarmID = -1, 1
+
+//go:wasmexport turn
+func turn(slots int32) {
+	receive(slots)
+	event := ReadWord()
+	now = max(now, nanos(ReadFloat()))
+	if event == timer {
+		now, alarm = max(now, alarm), never
+	}
+	runtime.DojoBegin(now, event == timer)
+	if event == start {
+		seed, epoch := ReadInt(), ReadFloat()
+		watched = ReadBool()
+		whole, fraction := math.Modf(epoch)
+		runtime.DojoStart(uint64(seed), int64(whole)*1e6+nanos(fraction))
+	} else if event != timer {
+		Handle(event)
+	}
+	runtime.DojoSettle()
+	Observe()
+	runtime.DojoSettle()
+	if HasTimers {
+		moveAlarm(runtime.DojoNextTimer())
+	}
+	Begin(Done)
+	Report()
+	End()
+}
+
+func nanos(milliseconds float64) int64 { return int64(milliseconds*1e6 + 0.5) }
+
+func moveAlarm(due int64) {
+	if due == alarm {
+		return
+	}
+	if alarm != never {
+		Begin(clearTimer)
+		PutInt(alarmID)
+		End()
+	}
+	if alarm = due; due != never {
+		Begin(setTimer)
+		PutInt(alarmID)
+		PutFloat(float64(max(0, due-now)) / 1e6)
+		End()
+	}
+}
+
+// IsAlarmSet says whether a timer will wake the program.
+func IsAlarmSet() bool { return runtime.DojoNextTimer() != never }
+
+// Doing names the learner's function that the driver is about to call, for a deadlock's message.
+func Doing(name string) { runtime.DojoDoing = name }
+
+// OnPlaceholder calls report if the function that Doing named ends the life with its starter's panic.
+func OnPlaceholder(report func()) {
+	runtime.DojoPanicked = func(value any) {
+		if text, _ := value.(string); text == runtime.DojoDoing+" is not written yet" {
+			report()
+		}
+	}
+}
+
+// Here tells a watching judge which of the learner's lines makes the next call.
+func Here() {
+	if watched {
+		Begin(line)
+		PutInt(int(runtime.DojoLine()))
+		End()
+	}
+}
+
+// Random asks the judge for a number in [0, 1).
+func Random() float64 {
+	Begin(random)
+	return Ask(ReadFloat)
+}
