@@ -15,6 +15,7 @@ export interface JudgedKata {
   /** The absolute path of the module that default-exports its `Facade`. Every language but JavaScript needs it. */
   facadeFile?: string;
   python?: PythonKata;
+  go?: GoKata;
   /** How each language words a result. */
   wordings?: Partial<Record<Language, Wording | undefined>>;
 }
@@ -25,4 +26,14 @@ export interface PythonKata {
   module: string;
   stubFile: string;
   driverFile: string;
+}
+
+/** A kata's side of the Go engine. The paths are absolute. */
+export interface GoKata {
+  /** The contract's package, which a learner imports as `dojo/NAME`. */
+  name: string;
+  contractFile: string;
+  driverFolder: string;
+  /** How Go declares each of the suite's exports: `func Start(env raft.Env) raft.Node`. */
+  exports: Readonly<Record<string, string>>;
 }

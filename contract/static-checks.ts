@@ -9,6 +9,8 @@ import type { TraceEvent } from './trace.ts';
 export interface Submitted {
   source: string;
   language: Language;
+  /** The source as its formatter prints it, if only the language's engine has that formatter. */
+  formatted?: string | undefined;
   /**
    * The values of the exports that the contract declares as text, and the suite's `evidence`. They are hostile: parse
    * them, never run them.

@@ -153,7 +153,7 @@ async function decide(
   if (!statics) return ending;
 
   const texts = 'texts' in outcome ? outcome.texts : undefined;
-  const checked = texts && (await statics.checker.check({ language, source, texts }));
+  const checked = texts && (await statics.checker.check({ language, source, formatted: admission.formatted, texts }));
   if (checked?.kind === 'broken') return checked;
   const findings = checked?.kind === 'checked' ? checked.findings : null;
   const whole = withStaticRules(withStaticFindings(ending, checked, seed), statics.rules, findings);

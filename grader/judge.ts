@@ -3,6 +3,7 @@
  * submission does. It combines admission, the hidden suite and the sandbox, and knows nothing of databases, queues or
  * pages.
  */
+import { type Inspection, inspectionSchema } from '../contract/inspection.ts';
 import type { JudgedKata } from '../contract/judged-kata.ts';
 import type { GradeRequest, RunRequest } from '../contract/request.ts';
 import type { RunReport } from '../contract/run-report.ts';
@@ -37,6 +38,8 @@ export interface Judge {
   grade(request: GradeRequest, onProgress?: OnProgress): Promise<Verdict>;
   /** Executes the visible scenario once. */
   run(request: RunRequest): Promise<RunReport>;
+  /** Compiles and formats a source, and runs none of it. Rejects if we fail, or if the language's engine cannot. */
+  inspect(request: RunRequest): Promise<Inspection>;
   /**
    * Tests the walls between a submission and this machine. It creates the file that a child tries to reach in `folder`.
    */
@@ -79,7 +82,7 @@ export function createJudge(options: JudgeOptions): Judge {
   const parser = options.parser ?? createParser(undefined, lanes);
 
   /** A part is judged as a kata of its own, with no static checks. */
-  const kataOf = ({ kata: slug, part }: RunRequest): JudgedKata => {
+  const kataOf = ({ kata: slug, part }: Pick<RunRequest, 'kata' | 'part'>): JudgedKata => {
     const kata = katas.find((one) => one.slug === slug);
     if (!kata) throw new RangeError(`There is no kata ${JSON.stringify(slug)} to judge`);
     if (part === undefined) return kata;
@@ -94,7 +97,14 @@ export function createJudge(options: JudgeOptions): Judge {
     const checker = await checkerOf(file);
     return { checker, rules: await checker.invariants(), hash: await hashModule(file) };
   };
-  const context: JobContext = { pool, engineOf: createEngines(katas, parser), staticsOf, limits, seedKey, log };
+  const context: JobContext = {
+    pool,
+    engineOf: createEngines(katas, parser, limits, lanes),
+    staticsOf,
+    limits,
+    seedKey,
+    log,
+  };
 
   return {
     async warm() {
@@ -124,6 +134,14 @@ export function createJudge(options: JudgeOptions): Judge {
       const kata = kataOf(request);
       const report = await carryOut({ ...request, kata, job: { kind: 'run' } }, asReport, context);
       return inLanguage(report, kata.wordings?.[request.language]);
+    },
+
+    async inspect({ language, source, ...request }) {
+      const kata = kataOf(request);
+      const { inspect } = context.engineOf(language);
+      if (!inspect) throw new RangeError(`The judge does not inspect ${language}`);
+      const { exports } = await pool.describe(await bundleJudge(kata.suiteFile, kata.facadeFile));
+      return inspectionSchema.parse(await inspect({ kata, language, source, exports }));
     },
 
     async walls(folder) {

@@ -1,7 +1,7 @@
 /** Tells the judge where to find each kata's hidden suite. The judge has no catalogue of its own. */
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { JudgedKata } from '../../contract/judged-kata.ts';
+import type { GoKata, JudgedKata } from '../../contract/judged-kata.ts';
 import { judgedKatas } from '../catalogue.ts';
 import { pythonModuleOf } from '../kata.ts';
 import { readWording } from './read-vocabulary.ts';
@@ -23,7 +23,18 @@ export const suiteFiles = (): JudgedKata[] =>
       ...(existsSync(driverFile) && {
         python: { module: pythonModuleOf(slug), stubFile: join(home, 'api.pyi'), driverFile },
       }),
+      ...(existsSync(join(home, 'go')) && { go: goKataIn(home) }),
       wordings: Object.fromEntries(languages.map((language) => [language, readWording(home, language)])),
       ...(fromMemory && { parts: { [fromMemory.part]: join(folder, 'parts', `${fromMemory.part}.ts`) } }),
     };
   });
+
+function goKataIn(home: string): GoKata {
+  const [contractFile, driverFolder] = [join(home, 'api.go'), join(home, 'go')];
+  return {
+    name: /^package (\w+)/m.exec(readFileSync(contractFile, 'utf8'))![1]!,
+    contractFile,
+    driverFolder,
+    exports: JSON.parse(readFileSync(join(driverFolder, 'exports.json'), 'utf8')) as GoKata['exports'],
+  };
+}

@@ -1,5 +1,6 @@
 /** What the judge needs of a language: it admits a source, and says how a sandbox process makes a guest of it. */
 import type { z } from 'zod';
+import type { Inspection } from '../../contract/inspection.ts';
 import type { ExportKind } from '../../contract/judge-session.ts';
 import type { JudgedKata } from '../../contract/judged-kata.ts';
 import type { Language } from '../../contract/languages.ts';
@@ -16,11 +17,13 @@ export interface Engine {
   versionFor(kata: JudgedKata): Promise<string | undefined>;
   /** Runs none of the learner's code. Rejects only if the engine itself fails. */
   admit(submitted: Submitted): Promise<Admission>;
+  /** Reports what `admit` would object to, for an engine whose checker cannot run in the browser. */
+  inspect?: (submitted: Submitted) => Promise<Inspection>;
   /** Adds advice to a rejection that came only from the sandbox process. */
   explain?(rejection: Rejection, source: string): Rejection;
 }
 
-interface Submitted {
+export interface Submitted {
   kata: JudgedKata;
   language: Language;
   /** Within the size limit. */
@@ -38,4 +41,7 @@ export interface SourcePositions {
 }
 
 export type Rejection = z.infer<typeof rejectedSchema>;
-export type Admission = { kind: 'admitted'; program: Program; positions: SourcePositions } | Rejection;
+/** `formatted` is for static checks, if only the engine has the language's formatter. */
+export type Admission =
+  | { kind: 'admitted'; program: Program; positions: SourcePositions; formatted?: string }
+  | Rejection;

@@ -2,12 +2,18 @@ import { afterAll, expect, test } from 'vitest';
 import { type Language, languages } from '../../contract/languages.ts';
 import { sharedParser } from './javascript/parser.ts';
 import { createEngines } from './engines.ts';
+import { defaultLimits } from './limits.ts';
 import { toyKata } from './testing/toy.ts';
 
 afterAll(() => sharedParser.stop());
 
 const admitted = (source: string, language: Language) =>
-  createEngines([toyKata], sharedParser)(language).admit({ kata: toyKata, language, source, exports: {} });
+  createEngines(
+    [toyKata],
+    sharedParser,
+    defaultLimits,
+    1,
+  )(language).admit({ kata: toyKata, language, source, exports: {} });
 
 const fits = `//${'é'.repeat(32_767)}`;
 

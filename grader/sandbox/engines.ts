@@ -3,28 +3,41 @@ import type { JudgedKata } from '../../contract/judged-kata.ts';
 import { type EngineChoice, type Language, languageRecords } from '../../contract/languages.ts';
 import { sourceLimitBytes } from '../../contract/request.ts';
 import type { Engine, Rejection } from './engine.ts';
+import { createGoEngine } from './go/engine.ts';
 import { createJavaScriptEngine } from './javascript/engine.ts';
 import type { Parser } from './javascript/parser.ts';
+import type { Limits } from './limits.ts';
 import { createPythonEngine } from './python/engine.ts';
 
-export function createEngines(katas: readonly JudgedKata[], parser: Parser): (language: Language) => Engine {
+/** `lanes` is how many jobs may run at once. */
+export function createEngines(
+  katas: readonly JudgedKata[],
+  parser: Parser,
+  limits: Limits,
+  lanes: number,
+): (language: Language) => Engine {
   const engines: Record<EngineChoice['kind'], Engine> = {
     javascript: withSizeLimit(createJavaScriptEngine(parser)),
     python: withSizeLimit(createPythonEngine(katas)),
+    go: withSizeLimit(createGoEngine(limits, lanes)),
   };
   return (language) => engines[languageRecords[language].engine.kind];
 }
 
-const withSizeLimit = (engine: Engine): Engine => ({
+const withSizeLimit = ({ inspect, ...engine }: Engine): Engine => ({
   ...engine,
-  async admit(submitted) {
-    const bytes = Buffer.byteLength(submitted.source, 'utf8');
-    return bytes > sourceLimitBytes ? tooLarge(bytes) : engine.admit(submitted);
-  },
+  admit: async (submitted) => tooLarge(submitted.source) ?? engine.admit(submitted),
+  ...(inspect && {
+    async inspect(submitted) {
+      const message = tooLarge(submitted.source)?.message;
+      return message ? { problems: [{ line: 1, column: 1, message }], formatted: null } : inspect(submitted);
+    },
+  }),
 });
 
-const tooLarge = (bytes: number): Rejection => ({
-  kind: 'rejected',
-  reason: 'too-large',
-  message: `Your code is ${bytes.toLocaleString('en')} bytes long; the limit is ${sourceLimitBytes.toLocaleString('en')}.`,
-});
+function tooLarge(source: string): Rejection | undefined {
+  const bytes = Buffer.byteLength(source, 'utf8');
+  if (bytes <= sourceLimitBytes) return undefined;
+  const message = `Your code is ${bytes.toLocaleString('en')} bytes long; the limit is ${sourceLimitBytes.toLocaleString('en')}.`;
+  return { kind: 'rejected', reason: 'too-large', message };
+}

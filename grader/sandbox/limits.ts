@@ -26,6 +26,8 @@ export interface Limits {
   answerKib: number;
   /** After a pass, the executions whose nodes are replayed alone, if the nodes share an interpreter. */
   isolatedReplays: number;
+  /** MiB for each node or request, if it has a memory of its own. */
+  lifeMib: number;
 }
 
 export const defaultLimits: Limits = {
@@ -35,6 +37,7 @@ export const defaultLimits: Limits = {
   consoleKib: 256,
   answerKib: 4_096,
   isolatedReplays: 20,
+  lifeMib: 16,
 };
 
 /**

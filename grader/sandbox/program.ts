@@ -9,7 +9,9 @@ export type Program =
    * A source that WebAssembly runs, behind the guest protocol. `transport` is an expression whose value is an
    * `OpenTransport`. `module` and `image` are files that the process reads once.
    */
-  | { kind: 'hosted'; transport: string; module: string; image: string; source: string };
+  | { kind: 'hosted'; transport: string; module: string; image: string; source: string }
+  /** A source that was compiled to WebAssembly. `transport`'s value is an `OpenCompiled`, and `module` is in base64. */
+  | { kind: 'compiled'; transport: string; module: string };
 
 /** Runs in the isolate, and must run none of the learner's code yet. */
 export type OpenTransport = (parts: {
@@ -18,6 +20,12 @@ export type OpenTransport = (parts: {
   source: string;
   limits: Limits;
 }) => Transport & Sampled;
+
+/** The same for a compiled program. */
+export type OpenCompiled = (parts: { bytes: ArrayBuffer; limits: Limits }) => Transport & {
+  /** Returns the function with this index as JSON with a `name` and a `line`, or as `null` unless it is the learner's. */
+  functionAt(index: number): string;
+};
 
 /** For a job that is played again after a timeout. */
 interface Sampled {

@@ -4,6 +4,7 @@ import { type Language, languageRecords } from '../../contract/languages.ts';
 /** A line that only one family of languages has. TypeScript stands for its family, as it also parses JavaScript. */
 const signatures: readonly (readonly [Language, RegExp])[] = [
   ['python', /^[ \t]*(?:(?:async )?def \w+\(.*[(:,]|class \w+(?:\(.*\))?:|from [\w.]+ import .+)[ \t]*$/m],
+  ['go', /^(?:package \w+|func (?:\(.*?\) )?\w+[([].*\{)[ \t]*\r?$/m],
   ['typescript', /^[ \t]*(?:export (?:async |default )?(?:class|function|const) |(?:class|function) \w+.*\{[ \t]*$)/m],
 ];
 

@@ -8,7 +8,7 @@ import type { JudgeRequest } from '../processes/child-protocol.ts';
 import { type Entry, enterWith, type LoadedScript } from './isolate.ts';
 import type { Endless } from '../outcome.ts';
 import { goOn, type RealmCommand, type RealmReply, waiting } from '../realm-protocol.ts';
-import { type Watcher, watchHosted, watchModule } from './suspects.ts';
+import { type Watcher, watcherOf } from './suspects.ts';
 
 /** Wall-clock milliseconds after which a step is stopped. */
 const firstStepMs = 1_500;
@@ -26,7 +26,7 @@ export async function findEndless(
   const isolate = new ivm.Isolate({ memoryLimit: request.limits.memoryMib });
   const { entry, guest } = await enterWith(isolate, script, request);
   if (guest.kind === 'uncompilable') return undefined;
-  const watcher = request.program.kind === 'hosted' ? watchHosted(guest.module) : watchModule(isolate);
+  const watcher = watcherOf(request.program, isolate, guest.module);
   const stopped = stoppedStep(entry, guest.module, request, stepMs, watcher);
   if (stopped === undefined) return undefined;
   const { schedule, cpuMs, wallMs } = stopped;

@@ -1,4 +1,4 @@
-/** Opens a hosted program's transport inside an isolate. */
+/** Opens the transport of a hosted or compiled program inside an isolate. */
 import { readFileSync } from 'node:fs';
 import ivm from 'isolated-vm';
 import { isIntact } from '../checksum.ts';
@@ -12,19 +12,27 @@ const images = new Map<string, ivm.ExternalCopy>();
 /** Returns the transport. It gets a context of its own, because the judge's realm has no WebAssembly. */
 export async function hostProgram(
   isolate: ivm.Isolate,
-  { transport, module, image, source }: Program & { kind: 'hosted' },
+  program: Exclude<Program, { kind: 'module' }>,
   limits: Limits,
 ): Promise<ivm.Reference> {
+  const parts = { ...partsOf(program), limits: new ivm.ExternalCopy(limits).copyInto({ release: true }) };
+  const names = Object.keys(parts).join();
+  const context = await isolate.createContext();
+  const script = await isolate.compileScript(`(${names}) => (${program.transport})({${names}})`, { filename: 'judge' });
+  const open = (await script.run(context, { reference: true })) as ivm.Reference<(...parts: unknown[]) => object>;
+  return open.apply(undefined, Object.values(parts), { result: { reference: true } });
+}
+
+function partsOf(program: Exclude<Program, { kind: 'module' }>): Record<string, unknown> {
+  if (program.kind === 'compiled') {
+    // The isolate compiles it, so that its machine code goes when the isolate does.
+    const { buffer } = new Uint8Array(Buffer.from(program.module, 'base64'));
+    return { bytes: new ivm.ExternalCopy(buffer, { transferOut: true }).copyInto({ transferIn: true, release: true }) };
+  }
+  const { module, image, source } = program;
   if (!modules.has(module)) modules.set(module, new ivm.ExternalCopy(new WebAssembly.Module(readIntact(module))));
   if (!images.has(image)) images.set(image, new ivm.ExternalCopy(shared(readIntact(image))));
-  const context = await isolate.createContext();
-  const script = await isolate.compileScript(
-    `(module, image, rest) => (${transport})({ module, image, ...JSON.parse(rest) })`,
-    { filename: 'judge' },
-  );
-  const open = (await script.run(context, { reference: true })) as ivm.Reference<(...parts: unknown[]) => object>;
-  const parts = [modules.get(module)!.copyInto(), images.get(image)!.copyInto(), JSON.stringify({ source, limits })];
-  return open.apply(undefined, parts, { result: { reference: true } });
+  return { module: modules.get(module)!.copyInto(), image: images.get(image)!.copyInto(), source };
 }
 
 function readIntact(file: string): Buffer<ArrayBuffer> {

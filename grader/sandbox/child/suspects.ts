@@ -1,7 +1,8 @@
-/** Two ways to see which of the learner's functions stays on the stack: one for JavaScript, one for hosted programs. */
+/** Sees which of the learner's functions stays on the stack, in a way that suits the kind of program. */
 import type ivm from 'isolated-vm';
 import { guestFile } from '../guest-module.ts';
 import type { Endless } from '../outcome.ts';
+import type { Program } from '../program.ts';
 
 type Suspect = Omit<Endless, 'schedule'>;
 
@@ -19,7 +20,35 @@ const lastSampleMsMax = 2_000;
 
 const inMs = ({ user, system }: NodeJS.CpuUsage): number => (user + system) / 1_000;
 
-export function watchModule(isolate: ivm.Isolate): Watcher {
+/** isolated-vm's types misspell the line. */
+type CallFrame = ivm.CpuProfile['nodes'][number]['callFrame'] & { lineNumber: number };
+/** Undefined unless the frame is the learner's. */
+type SuspectOf = (frame: CallFrame) => Suspect | undefined;
+
+/** `guest` is the module, or the transport. */
+export function watcherOf({ kind }: Program, isolate: ivm.Isolate, guest: ivm.Reference): Watcher {
+  if (kind === 'hosted') return watchHosted(guest);
+  return watchProfile(isolate, kind === 'module' ? inModule : inCompiled(guest));
+}
+
+const inModule: SuspectOf = ({ url, functionName: name, lineNumber: line, columnNumber: column }) =>
+  url === guestFile ? { name, line, column } : undefined;
+
+function inCompiled(transport: ivm.Reference): SuspectOf {
+  const functionAt = transport.getSync('functionAt', { reference: true }) as ivm.Reference<(index: number) => string>;
+  return ({ functionName }) => {
+    const index = /^(?:\$func|wasm-function\[)(\d+)/.exec(functionName)?.[1];
+    return index === undefined ? undefined : suspectIn(functionAt.applySync(undefined, [Number(index)]));
+  };
+}
+
+function suspectIn(json: string): Suspect | undefined {
+  const { name, line } = (JSON.parse(json) ?? {}) as Record<string, unknown>;
+  const isLine = typeof line === 'number' && Number.isSafeInteger(line) && line > 0;
+  return typeof name === 'string' && isLine ? { name, line, column: 1 } : undefined;
+}
+
+function watchProfile(isolate: ivm.Isolate, suspectOf: SuspectOf): Watcher {
   isolate.startCpuProfiler('job');
   return {
     cpuMs: () => inMs(process.cpuUsage()),
@@ -27,13 +56,13 @@ export function watchModule(isolate: ivm.Isolate): Watcher {
       const profiles = await isolate.stopCpuProfiler('job');
       // There is one profile per step, and the longest belongs to the step that was stopped.
       profiles.sort((one, other) => other.profile.samples.length - one.profile.samples.length);
-      return profiles[0] && innermostOf(profiles[0].profile);
+      return profiles[0] && innermostOf(profiles[0].profile, suspectOf);
     },
   };
 }
 
 /** The profiler would see only the interpreter, so the transport samples the program's own stack. */
-export function watchHosted(transport: ivm.Reference): Watcher {
+function watchHosted(transport: ivm.Reference): Watcher {
   const start = transport.getSync('sampleStack', { reference: true }) as ivm.Reference<() => unknown>;
   const last = start.applySync(undefined, [], { result: { reference: true } }) as ivm.Reference<() => string>;
   return {
@@ -41,10 +70,7 @@ export function watchHosted(transport: ivm.Reference): Watcher {
     cpuMs: () => inMs(process.threadCpuUsage()),
     async suspect() {
       try {
-        const text = await last.apply(undefined, [], { timeout: lastSampleMsMax });
-        const { name, line } = JSON.parse(text) as Record<string, unknown>;
-        const isLine = typeof line === 'number' && Number.isSafeInteger(line) && line > 0;
-        return typeof name === 'string' && isLine ? { name, line, column: 1 } : undefined;
+        return suspectIn(await last.apply(undefined, [], { timeout: lastSampleMsMax }));
       } catch {
         return undefined;
       }
@@ -53,26 +79,18 @@ export function watchHosted(transport: ivm.Reference): Watcher {
 }
 
 /** The innermost guest function that is on the stack in all of the last samples. */
-function innermostOf({ nodes, samples: taken }: ivm.CpuProfile): Suspect | undefined {
-  const byId = new Map(nodes.map((node) => [node.id, node]));
+function innermostOf({ nodes, samples: taken }: ivm.CpuProfile, suspectOf: SuspectOf): Suspect | undefined {
+  const suspects = new Map(nodes.map(({ id, callFrame }) => [id, suspectOf(callFrame as CallFrame)]));
   const parents = new Map(nodes.flatMap(({ id, children = [] }) => children.map((child) => [child, id] as const)));
   const pathTo = (id: number): number[] => {
     const path = [id];
     for (let parent = parents.get(id); parent !== undefined; parent = parents.get(parent)) path.unshift(parent);
     return path;
   };
-  const isOurs = (id: number) => byId.get(id)?.callFrame.url === guestFile;
+  const isOurs = (id: number) => suspects.get(id) !== undefined;
   // The engine's own work, such as garbage collection, has no guest frame.
   const lastPaths = taken.slice(-samples).map(pathTo);
   const paths = lastPaths.filter((path) => path.some(isOurs));
   const common = paths.reduce((one, other) => one.filter((id, index) => other[index] === id), paths[0] ?? []);
-  const innermost = byId.get(common.findLast(isOurs) ?? -1)?.callFrame;
-  if (!innermost) return undefined;
-  // isolated-vm's types misspell it.
-  const {
-    functionName: name,
-    lineNumber: line,
-    columnNumber: column,
-  } = innermost as typeof innermost & { lineNumber: number };
-  return { name, line, column };
+  return suspects.get(common.findLast(isOurs) ?? -1);
 }

@@ -73,7 +73,7 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
       return exchanged;
     }
     const after = await readUsage(pid);
-    const hosts = 'program' in request && request.program.kind === 'hosted';
+    const hosts = 'program' in request && request.program.kind !== 'module';
     return before && after && after.residentMib - before.residentMib > swellingMibMax + (hosts ? hostingMib : 0)
       ? { ...exchanged, swollen: true }
       : exchanged;

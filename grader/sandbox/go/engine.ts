@@ -1,0 +1,97 @@
+/** The Go engine: the server compiles a source to WebAssembly, and the isolate runs one instance per life. */
+import { createHash } from 'node:crypto';
+import type { GoKata, JudgedKata } from '../../../contract/judged-kata.ts';
+import { bundleExpression } from '../bundle.ts';
+import type { Engine, SourcePositions, Submitted } from '../engine.ts';
+import type { Limits } from '../limits.ts';
+import { createLanes } from '../processes/lanes.ts';
+import { exportsOf, mainOf } from './binding.ts';
+import { capModule } from './cap-module.ts';
+import { explainObjection } from './explain-objection.ts';
+import { importable } from './importable.ts';
+import { asProblem, type Objection, objectionsTo, tooLarge } from './objections.ts';
+import { type Answer, runBuilder } from './run-builder.ts';
+import { findToolchain, type Toolchain } from './toolchain/find-toolchain.ts';
+import { goVersion } from './toolchain/hooks.ts';
+import { commonHash, contractPathOf, kataHash } from './toolchain/sources.ts';
+
+/** `lanes` is how many sources it compiles at once. */
+export function createGoEngine(limits: Limits, lanes: number): Engine {
+  const builders = createLanes(lanes, () => ({}));
+  const transportCode = (): Promise<string> => bundleExpression('./go/transport/index.ts');
+
+  const build = async ({ kata, source, exports: wanted }: Submitted, link: boolean) => {
+    const { go, toolchain } = toolsFor(kata);
+    const exports = exportsOf(go, Object.keys(wanted));
+    const contract = contractPathOf(go);
+    const own = [...importable, contract];
+    const order = {
+      ...{ toolchain: toolchain.folder, source, main: mainOf(go, exports), language: `go${goVersion}`, link },
+      importable: own,
+      ownTable: tableOf(toolchain, own),
+      wholeTable: `${tableOf(toolchain, Object.keys(toolchain.archives))}packagefile solution=solution.a\n`,
+    };
+    const answer = await builders.use(() => runBuilder(order, limits));
+    return { answer, objections: objectionsTo(answer, { source, contract, exports, limits }) };
+  };
+
+  return {
+    // A right program may wake every millisecond, and each event costs several times what it does in JavaScript.
+    patience: 9,
+    async versionFor(kata) {
+      const { go, toolchain } = toolsFor(kata);
+      const inputs = [toolchain.release, commonHash(), kataHash(go), await transportCode()];
+      return createHash('sha256').update(inputs.join('\n')).digest('hex');
+    },
+    async admit(submitted) {
+      const { source } = submitted;
+      const { answer, objections } = await build(submitted, true);
+      const [first] = objections;
+      if (first) return { kind: 'rejected', ...(answer.unparsed ? explainObjection(first, source) : first) };
+      const module = capModule(answer.module, limits.lifeMib);
+      if (!module) return { kind: 'rejected', ...tooManyVariables(limits) };
+      const program = {
+        kind: 'compiled',
+        transport: await transportCode(),
+        module: module.toString('base64'),
+      } as const;
+      return {
+        kind: 'admitted',
+        program,
+        positions: positionsIn(source, answer),
+        formatted: answer.formatted ?? source,
+      };
+    },
+    async inspect(submitted) {
+      const { answer, objections } = await build(submitted, false);
+      return { problems: objections.map(asProblem), formatted: answer.formatted };
+    },
+  };
+}
+
+function toolsFor({ slug, go }: JudgedKata): { go: GoKata; toolchain: Toolchain } {
+  if (!go) throw new Error(`${slug} has no driver for Go`);
+  const toolchain = findToolchain([go]);
+  if (!toolchain) throw new Error('Go’s toolchain is missing or outdated. Run “npm run operator -- add-language go”.');
+  return { go, toolchain };
+}
+
+const tableOf = ({ folder, archives }: Toolchain, paths: readonly string[]): string =>
+  paths.map((path) => `packagefile ${path}=${folder}/${archives[path]}\n`).join('');
+
+const tooManyVariables = ({ lifeMib }: Limits): Objection =>
+  tooLarge(`Your package’s variables do not fit into the ${lifeMib} MiB that a process has. Make them smaller.`);
+
+/** The module's lines are the learner's own, but hostile. */
+function positionsIn(source: string, { declared }: Answer): SourcePositions {
+  const lines = source.split('\n').length;
+  return {
+    original: (line, column) => ({ line: Math.min(line, lines), column }),
+    rewrite: (text) => text,
+    nameOf(name) {
+      // A facade names the contract's functions as JavaScript does.
+      const exported = name.charAt(0).toUpperCase() + name.slice(1);
+      return [`New${exported}`, exported].find((one) => declared.some(({ text }) => text === one));
+    },
+  };
+}

@@ -1,0 +1,97 @@
+/** Turns the builder's answer into what the learner must mend. Pure. */
+import { type Problem, problemsMax } from '../../../contract/inspection.ts';
+import { printable } from '../../../contract/text/sanitise.ts';
+import type { Rejection } from '../engine.ts';
+import type { Limits } from '../limits.ts';
+import { type Export, exportOnLine } from './binding.ts';
+import { instead } from './importable.ts';
+import { type Answer, fileMib, type Finding } from './run-builder.ts';
+
+export type Objection = Omit<Rejection, 'kind'>;
+
+export interface Submitted {
+  source: string;
+  /** The import path of the kata's contract. */
+  contract: string;
+  exports: readonly Export[];
+  limits: Limits;
+}
+
+const messageUnitsMax = 500;
+
+/** Empty if the source was built. Throws if a step failed for a reason that is not the source's. */
+export function objectionsTo(answer: Answer, submitted: Submitted): Objection[] {
+  const lines = submitted.source.split('\n');
+  return unpolished(answer, submitted)
+    .slice(0, problemsMax)
+    .map(({ reason, message, line, column = 1 }) => ({
+      reason,
+      message: printable(message, messageUnitsMax),
+      ...(line !== undefined && positionIn(lines, line, column)),
+    }));
+}
+
+export const asProblem = ({ message, line = 1, column = 1 }: Objection): Problem => ({ line, column, message });
+
+/** Go counts a line's bytes, and an editor its UTF-16 units. */
+function positionIn(lines: readonly string[], given: number, bytes: number): { line: number; column: number } {
+  const line = Math.min(Math.max(given, 1), lines.length);
+  return { line, column: Buffer.from(lines[line - 1]!).toString('utf8', 0, Math.max(bytes - 1, 0)).length + 1 };
+}
+
+function unpolished({ offences, unparsed, declared, stopped }: Answer, submitted: Submitted): Objection[] {
+  if (offences.length > 0) return offences.map((offence) => forbidden(offence, submitted.contract));
+  if (!stopped) return unparsed ? [{ ...unparsed, reason: 'syntax', message: unparsed.text }] : [];
+  const { step, exhausted, output } = stopped;
+  const limit = exhausted === 'time' ? 'time' : `its ${submitted.limits.memoryMib} MiB of memory`;
+  if (exhausted)
+    return [tooLarge(`The compiler ran out of ${limit} on your code. Simplify its largest types and values.`)];
+
+  // Every import was checked, so one that fails shows damage to the library.
+  const errors = errorsIn(output, step === 'compile' ? 'solution.go' : 'main.go');
+  const isOurs = errors.some(({ text }) => /^(?:could not import|internal compiler error)/.test(text));
+  if (step === 'compile' && errors.length > 0 && (unparsed || !isOurs))
+    return errors.map((error) => ({ ...error, reason: 'syntax', message: error.text }));
+  if (/file too large|too much data|symbol too large|function too big/.test(output))
+    return [tooLarge(`Your program compiles to more than ${fileMib} MiB. Make its largest variables smaller.`)];
+  const unfit = new Set(errors.flatMap(({ line }) => exportOnLine(submitted.exports, line) ?? []));
+  if (step === 'bind' && unfit.size > 0 && !isOurs) return [...unfit].map((one) => misdeclared(one, declared));
+  throw new Error(`Go’s ${step} step failed: ${output.slice(0, 2_000)}`);
+}
+
+export const tooLarge = (message: string): Objection => ({ reason: 'too-large', message });
+
+/** An error's further lines are indented, as "have" and "want" are. */
+function errorsIn(output: string, file: string): Omit<Finding, 'kind'>[] {
+  return Array.from(output.matchAll(/^(?:\.\/)?(\w+\.go):(\d+)(?::(\d+))?: (.*(?:\n\t.*)*)/gm))
+    .filter(([, name, , , text]) => name === file && text !== 'too many errors')
+    .map(([, , line, column = '1', text]) => ({
+      text: text!.replaceAll(/(?:\.\/)?solution\.go:(\d+)(?::\d+)?/g, 'line $1').replaceAll(/\n\t+/g, '; '),
+      line: Number(line),
+      column: Number(column),
+    }));
+}
+
+function forbidden({ kind, text, line, column }: Finding, contract: string): Objection {
+  const at = { line, column };
+  if (kind === 'package') return { reason: 'syntax', message: 'Your file must begin with “package solution”.', ...at };
+  if (kind === 'directive')
+    return {
+      reason: 'syntax',
+      message: 'This comment is a directive, which the judge does not allow. Delete it.',
+      ...at,
+    };
+  const advice = instead.get(text) ?? `Use "${contract}" and the standard packages that Help lists for Go.`;
+  return {
+    reason: 'import',
+    message: `You cannot import ${JSON.stringify(text.slice(0, 100))} here. ${advice}`,
+    ...at,
+  };
+}
+
+function misdeclared({ name, declaration }: Export, declared: readonly Finding[]): Objection {
+  const found = declared.find(({ kind, text }) => kind === 'name' && text === name);
+  const reason = 'missing-export';
+  if (!found) return { reason, message: `Your package does not declare ${name}. Add: ${declaration}` };
+  return { reason, message: `${name} must be declared as: ${declaration}`, line: found.line, column: found.column };
+}

@@ -1,0 +1,87 @@
+/** Lays out our Go code as a module, for the `go` command. That command never sees a learner's code. */
+import { execFile } from 'node:child_process';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import { promisify } from 'node:util';
+import type { GoKata } from '../../../../contract/judged-kata.ts';
+import { goVersion, hooked, hooks, requireVersion, UnfitGo, unfitRuntime } from './hooks.ts';
+import { kataSources, ownSources, type Sources } from './sources.ts';
+
+export interface GoModule {
+  /** Such as `go1.26.3`. */
+  release: string;
+  toolFolder: string;
+  /**
+   * Runs `go VERB` in the module and returns what it printed. `guest` is WebAssembly with the hooked runtime, and
+   * `host` is this machine. Rejects with Go's own words.
+   */
+  go(target: 'guest' | 'host', verb: string, ...args: string[]): Promise<string>;
+}
+
+/** Nothing of the operator's own settings may change what is built, and nothing is downloaded. */
+const plainSettings = {
+  ...{ GOENV: 'off', GOTOOLCHAIN: 'local', GOPROXY: 'off', GOWORK: 'off', GO111MODULE: 'on', CGO_ENABLED: '0' },
+  ...{ GOFLAGS: '', GOEXPERIMENT: '', GOFIPS140: '', GOWASM: '', GOROOT: '', GOOS: '', GOARCH: '' },
+  // The compiler spends a third of its time on garbage otherwise.
+  GOGC: '400',
+};
+
+/** `folder` must be empty. Throws `UnfitGo`. */
+export async function layOutModule(
+  executable: string,
+  katas: readonly GoKata[],
+  folder: string,
+  signal?: AbortSignal,
+): Promise<GoModule> {
+  if (process.platform === 'win32') throw new UnfitGo('The judge cannot compile Go on Windows. Use WSL or Docker.');
+  const run = async (args: string[], more: Record<string, string>): Promise<string> => {
+    const options = { cwd: folder, env: { ...process.env, ...plainSettings, ...more }, signal, maxBuffer: 2 ** 24 };
+    return (await promisify(execFile)(executable, args, options)).stdout;
+  };
+  const told = await run(['env', 'GOVERSION', 'GOROOT', 'GOTOOLDIR', 'GOCACHE'], {});
+  const [release = '', root = '', toolFolder = '', cache = ''] = told.split('\n');
+  requireVersion(release);
+
+  const runtime = join(root, 'src', 'runtime');
+  const overlay: Record<string, string> = {};
+  for (const file of Object.keys(hooks)) {
+    const text = await readFile(join(runtime, file), 'utf8').catch(() => undefined);
+    if (text === undefined) throw unfitRuntime(release, `${join(runtime, file)} is missing`);
+    overlay[`_runtime/${file}`] = hooked(release, file, text);
+  }
+  for (const [path, text] of Object.entries(ownSources('runtime'))) overlay[`_${path}`] = text;
+  const replaced = Object.keys(overlay).map((path) => [join(runtime, basename(path)), join(folder, path)] as const);
+  await writeAll(folder, {
+    'go.mod': `module dojo\n\ngo ${goVersion}\n`,
+    'overlay.json': JSON.stringify({ Replace: Object.fromEntries(replaced) }),
+    ...overlay,
+    ...ownSources('wire'),
+    ...ownSources('builder'),
+    ...Object.fromEntries(katas.flatMap((kata) => Object.entries(kataSources(kata)))),
+  });
+
+  // A service's user may have no home, and so no cache.
+  const usable =
+    cache !== 'off' &&
+    (await mkdir(cache, { recursive: true }).then(
+      () => true,
+      () => false,
+    ));
+  const cached = { GOCACHE: usable ? cache : join(folder, '_cache') };
+  const flags = ['-trimpath', '-buildvcs=false', '-gcflags=all=-dwarf=false'];
+  return {
+    release,
+    toolFolder,
+    go: (target, verb, ...args) =>
+      target === 'host'
+        ? run([verb, ...flags, ...args], cached)
+        : run([verb, ...flags, '-overlay=overlay.json', ...args], { ...cached, GOOS: 'wasip1', GOARCH: 'wasm' }),
+  };
+}
+
+async function writeAll(folder: string, files: Sources): Promise<void> {
+  for (const [path, text] of Object.entries(files)) {
+    await mkdir(dirname(join(folder, path)), { recursive: true });
+    await writeFile(join(folder, path), text);
+  }
+}

@@ -1,0 +1,101 @@
+/** Go's transport: every life has an instance of its own. Bundled into a script that runs in the isolate. */
+import type { Channel, Collapse, Frame, Listener } from '../../../../contract/guest-protocol.ts';
+import type { OpenCompiled } from '../../program.ts';
+import type { Instance } from './instance.ts';
+import { type Instances, startInstances } from './instances.ts';
+import { Reader, Writer } from './slots.ts';
+
+/** As many frames as runtime/dojo_lines.go reads. */
+Error.stackTraceLimit = 48;
+
+const openTransport: OpenCompiled = ({ bytes, limits }) => {
+  const writer = new Writer();
+  let collapse: Collapse | undefined;
+  let instances: Instances;
+  let imports = 0;
+  const open = new Set<Channel>();
+
+  const outOfMemory = (): never => {
+    // Otherwise the shrinker would fill the memory again and again.
+    collapse ??= { kind: 'exhausted', resource: 'memory', limit: limits.lifeMib };
+    throw new Error('Out of memory');
+  };
+
+  /** `index` counts the module's imports too, as V8 does. */
+  const functionAt = (index: number): { name: string; line: number } | undefined => {
+    const instance = instances.take();
+    const [name, line] = instance.ask(() => instance.exports.function(index - imports)) as [string, number];
+    instances.giveBack(instance);
+    return line > 0 ? { name: ownName(name), line } : undefined;
+  };
+
+  /** V8's stack may end before Go's. The verdict must be the one that runtime/dojo_death.go gives. */
+  const overflow = (instance: Instance, { stack = '' }: RangeError): never => {
+    const indices = new Set(Array.from(stack.matchAll(/wasm-function\[(\d+)\]/g), ([, index]) => Number(index)));
+    const lines = [...indices].flatMap((index) => functionAt(index)?.line ?? []);
+    return instance.fail('fatal error: stack overflow', lines.length > 0 ? Math.min(...lines) : 0);
+  };
+
+  const channelTo = (listener: Listener): Channel => {
+    const instance = instances.take();
+    /** An error unwinds Go's runtime in mid-step, so the life can have no further event. */
+    let end: { thrown: unknown } | undefined;
+    const enter = (event: Frame): void => {
+      if (event[0] === 'start') instance.serve(listener, event[4] === true);
+      try {
+        instance.exports.turn(writer.hold(event));
+      } catch (thrown) {
+        if (thrown instanceof RangeError) overflow(instance, thrown);
+        if (thrown instanceof WebAssembly.RuntimeError)
+          instance.fail('fatal error: your program broke Go’s runtime', 0);
+        throw thrown;
+      }
+    };
+    const channel: Channel = {
+      turn(event) {
+        if (end) throw end.thrown;
+        if (collapse) outOfMemory();
+        try {
+          enter(event);
+        } catch (thrown) {
+          end = { thrown };
+          throw thrown;
+        }
+      },
+      close() {
+        if (!open.delete(channel)) return;
+        end ??= { thrown: new Error('This life has ended') };
+        instances.giveBack(instance);
+      },
+    };
+    open.add(channel);
+    return channel;
+  };
+
+  return {
+    // The compiler has checked the exports.
+    load() {
+      const module = new WebAssembly.Module(bytes);
+      imports = WebAssembly.Module.imports(module).length;
+      instances = startInstances({ module, reader: new Reader(), writer, outOfMemory });
+      return undefined;
+    },
+    open: channelTo,
+    restart: () => open.forEach((channel) => channel.close()),
+    collapse: () => collapse,
+    findSharing: () =>
+      instances.areTainted() ? 'Your program changed read-only memory, which a later node could read.' : undefined,
+    functionAt: (index) => JSON.stringify(functionAt(index) ?? null),
+  };
+};
+export default openTransport;
+
+/** `solution.(*node).run` is `run`. A function literal has no name. */
+function ownName(symbol: string): string {
+  const last = symbol
+    .replaceAll('[...]', '')
+    .split('.')
+    .at(-1)!
+    .replace(/-range\d+/g, '');
+  return /^(?:func|gowrap|deferwrap)?\d+$/.test(last) ? '' : last;
+}
