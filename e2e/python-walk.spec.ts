@@ -1,24 +1,16 @@
 /** A learner's and an instructor's ways through the site, in Python. Other tests take each step in TypeScript. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import type { Locator, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { mutantOf } from '../content/testing/mutants.ts';
-import type { PrismaClient } from '../prisma/generated/client.ts';
-import { signIn, type TestAccount } from './harness/account.ts';
-import { newestOf } from './harness/attempts.ts';
+import { signIn } from './harness/account.ts';
 import { makeCohort, removeCohorts } from './harness/cohort.ts';
 import { argument, meetAllButOnePass } from './harness/completion.ts';
+import { expectNoJavaScript, readKataFile, type Walk, walkEveryMode } from './harness/language-walk.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { correctElection } from './harness/sources.ts';
 import { expect, test } from './harness/test.ts';
-import { passMinutes, tellOf } from './harness/time.ts';
 import { Workbench } from './harness/workbench.ts';
 
-const read = (kata: string, file: string): string =>
-  readFileSync(join(import.meta.dirname, '../content/katas', kata, file), 'utf8');
-
-/** `told` is a Python name in the prompt, and `signed` is one in the from-memory signatures. */
-const katas = [
+const katas: Walk[] = [
   {
     kata: 'logical-clocks',
     minutes: 20,
@@ -37,121 +29,11 @@ const katas = [
 ];
 
 const solutionOf = (kata: string): string =>
-  read(kata, `solutions/${katas.find((one) => one.kata === kata)!.solution}`);
+  readKataFile(kata, `solutions/${katas.find((one) => one.kata === kata)!.solution}`);
 
-/** Names in camelCase, and words that mean nothing in Python. */
-const javaScript = /\b(?:[a-z]+[A-Z]\w*|null|undefined|arrays?|thr[eo]w[sn]?|Prettier|Node\.js|to export)\b/;
-
-async function expectOnlyPython(shown: Locator): Promise<void> {
-  const lines = (await shown.innerText()).split('\n').filter((line) => javaScript.test(line));
-  expect.soft(lines, shown.page().url()).toEqual([]);
-}
-
-/** Moves the newest attempt past its deadline while its page is open. Returns what the deadline submitted. */
-async function runOut(workbench: Workbench, database: PrismaClient, account: TestAccount, minutes: number) {
-  await workbench.expectSaved('saved');
-  const { id: attemptId } = await newestOf(database, account);
-  await passMinutes(database, attemptId, minutes + 1);
-  await tellOf(database, attemptId);
-  await expect(workbench.page.getByRole('timer')).toContainText('overtime, last draft submitted');
-  return database.submission.findFirstOrThrow({ where: { attemptId, by: 'deadline' } });
-}
-
-async function reset({ editor, page }: Workbench, beginning: string): Promise<void> {
-  await editor.getByRole('button', { name: /^Reset/ }).click();
-  await expect(page.getByRole('dialog')).toContainText(`Reset solution.py to the ${beginning}?`);
-  await page.getByRole('dialog').getByRole('button', { name: 'Reset', exact: true }).click();
-}
-
-for (const { kata, minutes, told, signed } of katas)
-  test(`a learner takes ${kata} in Python against the clock, and then from memory @full`, async ({
-    signedIn: page,
-    context,
-    account,
-    database,
-  }) => {
-    const workbench = new Workbench(page);
-    const main = page.getByRole('main');
-    const solution = solutionOf(kata);
-    const draft = async () => {
-      const where = { attemptId: (await newestOf(database, account)).id };
-      const saved = await database.draft.findFirst({ where, orderBy: { revision: 'desc' } });
-      return saved && Buffer.from(saved.source).toString();
-    };
-
-    await test.step('a timed attempt opens with Python’s prompt and starter, which a reset brings back', async () => {
-      await page.goto(`/katas/${kata}`);
-      await workbench.start.getByRole('radio', { name: 'Python' }).check();
-      await expect(workbench.start).toContainText(told);
-      await main.locator('details').evaluateAll((folds) => folds.forEach((fold) => fold.setAttribute('open', '')));
-      await expectOnlyPython(main);
-      await workbench.begin('timed');
-      await expect(page.getByRole('timer')).toContainText(`left of ${minutes}:00`);
-      await workbench.submit();
-      await expect(workbench.verdict.locator('[data-verdict]')).toBeVisible();
-      await expectOnlyPython(main);
-      await takeScreenshots(page, `python-${kata}-starter`);
-      await workbench.paste(solution);
-      await reset(workbench, 'starter');
-      await expect.poll(draft).toBe(read(kata, 'starter.py'));
-      await workbench.editor.getByRole('button', { name: 'Undo reset' }).click();
-      await expect.poll(draft).toBe(solution);
-    });
-
-    const earlier = await test.step('the deadline submits the draft, which downloads as a .py file', async () => {
-      const { id, language } = await runOut(workbench, database, account, minutes);
-      expect(language).toBe('python');
-      await workbench.expectVerdict('passed');
-      await page.goto(`/submissions/${id}`);
-      await expectOnlyPython(main);
-      const saving = page.waitForEvent('download');
-      await page.getByRole('link', { name: 'Download source' }).click();
-      const file = await saving;
-      expect(file.suggestedFilename()).toBe(`${kata}-${id.slice(-8)}.py`);
-      expect(readFileSync(await file.path(), 'utf8')).toBe(solution);
-      return id;
-    });
-
-    await test.step('from memory, the editor has Python’s signatures, and the server sends nothing else', async () => {
-      await page.goto(`/katas/${kata}`);
-      await expect(workbench.start.getByRole('radio', { name: 'Python' })).toBeChecked();
-      await workbench.begin('from-memory');
-      await expect(workbench.text).toContainText(signed);
-      await expect(workbench.prompt).toContainText('hidden until this attempt ends');
-      await expectOnlyPython(main);
-      await takeScreenshots(page, `python-${kata}-from-memory`, expectAccessible);
-      const secrets = [read(kata, 'api.pyi'), read(kata, 'starter.py'), read(kata, 'hints.md'), solution]
-        .flatMap((text) => text.split(/[\n`*"'’<>&{}[\]]/).map((part) => part.trim()))
-        .filter((part) => part.length > 40 && !read(kata, 'memory.py').includes(part));
-      expect(secrets.length).toBeGreaterThan(20);
-      for (const path of [`/katas/${kata}?language=python`, `/katas/${kata}/passed`, `/submissions/${earlier}`]) {
-        const sent = await (await context.request.get(path)).text();
-        expect
-          .soft(
-            secrets.filter((secret) => sent.includes(secret)),
-            path,
-          )
-          .toEqual([]);
-      }
-      expect((await context.request.get(`/submissions/${earlier}/source`)).status()).toBe(404);
-    });
-
-    await test.step('paste is off, a reset brings the signatures back, and the deadline submits what was typed', async () => {
-      await page.keyboard.press('Control+2');
-      await page.keyboard.press('Control+V');
-      await expect(workbench.editor.getByText('Pasting is disabled in this attempt.')).toBeVisible();
-      await workbench.typeLine('# Begun.');
-      await reset(workbench, 'signatures');
-      await expect.poll(draft).toBe(read(kata, 'memory.py'));
-      await workbench.type(solution);
-      await expect.poll(draft).toBe(solution);
-      await runOut(workbench, database, account, minutes);
-      const verdict = await workbench.expectVerdict('passed');
-      if (kata === 'logical-clocks') await expect(verdict).toContainText('covers the clock rules only');
-      await expect(workbench.prompt).toContainText(told);
-      await expectOnlyPython(workbench.verdict);
-    });
-  });
+for (const walk of katas)
+  test(`a learner takes ${walk.kata} in Python in every mode @full`, ({ signedIn, account, database }) =>
+    walkEveryMode(walk, signedIn, account, database));
 
 test('a learner mends payments in Python: a forgotten await, its replay and a thirtieth line @full', async ({
   signedIn: page,
@@ -166,14 +48,14 @@ test('a learner mends payments in Python: a forgotten await, its replay and a th
   await test.step('the verdict points to the missing await', async () => {
     const verdict = await workbench.judge((await mutantOf(kata, 'update-without-await')).source, 'failed');
     await expect(verdict.getByRole('list', { name: 'Notes on your code' })).toContainText('await');
-    await expectOnlyPython(verdict);
+    await expectNoJavaScript(verdict);
     await takeScreenshots(page, 'python-remark', expectAccessible);
     await verdict
       .getByRole('link', { name: /^Step through/ })
       .first()
       .click();
     await expect(page.getByRole('slider')).toBeVisible();
-    await expectOnlyPython(page.locator('body'));
+    await expectNoJavaScript(page.locator('body'));
     await takeScreenshots(page, 'python-payments-execution');
     await keyboard.press('Escape');
   });
@@ -181,15 +63,15 @@ test('a learner mends payments in Python: a forgotten await, its replay and a th
   await test.step('the replay tells unchanged code from an error and from a fix', async () => {
     await keyboard.press('Alt+p');
     await expect(answer).toHaveText('It still breaks');
-    await expectOnlyPython(replay);
+    await expectNoJavaScript(replay);
     await workbench.paste(solutionOf(kata).replace('import (', 'import (\n    Missing,'));
     await keyboard.press('Alt+p');
     await expect(workbench.verdict.getByRole('tabpanel')).toContainText('Missing');
     await takeScreenshots(page, 'python-replay-error');
-    await workbench.paste(read(kata, 'solutions/waits-with-asyncio.py'));
+    await workbench.paste(readKataFile(kata, 'solutions/waits-with-asyncio.py'));
     await keyboard.press('Alt+p');
     await expect(answer).toHaveText('It no longer breaks here');
-    await expectOnlyPython(replay);
+    await expectNoJavaScript(replay);
     await takeScreenshots(page, 'python-replay');
   });
 
@@ -199,7 +81,7 @@ test('a learner mends payments in Python: a forgotten await, its replay and a th
     const verdict = await workbench.judge(source, 'failed');
     await expect(lines).toHaveText('30 of 29 lines');
     await expect(verdict).toContainText(/handle_payment is under 30 lines long.*30 lines/);
-    await expectOnlyPython(verdict);
+    await expectNoJavaScript(verdict);
     await takeScreenshots(page, 'python-thirty-lines');
     await workbench.judge(source.replace('; d = 4', ''), 'passed');
     await expect(lines).toHaveText('29 of 29 lines');
@@ -275,7 +157,7 @@ test('an instructor reads a learner’s Python in Python’s words, and beside t
   const look = async (name: string, path: string, text: string) => {
     await teacher.goto(path);
     await expect(main).toContainText(text);
-    await expectOnlyPython(main);
+    await expectNoJavaScript(main);
     await takeScreenshots(teacher, `python-${name}`, expectAccessible);
   };
   await look('board', cohort, '4 tries, same rule');
@@ -317,7 +199,7 @@ test.describe('with the editor’s checker running', () => {
     await workbench.open('/katas/raft-election?language=python');
     // The first may have to start the judge's interpreter, so it comes once more at the end.
     for (const file of ['figure-two.py', 'deadlines.py', 'role-classes.py', 'figure-two.py']) {
-      await workbench.paste(read('raft-election', `solutions/${file}`));
+      await workbench.paste(readKataFile('raft-election', `solutions/${file}`));
       await workbench.expectSaved('saved');
       await workbench.untilTyped(/^Python ready/);
       const timing = await timeNextVerdict(page);

@@ -20,6 +20,8 @@ const secret = 'const onlyTheOwnerReadsThis = 1;';
 const pythonTexts = ['raise NotImplementedError', '@dataclass', 'local_event', 'voted_for', 'handle_payment'];
 /** Words from its tokenizer, checker and formatter. */
 const pythonScripts = ['nonlocal', 'publishDiagnostics', '__wbindgen'];
+/** Words from Go's starters, contracts and prompts, and one from its tokenizer. */
+const goTexts = ['package solution', 'clocks.Process', 'ConcurrentPairs', 'VotedFor', 'HandlePayment', 'complex128'];
 
 /** Stores a submission and a run. */
 async function handedIn(database: PrismaClient, { id }: TestAccount): Promise<{ submission: string; run: string }> {
@@ -83,7 +85,7 @@ test('a session that somebody made up or tampered with opens nothing', async ({ 
   expect((await context.request.get('/settings', { maxRedirects: 0 })).status()).toBe(307);
 });
 
-test(`no script, style, page or answer that a TypeScript learner gets before submitting holds anything of the judge or Python`, async ({
+test(`no script, style, page or answer that a TypeScript learner gets before submitting holds anything of the judge, Python or Go`, async ({
   signedIn: page,
 }, testInfo) => {
   const secrets = canaries(join(import.meta.dirname, '..'));
@@ -122,9 +124,11 @@ test(`no script, style, page or answer that a TypeScript learner gets before sub
         return { url, text: await (await page.request.get(url)).text() };
       }),
     );
-  const python = [...texts, ...(await pagesIn('typescript'))].flatMap(({ url, text }) =>
-    [...pythonTexts, ...pythonScripts].filter((word) => text.includes(word)).map((word) => `${word} in ${url}`),
+  const foreign = [...texts, ...(await pagesIn('typescript'))].flatMap(({ url, text }) =>
+    [...pythonTexts, ...pythonScripts, ...goTexts]
+      .filter((word) => text.includes(word))
+      .map((word) => `${word} in ${url}`),
   );
-  expect(python).toEqual([]);
-  expect(texts.map(({ url }) => url).filter((url) => /editor\/(python|pyright|ruff)/.test(url))).toEqual([]);
+  expect(foreign).toEqual([]);
+  expect(texts.map(({ url }) => url).filter((url) => /editor\/(python|pyright|ruff|go\b)/.test(url))).toEqual([]);
 });

@@ -1,6 +1,7 @@
 /** Approaches that need no judge. Each mistake breaks one rule, and some also break a shared one. */
-import { languages } from '../../../contract/languages.ts';
+import { languageOfFile, languages } from '../../../contract/languages.ts';
 import type { Verdict } from '../../../contract/verdict.ts';
+import { approaches } from '../approaches.ts';
 import type { Approach, Program } from '../programs.ts';
 
 const violation = (invariant: string) => ({
@@ -34,7 +35,7 @@ function program(kata: string, language: Program['language'], name: string, rule
 export const someApproaches: readonly Approach[] = ['logical-clocks', 'raft-election', 'idempotent-payments'].flatMap(
   (kata) =>
     languages
-      .filter((language) => language !== 'python' || kata === 'raft-election')
+      .filter((language) => approaches.some((one) => one.kata === kata && languageOfFile(one.solution) === language))
       .map((language) => ({
         kata,
         language,
