@@ -1,17 +1,25 @@
 /** Counts the handler's lines with the formatter of its language. */
 import { readFileSync } from 'node:fs';
-import { type Language, languageRecords } from '../../../../../contract/languages.ts';
+import { languageRecords } from '../../../../../contract/languages.ts';
+import type { Submitted } from '../../../../../contract/static-checks.ts';
+import { countGoLines } from '../../../../source/go-line-count.ts';
 import { countLines, type LineCount } from '../../../../source/line-count.ts';
+import { limitedFunctionIn } from '../../../../source/line-limit.ts';
 import { countPythonLines, startRuff } from '../../../../source/python-line-count.ts';
 import { handlerLimit } from '../../kata.ts';
 
 let ruffIsStarted = false;
 
 /** Ruff starts on first use, so a process that checks no Python never loads it. */
-export async function handlerLength(source: string, language: Language): Promise<LineCount> {
-  if (languageRecords[language].parser !== 'ruff') return countLines(source, language, handlerLimit.function);
+export async function handlerLength({ source, language, formatted }: Omit<Submitted, 'texts'>): Promise<LineCount> {
+  const [{ parser }, name] = [languageRecords[language], limitedFunctionIn(language, handlerLimit)];
+  if (parser === 'gofmt') {
+    if (formatted === undefined) throw new Error('The Go engine admitted a source without formatting it.');
+    return countGoLines(formatted, name);
+  }
+  if (parser !== 'ruff') return countLines(source, language, name);
   if (!ruffIsStarted)
     startRuff(readFileSync(new URL('ruff_wasm_bg.wasm', import.meta.resolve('@astral-sh/ruff-wasm-web'))));
   ruffIsStarted = true;
-  return countPythonLines(source, 'handle_payment');
+  return countPythonLines(source, name);
 }

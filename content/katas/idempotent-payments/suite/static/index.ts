@@ -15,19 +15,19 @@ const checks: StaticChecks = {
   invariants: [schemaIsAValidTable, handlerUnder30Lines],
 
   async warm() {
-    await handlerLength('export function handlePayment() {}', 'typescript');
-    await handlerLength('export function handlePayment() {}', 'javascript');
+    await handlerLength({ source: 'export function handlePayment() {}', language: 'typescript' });
+    await handlerLength({ source: 'export function handlePayment() {}', language: 'javascript' });
     await tableProblem('create table warm (up text)');
   },
 
-  async check({ source, language, texts }) {
+  async check({ texts, ...code }) {
     const schema = texts.schema ?? '';
     const problem = await tableProblem(schema, claimIn(texts));
     const table: StaticFinding[] =
       problem === null
         ? []
         : [{ invariant: schemaIsAValidTable.id, message: problem, state: { schema: schema.slice(0, 2_000) } }];
-    return [...table, ...tooLong(await handlerLength(source, language))];
+    return [...table, ...tooLong(await handlerLength(code))];
   },
 
   sound: () => parserIsSound() && ruffIsSound(),
