@@ -90,6 +90,9 @@ export const languageRecords: Readonly<Record<Language, LanguageRecord>> = {
   },
 };
 
+/** Those that a site offers only once an operator has added them. */
+export const optionalLanguages: readonly Language[] = languages.filter((one) => languageRecords[one].optional);
+
 /** `fileNameIn('typescript', 'starter')` is `starter.ts`. */
 export const fileNameIn = (language: Language, stem: string): string => stem + languageRecords[language].endings[0];
 

@@ -1,6 +1,7 @@
 /** One message of a submission's or run's event stream. */
 import { z } from 'zod';
 import { instructorNoteSchema } from './announcements.ts';
+import { languageSchema } from './languages.ts';
 import { runOutcomeSchema } from './run-report.ts';
 import { ruleOutcomes, verdictSchema } from './verdict.ts';
 
@@ -10,6 +11,8 @@ const queued = z.object({
   ahead: z.number().int().nonnegative(),
   /** Others go first, because the sender has recently used too much judging time (turns.ts). */
   overBudget: z.boolean().optional(),
+  /** The job's language, if no running worker has it. The job waits until one does. */
+  lacks: languageSchema.optional(),
 });
 const running = z.object({
   kind: z.literal('running'),

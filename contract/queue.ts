@@ -47,7 +47,7 @@ const hourSeconds = 3600;
 
 /**
  * How long a job may wait: 68 years, the most that pg-boss's column holds. By default pg-boss deletes a job after two
- * weeks, and its submission would wait for ever. Jobs cannot pile up, because every worker serves every queue.
+ * weeks, and its submission would wait for ever. A job in an optional language waits until a worker has that language.
  */
 const retentionSeconds = 2 ** 31 - 1;
 

@@ -5,9 +5,10 @@
  * sent.
  *
  * The site and the workers read this order from the queue with the same query, so it holds for any number of workers,
- * even after one dies.
+ * even after one dies. A worker that lacks a job's language orders the queue as if that job were not there.
  */
 import { graceMs } from './attempt.ts';
+import { optionalLanguages } from './languages.ts';
 import { judgingQueue } from './queue.ts';
 
 /** CPU time per person and minute. Beyond it, their jobs wait until nobody else's do. No job is refused. */
@@ -25,34 +26,49 @@ const isPressing = `
   ${isTimed} or job.created_on < now() - case when submission."accountId" is null
       then interval '${givesWayMs.run} ms' else interval '${givesWayMs.submission} ms' end`;
 
+/** An SQL array of the optional languages that a worker with these lacks. */
+export const lackedWith = (own: readonly string[]): string =>
+  `'{${optionalLanguages.filter((language) => !own.includes(language)).join()}}'::text[]`;
+
+/** An SQL array of the optional languages that no live worker has. */
+export const lackedByAll = `array(
+  select unnest(${lackedWith([])})
+  except select unnest(languages) from "Worker" where "seenAt" > now() - interval '15 seconds')`;
+
 /**
- * A query without parameters for every unfinished job, to be used as `(…) as line`. Its columns:
+ * A query without parameters for every unfinished job, to be used as `(…) as line`. `lacked` is one of the two arrays
+ * above. Its columns:
  *
  * - `id`, and the `account` that owns the job;
  * - `inHand`: a worker has it;
+ * - `lacks`: its language if it waits and that is `lacked`, otherwise null. Such jobs come last, and hold nobody up;
  * - `turn`: 1 for the first unfinished job of its account, 2 for the second, and so on;
  * - `overBudget`;
  * - `ahead`: how many jobs are running or come before it.
  *
  * Each `limit 1` keeps its lookup per job. As a plain join, PostgreSQL might hash every submission ever made.
  */
-export const lineSql = `
-  select id, account, "inHand", turn, "overBudget",
+export const lineSql = (lacked: string): string => `
+  select id, account, "inHand", lacks, turn, "overBudget",
     (row_number() over (
-      order by "inHand" desc, "overBudget", turn, pressing desc, "begunAt" nulls first, "createdAt", id) - 1)::int as ahead
+      order by "inHand" desc, lacks is not null, "overBudget", turn, pressing desc, "begunAt" nulls first, "createdAt", id
+    ) - 1)::int as ahead
   from (
     select unfinished.*, share."begunAt",
-      (row_number() over (partition by account order by "inHand" desc, timed desc, "createdAt", id))::int as turn,
+      (row_number() over (
+        partition by account order by "inHand" desc, lacks is not null, timed desc, "createdAt", id))::int as turn,
       coalesce(share."usedMs" > ${budgetMs} and share."minuteFrom" > now() - interval '1 minute', false) as "overBudget"
     from (
       select job.id, job.state = 'active' as "inHand", ${isTimed} as timed, ${isPressing} as pressing,
+        case when job.state <> 'active' and coalesce(submission.language, run.language) = any(${lacked})
+          then coalesce(submission.language, run.language) end as lacks,
         coalesce(submission."accountId", run."accountId", job.id) as account,
         coalesce(submission."createdAt", run."createdAt", job.created_on) as "createdAt"
       from pgboss.job
       left join lateral (
-        select "accountId", "createdAt", (select "deadlineAt" from "Attempt" where id = "attemptId")
+        select "accountId", language, "createdAt", (select "deadlineAt" from "Attempt" where id = "attemptId")
         from "Submission" where id = job.id limit 1) submission on true
-      left join lateral (select "accountId", "createdAt" from "Run" where id = job.id limit 1) run on true
+      left join lateral (select "accountId", language, "createdAt" from "Run" where id = job.id limit 1) run on true
       -- Only a list of states matches pg-boss's index of unfinished jobs.
       where job.name = '${judgingQueue}' and job.state in ('created', 'retry', 'active')
     ) unfinished

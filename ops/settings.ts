@@ -4,6 +4,7 @@ import { availableParallelism } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';
 import { z } from 'zod';
 import { OperatorError } from '../contract/command/failure.ts';
+import { optionalLanguages } from '../contract/languages.ts';
 import { type LogLevel, logLevelOf } from '../contract/log/log-level.ts';
 
 export interface Settings {
@@ -23,6 +24,8 @@ export interface Settings {
   authSecret: string | undefined;
   /** Sandbox children kept warm by one worker: one per core unless set. */
   judgeChildren: number;
+  /** The optional languages, if the environment names them. `undefined`: those that `add-language` has recorded. */
+  addedLanguages: string | undefined;
   /** Where automatic backups go. Absolute. */
   backupDir: string;
   /** How many daily backups are kept; 0 makes none, and Infinity deletes none. */
@@ -91,6 +94,7 @@ export const environment = z.object({
   TRUST_PROXY: z.enum(['0', '1'], 'must be 0 or 1').default('0'),
   AUTH_SECRET: z.string().min(32, 'must be at least 32 characters').optional(),
   JUDGE_CHILDREN: oneTo(64).default(() => Math.min(availableParallelism(), 64)),
+  ADDED_LANGUAGES: z.enum([...optionalLanguages, 'none'], `must be ${optionalLanguages.join(', ')} or none`).optional(),
   BACKUP_DIR: z.string().optional(),
   DAILY_BACKUPS: lenient.DAILY_BACKUPS.schema.catch(Infinity).default(7),
   METRICS_TOKEN: lenient.METRICS_TOKEN.schema.optional().catch(undefined),
@@ -122,6 +126,7 @@ export function readSettings(env: Record<string, string | undefined> = process.e
     trustProxy: value.TRUST_PROXY === '1',
     authSecret: value.AUTH_SECRET,
     judgeChildren: value.JUDGE_CHILDREN,
+    addedLanguages: value.ADDED_LANGUAGES,
     backupDir: value.BACKUP_DIR === undefined ? join(dataDir, 'backups') : absolute(value.BACKUP_DIR),
     dailyBackups: value.DAILY_BACKUPS,
     metricsToken: value.METRICS_TOKEN,
@@ -164,6 +169,7 @@ export function processEnvironment(
     NEXTAUTH_SECRET: resolved.authSecret,
     NEXT_SERVER_ACTIONS_ENCRYPTION_KEY: actionKey(resolved.authSecret),
     JUDGE_CHILDREN: String(settings.judgeChildren),
+    ADDED_LANGUAGES: settings.addedLanguages ?? '',
     BACKUP_DIR: settings.backupDir,
     DAILY_BACKUPS: String(settings.dailyBackups),
     METRICS_TOKEN: settings.metricsToken ?? '',

@@ -21,4 +21,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20261226184000_stage_progress': 'Rewrites every submission to derive how far it got through its kata’s stages.',
   '20261227102909_courses':
     'Adds points, locks, student IDs, excuses, comments, notices, saved remarks and a cohort’s own incidents, and rewrites every submission to index its result.',
+  '20261227135500_added_languages': 'Notes which workers have Go, and whether the site offers it.',
 };

@@ -268,11 +268,11 @@ it('runs and workers are swept away after an hour, submissions never', async () 
 
 it('a worker’s row shows its state, from its first heartbeat to its end', async () => {
   const id = randomUUID();
-  const heartbeat = createHeartbeat(database, id);
+  const heartbeat = createHeartbeat(database, id, { languages: () => ['go'], isAlone: false });
   const seen = () => database.worker.findUnique({ where: { id } });
   await heartbeat.beat();
   const first = await seen();
-  expect(first).toMatchObject({ warm: false, walls: [] });
+  expect(first).toMatchObject({ warm: false, walls: [], languages: ['go'] });
   const walls = [{ name: 'network namespace', holds: false, note: 'the kernel does not allow one' }];
   heartbeat.describe({ warm: true, walls });
   await heartbeat.beat();

@@ -15,10 +15,12 @@ import { z } from 'zod';
 import { suiteFiles } from '../content/kata-files/suite-files.ts';
 import { createPrisma } from '../prisma/client.ts';
 import { poolOptions } from '../prisma/connection.ts';
+import { readAddedLanguages } from '../contract/command/added-languages.ts';
 import { describeError } from '../contract/log/log-text.ts';
 import { createLog } from '../contract/log/log.ts';
 import { judgingChannel, judgingKinds } from '../contract/queue.ts';
 import { createJudge } from '../grader/judge.ts';
+import { hasToolchain } from '../grader/has-toolchain.ts';
 import { backoff } from './backoff.ts';
 import { bury } from './bury.ts';
 import { createCalmLog } from './calm-log.ts';
@@ -26,6 +28,7 @@ import { expire, expireOverdue } from './expire.ts';
 import { createHeartbeat } from './heartbeat.ts';
 import { startSlots, type JobSlots } from './job-slots.ts';
 import { judgeJob } from './judge-job.ts';
+import { watchLanguages } from './languages.ts';
 import { sendLost } from './lost-jobs.ts';
 import { createPresence } from './presence.ts';
 import { createRecords } from './records.ts';
@@ -41,6 +44,9 @@ const environment = z.object({
     .min(1)
     .max(64)
     .default(() => Math.min(availableParallelism(), 64)),
+  DATA_DIR: z.string().default('.data'),
+  ADDED_LANGUAGES: z.string().default(''),
+  DATABASE_BUILT_IN: z.string().default('0'),
 });
 
 /**
@@ -54,7 +60,8 @@ const takeOverMs = 2000;
 const netMs = 60_000;
 const sweepMs = 600_000;
 
-const { DATABASE_URL: databaseUrl, JUDGE_CHILDREN: children } = environment.parse(process.env);
+const settings = environment.parse(process.env);
+const { DATABASE_URL: databaseUrl, JUDGE_CHILDREN: children } = settings;
 const workerId = randomUUID();
 const logger = createLog('worker');
 const tell = (line: string): void => logger.info(line);
@@ -65,13 +72,21 @@ const log = createCalmLog((line) => logger.warn(line));
 const database = createPrisma(databaseUrl, 'worker');
 const records = createRecords(database, workerId);
 const presence = createPresence(databaseUrl, workerId, log);
-const heartbeat = createHeartbeat(database, workerId);
+const katas = suiteFiles();
+const choice = { dataDir: settings.DATA_DIR, addedLanguages: settings.ADDED_LANGUAGES || undefined };
+const languages = watchLanguages({
+  chosen: () => readAddedLanguages(choice),
+  isBuilt: (language) => hasToolchain(language, katas),
+  tell,
+  warn: (line) => logger.warn(line),
+});
+const heartbeat = createHeartbeat(database, workerId, { languages, isAlone: settings.DATABASE_BUILT_IN === '1' });
 /** Read at the start, before there is anything to judge. */
 const seedKey = Promise.withResolvers<Uint8Array>();
 const stopping = new AbortController();
 /** Stopping kills sandboxes in the middle of a job, which is not a failure. */
 const judgeLog = createCalmLog((line) => void (stopping.signal.aborted || alert(line)));
-const judge = createJudge({ katas: suiteFiles(), children, spares: 1, log: judgeLog, seedKey: () => seedKey.promise });
+const judge = createJudge({ katas, children, spares: 1, log: judgeLog, seedKey: () => seedKey.promise });
 const boss = new PgBoss({
   ...poolOptions(databaseUrl, 'worker'),
   max: children + 3,
@@ -133,6 +148,7 @@ async function start(): Promise<void> {
   const { lookNow } = (slots = startSlots(children, {
     database,
     workerId,
+    languages,
     boss,
     judge: (job) => judgeJob(job, { judge, records, workerId, log, tell }),
     log,

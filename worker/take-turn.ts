@@ -1,12 +1,15 @@
 /** Takes the job whose turn it is (contract/turns.ts) from the queue, in one statement. */
 import { Prisma, type PrismaClient } from '../prisma/generated/client.ts';
+import type { Language } from '../contract/languages.ts';
 import { judgingQueue } from '../contract/queue.ts';
-import { lineSql } from '../contract/turns.ts';
+import { lackedWith, lineSql } from '../contract/turns.ts';
 import { inputOf, takingRow, type JobInput, type TakenRow } from './records.ts';
 
 export interface Taking {
   database: PrismaClient;
   workerId: string;
+  /** The optional languages that this worker has now. Default: none. */
+  languages?(): readonly Language[];
 }
 
 /** `newcomers`: only learners who have no job in progress and are within their budget. */
@@ -33,8 +36,9 @@ const fetchedId = Prisma.sql`(select id from fetched)`;
  * Two workers that choose at once see the same order. The second skips the row that the first has locked, and gets the
  * next learner. `fetched` does what pg-boss's `fetch` does, which cannot be told which job to take.
  */
-const statement = (whose: Whose, workerId: string): Prisma.Sql => Prisma.sql`
-  with line as materialized (select * from (${Prisma.raw(lineSql)}) as line where not "inHand"),
+const statement = (whose: Whose, workerId: string, own: readonly Language[]): Prisma.Sql => Prisma.sql`
+  with line as materialized (
+    select * from (${Prisma.raw(lineSql(lackedWith(own)))}) as line where not "inHand" and lacks is null),
   chosen as materialized (
     select job.id, line.account from (select * from line order by ahead) as line,
       lateral (
@@ -61,9 +65,9 @@ const statement = (whose: Whose, workerId: string): Prisma.Sql => Prisma.sql`
 
 type Row = Omit<Turn, 'input'> & (TakenRow | { kind: null });
 
-/** Starts the next job, which this worker must then finish or fail. Returns null if there is none. */
-export async function takeTurn(whose: Whose, { database, workerId }: Taking): Promise<Turn | null> {
-  const [row] = await database.$queryRaw<Row[]>(statement(whose, workerId));
+/** Starts the next job, which this worker must then finish or fail. Returns null if there is none that it can judge. */
+export async function takeTurn(whose: Whose, { database, workerId, languages }: Taking): Promise<Turn | null> {
+  const [row] = await database.$queryRaw<Row[]>(statement(whose, workerId, languages?.() ?? []));
   if (row === undefined) return null;
   const { id, retryCount, account, more } = row;
   return { id, retryCount, account, more, input: row.kind === null ? null : inputOf(id, row) };

@@ -1,9 +1,9 @@
 /** Judges stored failures with today's suite, one at a time, and only while no learner's job is waiting. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { languageSchema } from '../../contract/languages.ts';
-import { judgingQueue } from '../../contract/queue.ts';
 import type { GradeRequest } from '../../contract/request.ts';
 import { decodeText } from '../../contract/text/codec.ts';
+import { lackedByAll, lineSql } from '../../contract/turns.ts';
 import type { Judge } from '../../grader/judge.ts';
 import { Prisma } from '../../prisma/generated/client.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
@@ -70,11 +70,11 @@ async function untilNobodyWaits(database: PrismaClient, signal: AbortSignal): Pr
 
 /**
  * Whether a run or submission is waiting or being judged. Without a live worker, jobs may stay queued for as long as
- * the site is stopped.
+ * the site is stopped, and so may those in a language that no worker has.
  */
 export async function someoneWaits(database: PrismaClient): Promise<boolean> {
   const [row] = await database.$queryRaw<{ waits: boolean }[]>`
-    select exists (select from pgboss.job where name = ${judgingQueue} and state <= 'active')
+    select exists (select from (${Prisma.raw(lineSql(lackedByAll))}) as line where lacks is null)
       and exists (select from "Worker" where "seenAt" > now() - interval '15 seconds') as waits`;
   return row!.waits;
 }

@@ -1,6 +1,8 @@
 /** A whole regrade, from today's suites to the list of learners who gain a pass. */
 import { findKata } from '../../content/catalogue.ts';
+import { suiteFiles } from '../../content/kata-files/suite-files.ts';
 import { languageRecords } from '../../contract/languages.ts';
+import { hasToolchain } from '../../grader/has-toolchain.ts';
 import type { Judge } from '../../grader/judge.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 import { judgeAgain, suiteOfToday } from './judge-again.ts';
@@ -27,10 +29,15 @@ export async function findGains({ database, judge, katas, since, signal, log }: 
     const { languages = [], fromMemory } = findKata(kata) ?? {};
     const part = fromMemory?.part ?? null;
     for (const language of languages) {
+      const skipping = `Skipping ${kata} in ${languageRecords[language].name}`;
+      if (!hasToolchain(language, suiteFiles())) {
+        const isUsed = await database.submission.findFirst({ where: { kata, language }, select: { id: true } });
+        if (isUsed) log(`${skipping}: this machine lacks that language. Regrade again on a worker that has it.`);
+        continue;
+      }
       const suite = await suiteOfToday(judge, { kata, language });
       const ofPart = part === null ? suite : await suiteOfToday(judge, { kata, part, language });
-      if (suite === null || ofPart === null)
-        log(`Skipping ${kata} in ${languageRecords[language].name}: the judge hit an internal error.`);
+      if (suite === null || ofPart === null) log(`${skipping}: the judge hit an internal error.`);
       else
         suites.push(
           { kata, language, fromMemory: false, part: null, suite },

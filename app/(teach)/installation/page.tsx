@@ -6,6 +6,7 @@ import { warningsOf } from '../../_server/installation/warnings.ts';
 import { TopBar } from '../../_ui/shell/top-bar.tsx';
 import { spanWords } from './_installation/figure-words.ts';
 import { JudgeNow } from './_installation/judge-now.tsx';
+import { Languages } from './_installation/languages.tsx';
 import { Live } from './_installation/live.tsx';
 import { Needs } from './_installation/needs.tsx';
 import { QueueSection } from './_installation/queue-section.tsx';
@@ -43,6 +44,7 @@ export default async function InstallationPage() {
             </div>
             <div className="installation-column">
               <JudgeNow figures={figures} />
+              <Languages workers={figures.workers} />
               <Walls workers={figures.workers} />
               <Storage figures={figures} warnings={warnings} />
             </div>

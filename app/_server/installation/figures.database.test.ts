@@ -44,6 +44,7 @@ it('tells a wait for one’s turn from a wait behind one’s own jobs or over bu
     oldestWaitSeconds: expect.closeTo(9000, -3),
     oldestTurnSeconds: expect.closeTo(1000, -3),
     inHand: { [workerId]: 1 },
+    lacking: [],
   });
 });
 

@@ -23,8 +23,8 @@ export interface Figures {
   site: { version: string; upSeconds: number; cores: number; load: number };
   database: { version: string; builtIn: boolean; bytes: number; writable: boolean };
   migrations: MigrationGap & { applied: number };
-  /** The live workers, longest running first. */
-  workers: { id: string; warm: boolean; walls: Wall[] }[];
+  /** The live workers, longest running first. `languages` are their optional ones. */
+  workers: { id: string; warm: boolean; walls: Wall[]; languages: readonly string[] }[];
   /** How many workers went silent in the last hour without shutting down cleanly. */
   lostWorkers: number;
   queue: Queue;
@@ -62,7 +62,7 @@ async function gather(): Promise<Figures | null> {
     site: { version, upSeconds: siteUpSeconds(), cores: availableParallelism(), load: loadavg()[0]! },
     database: { version: status.database.version, builtIn: isDatabaseBuiltIn(), bytes, writable: health === 'ok' },
     migrations: { ...gap, applied: status.database.migrations },
-    workers: status.workers.map(({ id, warm, walls }) => ({ id, warm, walls })),
+    workers: status.workers.map(({ id, warm, walls, languages }) => ({ id, warm, walls, languages })),
     lostWorkers: Math.max(0, counts.workers - status.workers.length),
     queue,
     recent,

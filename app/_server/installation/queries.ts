@@ -10,10 +10,10 @@ export type InstallationStatus = {
   /** `migrations` is the number applied. */
   database: { version: string; builtIn: boolean; migrations: number };
   /** The workers seen in the last 15 seconds, longest running first. A live worker reports every 3 seconds. */
-  workers: { id: string; seenAt: Date; warm: boolean; walls: Wall[] }[];
+  workers: { id: string; seenAt: Date; warm: boolean; walls: Wall[]; languages: string[] }[];
 };
 
-type WorkerRow = { id: string; seenAt: Date; warm: boolean; walls: unknown };
+type WorkerRow = { id: string; seenAt: Date; warm: boolean; walls: unknown; languages: string[] };
 
 /** Reads the database's version and the live workers. Checks no policy. */
 export async function installationStatus(): Promise<InstallationStatus> {
@@ -22,7 +22,8 @@ export async function installationStatus(): Promise<InstallationStatus> {
     database().$queryRaw<{ count: number }[]>`
       select count(*)::int as count from _prisma_migrations where finished_at is not null and rolled_back_at is null`,
     database().$queryRaw<WorkerRow[]>`
-      select id, "seenAt", warm, walls from "Worker" where "seenAt" > now() - interval '15 seconds' order by "startedAt", id`,
+      select id, "seenAt", warm, walls, languages from "Worker"
+      where "seenAt" > now() - interval '15 seconds' order by "startedAt", id`,
   ]);
   return {
     database: {

@@ -1,6 +1,8 @@
 /** The judge's queue and its recent work. Ages use the database's clock, which all machines share. */
+import type { Language } from '../../../contract/languages.ts';
 import { judgingQueue } from '../../../contract/queue.ts';
-import { budgetMs } from '../../../contract/turns.ts';
+import { budgetMs, lackedByAll } from '../../../contract/turns.ts';
+import { Prisma } from '../../../prisma/generated/client.ts';
 import { database } from '../database.ts';
 
 export interface Queue {
@@ -8,10 +10,15 @@ export interface Queue {
   /** How many people the waiting jobs belong to. */
   people: number;
   oldestWaitSeconds: number;
-  /** The longest that anyone has gone unserved. Excludes intended waits: behind their own jobs, or over budget. */
+  /**
+   * The longest that anyone has gone unserved. Excludes waits that say nothing of the judge's speed: behind their own
+   * jobs, over budget, or for a language.
+   */
   oldestTurnSeconds: number;
   /** How many jobs each worker is judging, by worker id. */
   inHand: Record<string, number>;
+  /** How many jobs wait for each language that no running worker has. */
+  lacking: { language: Language; jobs: number }[];
 }
 
 type QueueRow = Queue['waiting'] & Omit<Queue, 'waiting'>;
@@ -20,15 +27,16 @@ type QueueRow = Queue['waiting'] & Omit<Queue, 'waiting'>;
 export async function readQueue(): Promise<Queue> {
   const [row] = await database().$queryRaw<QueueRow[]>`
     with unfinished as (
-      select 'submission' as kind, "accountId", state, "workerId", "createdAt" from "Submission" where state in ('queued', 'running')
+      select 'submission' as kind, "accountId", language, state, "workerId", "createdAt" from "Submission" where state in ('queued', 'running')
       union all
-      select 'run', "accountId", state, "workerId", "createdAt" from "Run" where state in ('queued', 'running')
+      select 'run', "accountId", language, state, "workerId", "createdAt" from "Run" where state in ('queued', 'running')
     ), line as (
       select unfinished.*, extract(epoch from now() - "createdAt")::float8 as waited,
-        row_number() over (partition by "accountId" order by state desc, "createdAt") = 1
+        lacked, not lacked and row_number() over (partition by "accountId" order by state desc, lacked, "createdAt") = 1
           and not coalesce("usedMs" > ${budgetMs} and "minuteFrom" > now() - interval '1 minute', false) as "hasTurn",
         extract(epoch from now() - "begunAt")::float8 as "sinceServed"
-      from unfinished left join "JudgingShare" using ("accountId")
+      from unfinished left join "JudgingShare" using ("accountId"),
+        lateral (select language = any(${Prisma.raw(lackedByAll)}) as lacked) as its
     )
     select count(*) filter (where kind = 'submission')::int as submissions, count(*) filter (where kind = 'run')::int as runs,
       count(distinct "accountId")::int as people,
@@ -36,7 +44,10 @@ export async function readQueue(): Promise<Queue> {
       greatest(max(least(waited, "sinceServed")) filter (where "hasTurn"), 0) as "oldestTurnSeconds",
       (select coalesce(jsonb_object_agg("workerId", jobs), '{}') from (
         select "workerId", count(*) as jobs from unfinished where state = 'running' and "workerId" is not null group by 1
-      ) busy) as "inHand"
+      ) busy) as "inHand",
+      (select coalesce(jsonb_agg(per), '[]') from (
+        select language, count(*) as jobs from line where state = 'queued' and lacked group by 1 order by 1
+      ) per) as lacking
     from line where state = 'queued'`;
   const { submissions, runs, ...rest } = row!;
   return { waiting: { submissions, runs }, ...rest };

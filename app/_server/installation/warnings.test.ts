@@ -19,7 +19,7 @@ test('warnings come worst first: work that could be lost, an open wall, people h
       ...backup({ last: { at: hoursAgo(37), file: '', bytes: 1 } }),
       accounts: { ...well.accounts, lockedOut: 1 },
       queue: waitingFor(20),
-      workers: [{ id: 'one', warm: true, walls: [{ name: 'No network', holds: false, note: '' }] }],
+      workers: [{ id: 'one', warm: true, walls: [{ name: 'No network', holds: false, note: '' }], languages: [] }],
       database: { ...well.database, writable: false },
     }),
   ).toEqual(['cannot-write', 'backup-old', 'walls-missing', 'queue-slow', 'locked-out', 'disk-filling']);
@@ -34,9 +34,15 @@ test('a missing backup is a warning once there is more than a day to lose, unles
   expect(kindsOf(backup({ last: null, unreadable: true }))).toEqual(['backup-unreadable']);
 });
 
+test('jobs that wait for a language raise a warning, but leave the site ready', () => {
+  const queue = { ...well.queue, lacking: [{ language: 'go' as const, jobs: 2 }] };
+  expect([kindsOf({ queue }), kindsOf({ queue, workers: [] })]).toEqual([['no-worker-for'], ['no-worker']]);
+  expect(readinessOf({ ...well, queue }).status).toBe('ready');
+});
+
 test.each<[string, Spoilt, string[]]>([
   ['no worker', { workers: [] }, ['worker']],
-  ['a worker that is still starting', { workers: [{ id: 'one', warm: false, walls: [] }] }, ['worker']],
+  ['a worker that is still starting', { workers: [{ id: 'one', warm: false, walls: [], languages: [] }] }, ['worker']],
   ['a wait of two minutes', { queue: waitingFor(120) }, ['queue']],
   ['a full disk', disk(5e7), ['disk']],
   ['a missing migration', { migrations: { applied: 11, missing: 1, unknown: 0 } }, ['migrations']],

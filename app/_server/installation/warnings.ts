@@ -1,4 +1,5 @@
 /** Derives the operator's warnings from the figures. Pure. The page supplies the wording. */
+import type { Language } from '../../../contract/languages.ts';
 import type { Disk } from './disk.ts';
 import type { Figures } from './figures.ts';
 import type { Wall } from './queries.ts';
@@ -10,6 +11,7 @@ export type Warning =
   | { kind: 'migrations-missing'; count: number }
   | { kind: 'no-worker'; starting: boolean; waiting: number }
   | { kind: 'queue-stuck'; seconds: number; cause: SlowCause }
+  | { kind: 'no-worker-for'; language: Language; jobs: number }
   | { kind: 'backup-failed'; message: string; ageSeconds: number | null }
   | { kind: 'backup-unreadable' }
   | { kind: 'backup-old'; ageSeconds: number | null }
@@ -31,6 +33,7 @@ export const worstFirst = [
   'migrations-missing',
   'no-worker',
   'queue-stuck',
+  'no-worker-for',
   'backup-failed',
   'backup-unreadable',
   'backup-old',
@@ -60,6 +63,7 @@ export function warningsOf(figures: Figures): Warning[] {
     verdicts.internalErrors > 0 && { kind: 'internal-errors', count: verdicts.internalErrors },
     accounts.lockedOut > 0 && { kind: 'locked-out', count: accounts.lockedOut },
     ofJudging(figures),
+    ofLanguages(figures),
     ofBackup(figures),
     ofWalls(figures),
   ];
@@ -77,6 +81,10 @@ function ofJudging(figures: Figures): Warning | null {
   if (seconds < slowSeconds) return null;
   return { kind: seconds < stuckSeconds ? 'queue-slow' : 'queue-stuck', seconds, cause: whySlow(figures) };
 }
+
+/** Without any worker, `no-worker` says enough. */
+const ofLanguages = ({ workers, queue: { lacking } }: Figures): Warning | null =>
+  lacking[0] && workers.length > 0 ? { kind: 'no-worker-for', ...lacking[0] } : null;
 
 /** The last backup's age, or null if there is no backup. */
 export const backupAgeSeconds = ({ backup, atMs }: Figures): number | null =>

@@ -10,9 +10,16 @@ export const well: Figures = {
   site: { version: '1.0.0', upSeconds: 60, cores: 2, load: 1 },
   database: { version: '18.0', builtIn: true, bytes: 2e7, writable: true },
   migrations: { applied: 12, missing: 0, unknown: 0 },
-  workers: [{ id: 'one', warm: true, walls: [{ name: 'No network', holds: true, note: '' }] }],
+  workers: [{ id: 'one', warm: true, walls: [{ name: 'No network', holds: true, note: '' }], languages: [] }],
   lostWorkers: 0,
-  queue: { waiting: { submissions: 0, runs: 0 }, people: 0, oldestWaitSeconds: 0, oldestTurnSeconds: 0, inHand: {} },
+  queue: {
+    waiting: { submissions: 0, runs: 0 },
+    people: 0,
+    oldestWaitSeconds: 0,
+    oldestTurnSeconds: 0,
+    inHand: {},
+    lacking: [],
+  },
   recent: { katas: [], waitSeconds: null, lastDoneSeconds: null },
   verdicts: {
     byKind: { passed: 3, failed: 4, crashed: 0, exhausted: 0, rejected: 0, 'internal-error': 0 },
@@ -31,4 +38,5 @@ export const waitingFor = (seconds: number): Figures['queue'] => ({
   oldestWaitSeconds: seconds,
   oldestTurnSeconds: seconds,
   inHand: { one: 2 },
+  lacking: [],
 });

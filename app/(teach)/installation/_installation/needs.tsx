@@ -15,6 +15,7 @@ const glyphs: Record<Warning['kind'], LucideIcon> = {
   'migrations-missing': Database,
   'no-worker': Server,
   'queue-stuck': Clock,
+  'no-worker-for': Server,
   'backup-failed': Archive,
   'backup-unreadable': Archive,
   'backup-old': Archive,

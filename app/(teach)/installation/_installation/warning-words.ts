@@ -1,5 +1,6 @@
 /** Each warning in words: what is wrong, what follows from it, and one thing to do. */
 import { commandLine } from '../../../../contract/command/command-line.ts';
+import { languageRecords } from '../../../../contract/languages.ts';
 import { counted } from '../../../../contract/text/counted.ts';
 import type { Warning } from '../../../_server/installation/warnings.ts';
 import { freeWords } from '../../../_ui/disk/disk-words.ts';
@@ -40,6 +41,13 @@ export function warningWords(warning: Warning): WarningWords {
         detail: `Nothing is being judged. ${counted(warning.waiting, 'job is', 'jobs are')} waiting, and none will be lost.`,
         fix: 'The log says why. If your workers run apart from the site, start one:',
         command: commandLine('start', 'worker'),
+      };
+    case 'no-worker-for':
+      return {
+        title: `No running worker has ${languageRecords[warning.language].name}`,
+        detail: `${counted(warning.jobs, 'job is', 'jobs are')} waiting for one. Other languages are judged as usual.`,
+        fix: 'Start the worker that had it, or run this on another worker’s machine:',
+        command: commandLine('operator', `add-language ${warning.language}`),
       };
     case 'queue-stuck':
     case 'queue-slow':
