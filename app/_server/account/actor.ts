@@ -3,7 +3,14 @@ import { Prisma, type PrismaClient } from '../../../prisma/generated/client.ts';
 import { database as siteDatabase } from '../database.ts';
 import type { Session } from './session-token.ts';
 
-export type Actor = { id: string; name: string; email: string; operator: boolean };
+export type Actor = {
+  id: string;
+  name: string;
+  email: string;
+  operator: boolean;
+  /** The optional languages on offer (offered-languages.ts). They come with the actor, to spare each page a query. */
+  addedLanguages?: readonly string[];
+};
 
 /** The sender of a form that needs no account (visitor.ts). */
 export type Visitor = { address: string };
@@ -12,24 +19,21 @@ export type Visitor = { address: string };
  * Looks up a session's owner. Returns null if the session was signed out, its version is outdated, or the account was
  * removed.
  */
-export const actorOfSession = (database: PrismaClient, { id, accountId, version }: Session): Promise<Actor | null> =>
-  // Not findUnique: Prisma would batch concurrent calls into one transaction, which costs two more round trips.
-  database.account.findFirst({
-    where: {
-      id: accountId,
-      sessionVersion: version,
-      removedAt: null,
-      sessions: { none: { id, endedAt: { not: null } } },
-    },
-    select: { id: true, name: true, email: true, operator: true },
-  });
+export async function actorOfSession(database: PrismaClient, session: Session): Promise<Actor | null> {
+  const [actor] = await database.$queryRaw<Actor[]>`
+    select id, name, email, operator, array(select language from "AddedLanguage") as "addedLanguages"
+    from "Account" where ${ownsSession(session)}`;
+  return actor ?? null;
+}
 
 /** The owner of a request's session, as the database has it now. Null if nobody is signed in. */
 export const actorOf = async (session: Session | null): Promise<Actor | null> =>
   session && actorOfSession(siteDatabase(), session);
 
 /** `actorOfSession` as an SQL condition, for a statement that checks the session and does its work in one. */
-export const sessionHolds = ({ id, accountId, version }: Session): Prisma.Sql => Prisma.sql`exists (
-  select from "Account" where id = ${accountId}::uuid and "sessionVersion" = ${version}::int and "removedAt" is null
-    and not exists (
-      select from "Session" where id = ${id}::uuid and "accountId" = "Account".id and "endedAt" is not null))`;
+export const sessionHolds = (session: Session): Prisma.Sql =>
+  Prisma.sql`exists (select from "Account" where ${ownsSession(session)})`;
+
+const ownsSession = ({ id, accountId, version }: Session): Prisma.Sql => Prisma.sql`
+  id = ${accountId}::uuid and "sessionVersion" = ${version}::int and "removedAt" is null and not exists (
+    select from "Session" where id = ${id}::uuid and "accountId" = "Account".id and "endedAt" is not null)`;

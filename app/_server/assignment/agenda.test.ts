@@ -115,6 +115,7 @@ test('a kata opens in a language that earns points in every cohort, if there is 
   expect([bestLanguages([], kata), bestLanguages([spring, evening], kata)]).toEqual([kata.languages, ['python']]);
   expect(languageWarnings([spring], kata)).toEqual({
     javascript: 'JavaScript earns no points in your course. Use TypeScript or Python.',
+    go: 'Go earns no points in your course. Use TypeScript or Python.',
   });
   expect(languageWarnings([spring, evening], kata).typescript).toContain('Evening');
   expect(languageWarnings([evening], findKata(etcd)!)).toEqual({});

@@ -2,6 +2,7 @@
 import { catalogue } from '../../../content/catalogue.ts';
 import { hasPoints } from '../../../content/course/course.ts';
 import { creditsOf, duePartsOf, latenessOf, partsOf, totalOf, type Credit } from '../../../content/course/credit.ts';
+import type { Kata } from '../../../content/kata.ts';
 import type { StandingRecord } from '../../../content/standing/standing-record.ts';
 import type { Language } from '../../../contract/languages.ts';
 import { bestLanguages } from './earning-languages.ts';
@@ -40,11 +41,12 @@ export interface CourseProgress {
   scores: readonly Score[];
 }
 
-/** `records` must be as a cohort counts them. */
+/** `records` must be as a cohort counts them. `katas` have the languages on offer. */
 export function courseProgressOf(
   courses: readonly OwnCourse[],
   records: readonly StandingRecord[],
   nowMs: number,
+  katas: readonly Kata[] = catalogue,
 ): CourseProgress {
   const credited = courses.map((course) => ({ course, credits: creditsOf(records, course) }));
   const dated = credited.map(({ course, credits }) => credits.flatMap((one) => datedWork(course, one, nowMs)));
@@ -58,7 +60,7 @@ export function courseProgressOf(
   return {
     set,
     tailored: narrowed || scores.length > 0,
-    languages: Object.fromEntries(catalogue.map((kata) => [kata.slug, bestLanguages(courses, kata)])),
+    languages: Object.fromEntries(katas.map((kata) => [kata.slug, bestLanguages(courses, kata)])),
     dates: Object.fromEntries(dates),
     mixed: dated.filter(({ length }) => length > 0).length > 1,
     scores,

@@ -8,8 +8,11 @@ const earnsIn = ({ languages }: OwnCourse, language: Language): boolean => langu
 
 /** "TypeScript or Python". Null if all of the kata's languages earn points in this course. */
 export function earningWords(course: OwnCourse, { languages }: Kata): string | null {
-  const names = languages.filter((one) => earnsIn(course, one)).map((one) => languageRecords[one].name);
-  return names.length === languages.length ? null : new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(names);
+  const earning = languages.filter((one) => earnsIn(course, one));
+  if (earning.length === languages.length) return null;
+  // The site may no longer offer the course's only language.
+  const names = (earning.length > 0 ? earning : course.languages!).map((one) => languageRecords[one].name);
+  return new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(names);
 }
 
 /** The languages that earn points in the most of the learner's cohorts: all of them, unless a course says otherwise. */
@@ -26,7 +29,10 @@ export function languageWarnings(courses: readonly OwnCourse[], kata: Kata): Par
     if (course === undefined) return [];
     const where = courses.length > 1 ? `\u2068${visibleText(course.cohort)}\u2069` : 'your course';
     const { name } = languageRecords[language];
-    return [[language, `${name} earns no points in ${where}. Use ${earningWords(course, kata)}.`] as const];
+    const advice = kata.languages.some((one) => earnsIn(course, one))
+      ? `Use ${earningWords(course, kata)}.`
+      : `Only ${earningWords(course, kata)} does, and it isn’t available right now. Tell your instructor.`;
+    return [[language, `${name} earns no points in ${where}. ${advice}`] as const];
   });
   return Object.fromEntries(warnings);
 }

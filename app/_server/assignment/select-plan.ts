@@ -1,9 +1,10 @@
 /** Reads a cohort's plan for its managers, with the effects of clock changes. */
 import { courseOf } from '../../../content/course/course.ts';
 import type { Kata } from '../../../content/kata.ts';
-import { languages } from '../../../contract/languages.ts';
+import { languages, type Language } from '../../../contract/languages.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
+import { isOffered } from '../account/offered-languages.ts';
 import { now } from '../../../records/clock.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import type { ManagedCohort } from '../cohort/managed.ts';
@@ -15,11 +16,17 @@ import type { KataDates, KataTerms, Plan } from './plan.ts';
 import { plannedKatas } from './plan-form.ts';
 import { storedZone } from './time-zone.ts';
 
+export interface StoredPlan {
+  plan: Plan;
+  /** The languages that its form lists. */
+  listed: readonly Language[];
+}
+
 /**
  * Reads a cohort's plan, with an entry for every planned kata. Checks no policy, and throws if the cohort does not
  * exist.
  */
-export async function readPlan(reading: Pick<Prisma.TransactionClient, 'cohort'>, cohortId: string): Promise<Plan> {
+export async function readPlan(reading: Prisma.TransactionClient, actor: Actor, cohortId: string): Promise<StoredPlan> {
   const stored = await reading.cohort.findUniqueOrThrow({
     where: { id: cohortId },
     select: { timeZone: true, languages: true, incidents: true, assignments: true },
@@ -29,19 +36,33 @@ export async function readPlan(reading: Pick<Prisma.TransactionClient, 'cohort'>
       stored.assignments.find((row) => row.kata === kata.slug) ?? firstTermsOf(kata);
     return { isSet, points, opens, due, locked };
   };
-  return {
-    zone: storedZone(stored.timeZone),
-    languages: courseOf(stored).languages ?? languages,
-    katas: Object.fromEntries(plannedKatas.map((kata) => [kata.slug, termsOf(kata)])),
-  };
+  const chosen = courseOf(stored).languages;
+  // A language that is no longer offered stays listed while it earns points, so that no save drops it unseen.
+  const absent = languages.filter((one) => !isOffered(actor, one));
+  const kept = chosen ?? (await listPassedIn(reading, cohortId, absent));
+  const listed = languages.filter((one) => !absent.includes(one) || kept.includes(one));
+  const katas = Object.fromEntries(plannedKatas.map((kata) => [kata.slug, termsOf(kata)]));
+  return { plan: { zone: storedZone(stored.timeZone), languages: chosen ?? listed, katas }, listed };
+}
+
+/** Those of the languages in which a member of the cohort has a pass. */
+async function listPassedIn(
+  reading: Prisma.TransactionClient,
+  cohortId: string,
+  among: readonly Language[],
+): Promise<Language[]> {
+  if (among.length === 0) return [];
+  const rows = await reading.$queryRaw<{ language: Language }[]>`
+    select distinct language from "Membership" join "Submission" using ("accountId")
+    where "cohortId" = ${cohortId}::uuid and outcome = 'passed' and language = any(${[...among]}::text[])`;
+  return rows.map(({ language }) => language);
 }
 
 /** A date at an hour that its zone's clocks skip or show twice. */
 export type OddDate = { kata: string; role: keyof KataDates } & NonNullable<ReturnType<typeof oddHourOf>>;
 
-export interface PlannedCohort {
+export interface PlannedCohort extends StoredPlan {
   cohort: ManagedCohort;
-  plan: Plan;
   /** How many incidents are set. Null if every incident earns points. */
   incidents: number | null;
   odd: readonly OddDate[];
@@ -51,8 +72,8 @@ export interface PlannedCohort {
 export async function selectOptionalPlan(actor: Actor, id: string): Promise<PlannedCohort | null> {
   const cohort = await selectManagedCohort(actor, id);
   if (cohort === null) return null;
-  const [plan, { incidents }] = await Promise.all([
-    readPlan(database(), id),
+  const [{ plan, listed }, { incidents }] = await Promise.all([
+    readPlan(database(), actor, id),
     database().cohort.findUniqueOrThrow({ where: { id }, select: { incidents: true } }),
   ]);
   const odd = Object.entries(plan.katas).flatMap(([kata, dates]) =>
@@ -62,7 +83,7 @@ export async function selectOptionalPlan(actor: Actor, id: string): Promise<Plan
       return odd ? [{ kata, role, ...odd }] : [];
     }),
   );
-  return { cohort, plan, incidents: incidents.length || null, odd };
+  return { cohort, plan, listed, incidents: incidents.length || null, odd };
 }
 
 /** A zone's current time and its next clock change. */

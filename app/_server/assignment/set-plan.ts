@@ -22,7 +22,8 @@ export async function setPlan(actor: Actor, change: PlanChange): Promise<Outcome
   return database().$transaction(async (transaction) => {
     // The lock serialises saves, so the second sees the first one's changes.
     await transaction.$queryRaw`select id from "Cohort" where id = ${id}::uuid for update`;
-    const current = await readPlan(transaction, id);
+    const stored = await readPlan(transaction, actor, id);
+    const current = stored.plan;
     const seen = completed(change.seen, current);
     const mine = completed(change.mine, seen);
     const [own] = faultsOf(mine, plannedKatas);
@@ -32,7 +33,7 @@ export async function setPlan(actor: Actor, change: PlanChange): Promise<Outcome
     const [joint] = faultsOf(plan, plannedKatas);
     if (joint !== undefined)
       return refused(`Someone else just changed the course, and your changes don’t fit theirs. ${joint.message}`);
-    const changed = await writePlan(transaction, { by: actor.id, cohort: id }, current, plan);
+    const changed = await writePlan(transaction, { by: actor.id, cohort: id }, stored, plan);
     if (!changed) return { kind: 'done', message: 'No changes to save.' };
     const moved = plan.zone !== current.zone;
     return {

@@ -2,6 +2,8 @@
 import type { Kata } from '../../../content/kata.ts';
 import type { Language } from '../../../contract/languages.ts';
 import { now } from '../../../records/clock.ts';
+import type { Actor } from '../account/actor.ts';
+import { asOffered } from '../account/offered-languages.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { bestLanguages, languageWarnings } from './earning-languages.ts';
 import { lockedUntil } from './lock.ts';
@@ -17,19 +19,23 @@ export interface Lock {
 export interface StartTerms {
   /** Null unless the kata is locked. */
   lock: Lock | null;
-  /** The languages to offer first. */
+  /** The kata's languages that the site offers. */
+  offered: readonly Language[];
+  /** Those to offer first. */
   best: readonly Language[];
   /** For each language that earns no points. */
   warnings: Partial<Record<Language, string>>;
 }
 
 /** Costs no query on a page that has read the learner's memberships. */
-export async function selectStartTerms(learner: { id: string }, kata: Kata): Promise<StartTerms> {
+export async function selectStartTerms(learner: Actor, whole: Kata): Promise<StartTerms> {
+  const kata = asOffered(learner, whole);
   const courses = ownCoursesOf(await listOwnMemberships(learner.id));
   const nowMs = now().getTime();
   const until = lockedUntil(courses, kata.slug, nowMs);
   return {
     lock: until && { until, leftMs: until.atMs - nowMs },
+    offered: kata.languages,
     best: bestLanguages(courses, kata),
     warnings: languageWarnings(courses, kata),
   };

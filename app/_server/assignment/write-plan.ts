@@ -1,17 +1,17 @@
 /** Stores the differences between two plans, and logs each one. */
 import { isDeepStrictEqual } from 'node:util';
-import { languages } from '../../../contract/languages.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import type { ChangeOf } from '../../../records/change/changes.ts';
 import { keepChange } from '../../../records/change/keep-change.ts';
 import { firstTermsOf, type KataTerms, type Plan } from './plan.ts';
 import { plannedKatas } from './plan-form.ts';
+import type { StoredPlan } from './select-plan.ts';
 
 /** `by` is the instructor's id, and `cohort` the cohort's. Returns whether anything changed. */
 export async function writePlan(
   transaction: Prisma.TransactionClient,
   author: { by: string; cohort: string },
-  current: Plan,
+  { plan: current, listed }: StoredPlan,
   plan: Plan,
 ): Promise<boolean> {
   const id = author.cohort;
@@ -21,8 +21,8 @@ export async function writePlan(
     changes.push({ kind: 'zone-set', detail: { from: current.zone, to: plan.zone } });
   }
   if (!isDeepStrictEqual(plan.languages, current.languages)) {
-    // The empty list also admits the languages of later versions.
-    const stored = plan.languages.length === languages.length ? [] : [...plan.languages];
+    // The empty list also admits languages that are added later.
+    const stored = listed.every((one) => plan.languages.includes(one)) ? [] : [...plan.languages];
     await transaction.cohort.update({ where: { id }, data: { languages: stored } });
     changes.push({ kind: 'languages-set', detail: { languages: stored } });
   }

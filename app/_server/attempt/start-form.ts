@@ -1,5 +1,6 @@
 /** Starts an attempt from a native form post, which a page sends before it has hydrated. */
 import { findKata } from '../../../content/catalogue.ts';
+import { languageSchema } from '../../../contract/languages.ts';
 import type { Actor } from '../account/actor.ts';
 import type { Refused } from '../refusal.ts';
 import { start } from './start.ts';
@@ -16,7 +17,7 @@ export type StartPosted =
  */
 export async function startByForm(actor: Actor | null, data: FormData): Promise<StartPosted> {
   const given = Object.fromEntries(['kata', 'mode', 'incident'].map((name) => [name, data.get(name) ?? undefined]));
-  const answer = await start(actor, given);
+  const answer = await start(actor, { ...given, language: languageSchema.safeParse(data.get('language')).data });
   if (answer.kind === 'refused') return answer;
   const { kata, incident } = answer.attempt;
   const language = findKata(kata)?.languages.find((one) => one === data.get('language'));

@@ -3,9 +3,11 @@ import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
 import type { Kata } from '../../../content/kata.ts';
 import { modes } from '../../../contract/attempt.ts';
+import { languageSchema } from '../../../contract/languages.ts';
 import type { Prisma } from '../../../prisma/generated/client.ts';
 import { allowed, denied, type Decision } from '../../../records/decision.ts';
 import type { Actor } from '../account/actor.ts';
+import { isOffered, notOfferedWords } from '../account/offered-languages.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
 import { mayAnalyse, selectOptionalShown } from '../incident/for-learner.ts';
@@ -22,6 +24,8 @@ const slug = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 export const startSchema = z.object({
   kata: z.string().max(100),
   mode: z.enum(modes),
+  /** The language that the learner has chosen. It binds them to nothing, but no clock starts if it is not on offer. */
+  language: languageSchema.optional(),
   /** The slug of the incident to analyse. Only outage-postmortem has incidents. */
   incident: z.string().max(100).regex(slug).optional(),
 });
@@ -47,9 +51,10 @@ export const start = (actor: Actor | null, given: unknown): Promise<Started> =>
     given,
   );
 
-async function mayStartWith(actor: Actor, kata: Kata, { mode, incident }: Start): Promise<Decision> {
+async function mayStartWith(actor: Actor, kata: Kata, { mode, language, incident }: Start): Promise<Decision> {
   const decision = mayStart(kata, mode);
   if (decision.kind === 'denied') return decision;
+  if (language && !isOffered(actor, language)) return denied(`${notOfferedWords(language)} Choose another language.`);
   if (kata.prose !== 'analysis') return incident === undefined ? allowed : denied('This kata has no incidents.');
   if (incident === undefined) return denied('Choose an incident first.');
   return mayAnalyse(await selectOptionalShown(actor, incident));

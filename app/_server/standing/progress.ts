@@ -5,6 +5,7 @@ import { nextBestStep } from '../../../content/standing/next-best-step.ts';
 import { standingOf } from '../../../content/standing/standard.ts';
 import type { NextBestStep, Standing } from '../../../content/standing/standing.ts';
 import type { Actor } from '../account/actor.ts';
+import { asOffered } from '../account/offered-languages.ts';
 import { agendaOf, type Agenda } from '../assignment/agenda.ts';
 import { courseProgressOf, type CourseProgress } from '../assignment/course-progress.ts';
 import { ownCoursesOf } from '../assignment/own-course.ts';
@@ -22,7 +23,7 @@ export interface CohortStanding {
 
 export interface Progress {
   read: LearnerRecords;
-  /** The catalogue, with this learner's own limits. */
+  /** The catalogue, with this learner's own limits and the languages on offer. */
   katas: readonly Kata[];
   standing: Standing;
   /** Null outside a cohort. */
@@ -35,13 +36,13 @@ export interface Progress {
 export async function selectProgress(actor: Actor, at: Date = now()): Promise<Progress> {
   const [read, katas, courses] = await Promise.all([
     selectRecords(actor),
-    selectOwnKatas(actor),
+    selectOwnKatas(actor).then((own) => own.map((kata) => asOffered(actor, kata))),
     listOwnMemberships(actor.id).then(ownCoursesOf),
   ]);
   const names = courses.map(({ cohort }) => cohort);
   const counted = names.length > 0 ? forCohort(read.records) : read.records;
   const cohort = names.length > 0 ? { names, standing: standingOf(counted, katas) } : null;
-  const course = courseProgressOf(courses, counted, at.getTime());
+  const course = courseProgressOf(courses, counted, at.getTime(), katas);
   const agenda = agendaOf(courses, course, counted, katas);
   return { read, katas, standing: standingOf(read.records, katas), cohort, course, agenda };
 }

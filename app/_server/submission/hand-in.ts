@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { findKata } from '../../../content/catalogue.ts';
 import type { Kata } from '../../../content/kata.ts';
 import type { HandedIn } from '../../../contract/hand-in.ts';
-import { languageSchema } from '../../../contract/languages.ts';
+import { languageRecords, languageSchema } from '../../../contract/languages.ts';
 import type { JudgingJob } from '../../../contract/queue.ts';
 import { unsavedMsSchema } from '../../../contract/draft.ts';
 import { replayChoiceSchema } from '../../../contract/replay.ts';
@@ -12,6 +12,7 @@ import { encodeText } from '../../../contract/text/codec.ts';
 import { Prisma, type Attempt } from '../../../prisma/generated/client.ts';
 import { allowed, denied, type Decision } from '../../../records/decision.ts';
 import { actorOf, sessionHolds, type Actor } from '../account/actor.ts';
+import { isOffered, notOfferedWords } from '../account/offered-languages.ts';
 import type { Session } from '../account/session-token.ts';
 import { measureArrival } from '../../../records/attempt/measure-arrival.ts';
 import { attemptForWork } from '../attempt/open.ts';
@@ -90,7 +91,10 @@ async function quickRun(session: Session, given: unknown, createdAt: Date): Prom
   const { language, source } = input;
   const run = { kind: 'run', accountId, kata: kata.slug, language, source, createdAt } as const;
   const counting = countingTry(runsLimit, accountId, Prisma.sql`attempt`);
-  return writeJob(database(), run, openAttemptFor(run, input.attempt, sessionHolds(session)), counting);
+  const may = languageRecords[language].optional
+    ? Prisma.sql`${sessionHolds(session)} and exists (select from "AddedLanguage" where language = ${language})`
+    : sessionHolds(session);
+  return writeJob(database(), run, openAttemptFor(run, input.attempt, may), counting);
 }
 
 function mayHandInSource(kata: Kata, { language, source }: Solution): Decision {
@@ -124,6 +128,9 @@ async function createJob(
   const open = await database().attempt.findFirst({
     where: { accountId: actor.id, kata: kata.slug, endedAt: null, ...(believed !== undefined && { id: believed }) },
   });
+  // A running clock cannot wait for the language to come back, so that submission is dated now and judged then.
+  if (!isOffered(actor, language) && !(kind === 'submission' && open?.deadlineAt))
+    return refused(`${notOfferedWords(language)} Your code is still in the editor.`);
   if (open !== null && !isNearDeadline(open, createdAt)) {
     const accepted = await writeJob(database(), await jobIn(database(), open), openAttemptFor(work, open.id));
     if (accepted !== null) return accepted;

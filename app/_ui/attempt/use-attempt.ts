@@ -3,6 +3,7 @@
 import { useRef, useState } from 'react';
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
 import type { Mode } from '../../../contract/attempt.ts';
+import type { Language } from '../../../contract/languages.ts';
 import { useNotices } from '../announcement/use-notices.ts';
 import type { EndAs } from './end-dialog.tsx';
 import { afterNews, phaseOf, type PageAttempt } from './page-attempt.ts';
@@ -15,7 +16,7 @@ type Answer = { kind: string; message?: string };
 export type Begun = { id: string; mode: Mode };
 
 export interface AttemptActions {
-  start(input: { kata: string; mode: Mode }): Promise<Answer & { attempt?: Begun }>;
+  start(input: { kata: string; mode: Mode; language?: Language }): Promise<Answer & { attempt?: Begun }>;
   end(input: { attempt: string; as: EndAs }): Promise<Answer>;
 }
 
@@ -50,12 +51,12 @@ export function useAttempt({ kata, given, told: toldFirst, actions, onNews }: At
   const clock = useServerClock(given?.id ?? null, given?.serverNow ?? 0);
 
   /** Resolves to whether it started; if not, `refusal` says why. Calls `onBegun` before the page shows the attempt. */
-  const start = async (mode: Mode, onBegun?: (begun: Begun) => void): Promise<boolean> => {
+  const start = async (mode: Mode, onBegun?: (begun: Begun) => void, language?: Language): Promise<boolean> => {
     if (starting !== null) return false;
     setStarting(mode);
     setRefusal(null);
     const answer = await actions
-      .start({ kata, mode })
+      .start({ kata, mode, ...(language && { language }) })
       .catch((): Awaited<ReturnType<AttemptActions['start']>> => ({ kind: 'refused', message: unreachable }));
     if (answer.kind === 'refused') setRefusal(answer.message ?? unreachable);
     else {

@@ -1,6 +1,7 @@
 'use client';
 import { useActionState } from 'react';
 import type { Mode } from '../../../contract/attempt.ts';
+import type { Language } from '../../../contract/languages.ts';
 import type { LeftList } from '../draft/left-list.tsx';
 import { useLeftBehind, type CompareCopy } from '../draft/use-left-behind.ts';
 import type { AttemptControls } from './use-attempt.ts';
@@ -23,6 +24,6 @@ export function useStart(account: string, attempts: EarlierAttempts, controls: A
     behind,
     post,
     refusal: controls.refusal ?? postRefusal,
-    begin: (mode: Mode) => controls.start(mode, behind.carry),
+    begin: (mode: Mode, language?: Language | null) => controls.start(mode, behind.carry, language ?? undefined),
   };
 }

@@ -1,4 +1,6 @@
 /** A page of the manual, beside a list of the others. */
+import { optionalLanguages } from '../../../../contract/languages.ts';
+import { isOffered } from '../../../_server/account/offered-languages.ts';
 import { requireActor } from '../../../_server/account/session.ts';
 import { listHidings } from '../../../_server/attempt/hiding.ts';
 import { Link } from '../../../_ui/link.tsx';
@@ -9,6 +11,7 @@ import { addressOf, guides, isGuide, quotesRules, type Guide } from './guides.ts
 export async function HelpPage({ guide }: { guide: Guide }) {
   const actor = await requireActor();
   const hidden = quotesRules(guide) && (await listHidings(actor)).length > 0;
+  const unlisted: string[] = optionalLanguages.filter((one) => one !== guide && !isOffered(actor, one));
   return (
     <>
       <TopBar person={actor} />
@@ -20,6 +23,7 @@ export async function HelpPage({ guide }: { guide: Guide }) {
         <nav aria-label="Help" className="flex flex-wrap gap-x-5 wide:sticky wide:top-8 wide:flex-col print:hidden">
           {Object.keys(guides)
             .filter(isGuide)
+            .filter((one) => !unlisted.includes(one))
             .map((one) => (
               <Link
                 key={one}

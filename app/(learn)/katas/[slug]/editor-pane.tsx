@@ -27,7 +27,9 @@ export interface EditorTabs {
 interface EditorPaneProps {
   solution: Solution;
   kata: Kata;
-  /** Set if the chosen language earns no points. */
+  /** Those in the menu. */
+  languages: readonly Language[];
+  /** Set if the chosen language earns no points, or is not on offer. */
   warning: string | undefined;
   /** Whether the language's texts wait for the server. */
   unreachable: boolean;
@@ -36,7 +38,7 @@ interface EditorPaneProps {
   covered: boolean;
 }
 
-export function EditorPane({ solution, kata, warning, unreachable, tabs, covered }: EditorPaneProps) {
+export function EditorPane({ solution, kata, languages, warning, unreachable, tabs, covered }: EditorPaneProps) {
   const { language, editor, ready, starter, awaited } = solution;
   const [asking, setAsking] = useState(false);
   const [wasReset, setWasReset] = useState<Language | null>(null);
@@ -63,7 +65,7 @@ export function EditorPane({ solution, kata, warning, unreachable, tabs, covered
     <section className="pane h-full" aria-label="Editor" id="editor">
       <div className="pane-head pane-head-tight">
         {kata.prose === 'argument' && <TabPair shown={shown} onShow={onShow} />}
-        {inCode && <LanguageSelect languages={kata.languages} solution={solution} />}
+        {inCode && <LanguageSelect languages={languages} solution={solution} />}
         <span className="grow truncate text-12 text-ink-3">
           <span className="max-wide:hidden" translate="no">
             {inCode && fileNameIn(language, 'solution')}

@@ -62,7 +62,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
     cookies(),
   ]);
   if (answer.kind === 'unknown') notFound();
-  const asked = readAsked(await searchParams, kata.languages);
+  const asked = readAsked(await searchParams, terms.offered);
   const work = attempt?.work ?? (await selectPracticeWork(actor, kata.slug));
   const language = attempt?.draft
     ? null

@@ -1,6 +1,6 @@
 'use client';
 /** The start page's form: the language, the mode and the one button. */
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import type { Mode } from '../../../../contract/attempt.ts';
 import type { Language } from '../../../../contract/languages.ts';
@@ -30,7 +30,8 @@ export const firstLanguage = ({ asked, work, kata }: WorkbenchProps): Language =
   asked.language ?? work.language ?? kata.languages[0]!;
 
 export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
-  const { kata, attempts, asked, extraMinutes } = page;
+  const { attempts, asked, extraMinutes } = page;
+  const kata = useMemo(() => ({ ...page.kata, languages: page.terms.offered }), [page.kata, page.terms.offered]);
   const language = firstLanguage(page);
   const [ahead, setAhead] = useState(language);
   const { waiting, begin } = useEditorFirst(kata, ahead, start.begin);
@@ -43,7 +44,7 @@ export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
   const onStart = (mode: Mode, chosen: Language | null) => {
     // The editor takes its language from the address until the attempt has a draft.
     if (chosen !== null && chosen !== language) history.replaceState(null, '', `?language=${chosen}`);
-    void begin(mode);
+    void begin(mode, chosen);
   };
   const beside = (
     <>
@@ -91,7 +92,7 @@ function Terms({ page: { kata, attempts, extraMinutes } }: Pick<StartPanelProps,
  * Loads the editor while the learner reads, and holds back a start until it has loaded, so that no time is lost. Its
  * workers and icons follow, but hold nothing back: a learner can type without them.
  */
-function useEditorFirst(kata: Kata, language: Language, start: (mode: Mode) => Promise<unknown>) {
+function useEditorFirst(kata: Kata, language: Language, start: StartPanelProps['start']['begin']) {
   /** Null once loading has finished. */
   const loading = useRef<Promise<void> | null>(null);
   const [waiting, setWaiting] = useState<Mode | null>(null);
@@ -105,14 +106,14 @@ function useEditorFirst(kata: Kata, language: Language, start: (mode: Mode) => P
     loading.current = loadEditor(language).then(finish, finish);
     return () => leaving.abort();
   }, [language, countsLines]);
-  const begin = async (mode: Mode) => {
+  const begin = async (mode: Mode, chosen: Language | null) => {
     if (waiting !== null) return;
     if (loading.current !== null) {
       setWaiting(mode);
       await loading.current;
       setWaiting(null);
     }
-    await start(mode);
+    await start(mode, chosen);
   };
   return { waiting, begin };
 }

@@ -19,6 +19,7 @@ import { AttemptDialogs } from './attempt-dialogs.tsx';
 import { ActionBar, BarButtons } from './bench-buttons.tsx';
 import { BenchViewer } from './bench-viewer.tsx';
 import { EditorPane } from './editor-pane.tsx';
+import { languageChoice } from './language-choice.ts';
 import { Panes, useSidePane, type PaneName } from './panes.tsx';
 import { PromptPane } from './prompt-pane.tsx';
 import { ResultLine } from './result-line.tsx';
@@ -141,7 +142,7 @@ function BenchPanes({ page, bench, commands, front, side, ask }: BenchPanesProps
       <EditorPane
         solution={solution}
         kata={kata}
-        warning={page.terms.warnings[solution.language]}
+        {...languageChoice(page, solution.language)}
         unreachable={unreachable}
         tabs={commands.editorTabs}
         covered={commands.viewed !== null}

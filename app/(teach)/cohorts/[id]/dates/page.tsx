@@ -2,6 +2,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { visibleText } from '../../../../../content/words/visible-text.ts';
+import { isOffered } from '../../../../_server/account/offered-languages.ts';
 import { plannedKatas } from '../../../../_server/assignment/plan-form.ts';
 import { clockOf, selectOptionalPlan } from '../../../../_server/assignment/select-plan.ts';
 import { findZone } from '../../../../_server/assignment/zones.ts';
@@ -25,7 +26,7 @@ export default async function CoursePage({ params, searchParams }: CoursePagePro
   const actor = await requireTeacher();
   const planned = await selectOptionalPlan(actor, (await params).id);
   if (planned === null) notFound();
-  const { cohort, plan, incidents, odd } = planned;
+  const { cohort, plan, listed, incidents, odd } = planned;
   const chosen = findZone(String((await searchParams).zone ?? ''));
   const zones = new Set([plan.zone, ...(chosen === null ? [] : [chosen])]);
   return (
@@ -47,6 +48,7 @@ export default async function CoursePage({ params, searchParams }: CoursePagePro
           cohort={cohort.id}
           katas={plannedKatas.map(({ slug, title, languages, variantOf }) => ({ slug, title, languages, variantOf }))}
           saved={plan}
+          languages={listed.map((language) => ({ language, offered: isOffered(actor, language) }))}
           incidents={incidents}
           odd={odd}
           clocks={[...zones].map(clockOf)}

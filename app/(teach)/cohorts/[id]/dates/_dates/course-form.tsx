@@ -12,7 +12,7 @@ import { Held } from '../../../../../_ui/status.tsx';
 import { useRefresh } from '../../../../../_ui/use-refresh.ts';
 import { fieldsOf, planOf } from './fields.ts';
 import { KataTerms } from './kata-terms.tsx';
-import { LanguagesField } from './languages-field.tsx';
+import { LanguagesField, type ListedLanguage } from './languages-field.tsx';
 import { useEdits } from './use-edits.ts';
 import { ZoneField } from './zone-field.tsx';
 
@@ -20,13 +20,14 @@ interface CourseFormProps {
   cohort: string;
   katas: readonly PlannedKata[];
   saved: Plan;
+  languages: readonly ListedLanguage[];
   /** How many incidents are set. Null if every incident earns points. */
   incidents: number | null;
   odd: readonly OddDate[];
   clocks: readonly ZoneClock[];
 }
 
-export function CourseForm({ cohort, katas, saved, incidents, odd, clocks }: CourseFormProps) {
+export function CourseForm({ cohort, katas, saved, languages, incidents, odd, clocks }: CourseFormProps) {
   const { refreshing, refreshNow } = useRefresh();
   const [state, send, pending] = useActionState(async (before: FormState, data: FormData) => {
     const after = await setDatesByForm(before, data);
@@ -58,7 +59,7 @@ export function CourseForm({ cohort, katas, saved, incidents, odd, clocks }: Cou
           refused={field === 'zone'}
           onChange={(zone) => edits.change({ zone })}
         />
-        <LanguagesField edits={edits} fault={faults.find((one) => one.field === 'languages')} />
+        <LanguagesField languages={languages} edits={edits} fault={faults.find((one) => one.field === 'languages')} />
       </div>
       <div className="course-head" aria-hidden="true">
         <span className="course-kata">Katas to set</span>

@@ -1,18 +1,30 @@
 'use client';
 /** The languages that earn a cohort's points. */
 import { useId } from 'react';
-import { languageRecords, languages } from '../../../../../../contract/languages.ts';
+import { languageRecords, type Language } from '../../../../../../contract/languages.ts';
 import type { Fault } from '../../../../../_server/assignment/plan-faults.ts';
 import { Tick } from './tick.tsx';
 import type { Edits } from './use-edits.ts';
 
-export function LanguagesField({ edits, fault }: { edits: Edits; fault: Fault | undefined }) {
+export interface ListedLanguage {
+  language: Language;
+  /** False if the site no longer offers it. */
+  offered: boolean;
+}
+
+interface LanguagesFieldProps {
+  languages: readonly ListedLanguage[];
+  edits: Edits;
+  fault: Fault | undefined;
+}
+
+export function LanguagesField({ languages, edits, fault }: LanguagesFieldProps) {
   const hint = useId();
   return (
     <fieldset className="min-w-0">
       <legend className="field-label">Languages that earn points</legend>
       <div className="flex min-h-10 flex-wrap items-center gap-x-5">
-        {languages.map((language) => (
+        {languages.map(({ language, offered }) => (
           <Tick
             key={language}
             name={`language:${language}`}
@@ -22,6 +34,7 @@ export function LanguagesField({ edits, fault }: { edits: Edits; fault: Fault | 
             onChange={edits.change}
           >
             {languageRecords[language].name}
+            {!offered && <span className="text-13 text-ochre"> not available now</span>}
           </Tick>
         ))}
       </div>

@@ -1,0 +1,135 @@
+import { randomUUID } from 'node:crypto';
+import { beforeEach, expect, it } from 'vitest';
+import { findKata } from '../../../content/catalogue.ts';
+import { internalErrorVerdict } from '../../../contract/internal-error.ts';
+import { fieldsOf } from '../../(teach)/cohorts/[id]/dates/_dates/fields.ts';
+import { languageChoice } from '../../(learn)/katas/[slug]/language-choice.ts';
+import { planFormSchema } from '../assignment/plan-form.ts';
+import { selectOptionalPlan } from '../assignment/select-plan.ts';
+import { setPlan } from '../assignment/set-plan.ts';
+import { selectStartTerms } from '../assignment/start-terms.ts';
+import { selectPracticeWork } from '../attempt/queries.ts';
+import { startByForm } from '../attempt/start-form.ts';
+import { database } from '../database.ts';
+import { selectProgress } from '../standing/progress.ts';
+import { handInFrom } from '../submission/hand-in.ts';
+import { kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
+import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
+import { actorOf, type Actor } from './actor.ts';
+
+withServerDatabase();
+
+const addGo = () => database().addedLanguage.create({ data: { language: 'go' } });
+const removeGo = () => database().addedLanguage.deleteMany();
+beforeEach(removeGo);
+
+/** As their next request finds them. */
+const afresh = async (actor: Actor): Promise<Actor> => (await actorOf(sessionFor(actor)))!;
+const inGo = { kata, language: 'go', source: 'package solution' };
+const absent = 'Go isn’t available on this site right now.';
+
+it('pages offer Go only once a worker has it', async () => {
+  const learner = await someActor();
+  const offered = async () => {
+    const actor = await afresh(learner);
+    const [{ course, agenda }, terms] = [await selectProgress(actor), await selectStartTerms(actor, findKata(kata)!)];
+    return [course.languages[kata]!, agenda.katas[0]!.languages, terms.offered].map((all) => all.includes('go'));
+  };
+  expect(await offered()).toEqual([false, false, false]);
+  await addGo();
+  expect(await offered()).toEqual([true, true, true]);
+});
+
+it('no clock starts in Go while it is not offered', async () => {
+  const actor = await someActor();
+  const form = new FormData();
+  for (const [name, value] of Object.entries({ kata, mode: 'timed', language: 'go' })) form.set(name, value);
+  expect(await startByForm(await afresh(actor), form)).toMatchObject({ message: `${absent} Choose another language.` });
+  expect(await database().attempt.count({ where: { accountId: actor.id } })).toBe(0);
+  await addGo();
+  expect(await startByForm(await afresh(actor), form)).toMatchObject({ kind: 'open' });
+});
+
+it.each([
+  ['practice', 'run', 'refused'],
+  ['practice', 'submission', 'refused'],
+  ['timed', 'run', 'refused'],
+  ['timed', 'submission', 'accepted'],
+] as const)('once Go has gone, a %s attempt’s %s in Go is %s', async (mode, kind, answer) => {
+  const actor = await someActor();
+  await started(actor, mode);
+  const send = () => handInFrom(sessionFor(actor)!, kind, inGo, startedAt);
+  await addGo();
+  expect(await send()).toMatchObject({ kind: 'accepted' });
+  await removeGo();
+  expect(await send()).toMatchObject({
+    kind: answer,
+    ...(answer === 'refused' && { message: `${absent} Your code is still in the editor.` }),
+  });
+});
+
+it('a learner still saves and opens their Go draft, and nobody else finds Go in the editor’s menu', async () => {
+  const [author, other] = [await someActor(), await someActor()];
+  await saved(author, (await started(author, 'practice')).id, startedAt, inGo);
+  const pageOf = async (actor: Actor) => ({
+    kata: findKata(kata)!,
+    terms: await selectStartTerms(actor, findKata(kata)!),
+    work: await selectPracticeWork(actor, kata),
+  });
+  const page = await pageOf(author);
+  expect(page.work.sources.go).toBe(inGo.source);
+  expect(languageChoice(page, 'typescript')).toEqual({ languages: expect.arrayContaining(['go']), warning: undefined });
+  expect(languageChoice(page, 'go').warning).toContain(absent);
+  expect(languageChoice(await pageOf(other), 'typescript').languages).not.toContain('go');
+});
+
+async function someCourse(languages: string[]) {
+  const [instructor, learner] = [await someActor(), await someActor()];
+  const create = [
+    { accountId: instructor.id, role: 'instructor' as const },
+    { accountId: learner.id, role: 'learner' as const },
+  ];
+  const data = { name: 'Spring', joinCode: randomUUID(), languages, memberships: { create } };
+  const { id } = await database().cohort.create({ data });
+  const read = async () => (await selectOptionalPlan(await afresh(instructor), id))!;
+  /** Resolves to the stored languages. */
+  const save = async (edits: Record<string, string>) => {
+    const { plan } = await read();
+    const change = planFormSchema.parse({ cohort: id, seen: JSON.stringify(plan), ...fieldsOf(plan), ...edits });
+    expect(await setPlan(await afresh(instructor), change)).toMatchObject({ kind: 'done' });
+    return (await database().cohort.findUniqueOrThrow({ where: { id } })).languages;
+  };
+  return { learner, save, listsGo: async () => (await read()).listed.includes('go') };
+}
+
+it('a course in every listed language also takes Go once it is added, and a narrower one does not', async () => {
+  const { save, listsGo } = await someCourse([]);
+  expect(await listsGo()).toBe(false);
+  expect(await save({ 'language:python': 'off' })).toEqual(['typescript', 'javascript']);
+  expect(await save({ 'language:python': 'on' })).toEqual([]);
+  await addGo();
+  expect(await save({ 'language:go': 'off' })).toEqual(['typescript', 'javascript', 'python']);
+  await removeGo();
+  expect(await save({ [`points:${kata}`]: '5' })).toEqual(['typescript', 'javascript', 'python']);
+});
+
+it('a course in Go keeps its choice when Go goes, and its learners read why nothing earns points', async () => {
+  const { learner, save, listsGo } = await someCourse(['go']);
+  expect([await listsGo(), await save({ [`points:${kata}`]: '5' })]).toEqual([true, ['go']]);
+  expect((await selectStartTerms(learner, findKata(kata)!)).warnings.python).toBe(
+    'Python earns no points in your course. Only Go does, and it isn’t available right now. Tell your instructor.',
+  );
+});
+
+it('an instructor who unticks another language takes no points from passes in Go', async () => {
+  const { learner, save, listsGo } = await someCourse([]);
+  await addGo();
+  const { id } = await submitted(await afresh(learner), startedAt, inGo);
+  const verdict = { ...internalErrorVerdict({ id, kata }), kind: 'passed' };
+  await database().submission.update({ where: { id }, data: { state: 'done', verdict } });
+  await removeGo();
+  expect([await listsGo(), await save({ 'language:python': 'off' })]).toEqual([
+    true,
+    ['typescript', 'javascript', 'go'],
+  ]);
+});
