@@ -37,8 +37,8 @@ const ops = '^ops/';
 const e2e = '^e2e/';
 const configs = '^[^/]+[.]config[.](ts|mjs)$';
 
-/** Benchmarks and the demo, which use mutants and samples as tests do. */
-const trials = '^ops/(bench|demo/)';
+/** Benchmarks, the demo and the proof of a toolchain, which use mutants and samples as tests do. */
+const trials = '^ops/(bench|demo/|go/prove)';
 const test = `([.]test[.]tsx?$|/testing/|${kata}mutants/)`;
 /** Templates that a learner fills in. They import a contract by a name that only the editor resolves. */
 const templates = '/(starter|memory)[.]';

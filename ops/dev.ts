@@ -9,6 +9,7 @@
 import { runCommand } from '../contract/command/failure.ts';
 import { requireReachable, startInstallation } from './installation.ts';
 import { ensurePython } from './build-python.ts';
+import { renewAddedGo } from './go/added-go.ts';
 import { ensureGenerated } from './products.ts';
 import { readSettings } from './settings.ts';
 import { stopSignal, untilAborted } from './stop-signal.ts';
@@ -21,6 +22,7 @@ await runCommand(async () => {
   await requireReachable(settings, parts);
   await ensureGenerated(log);
   await ensurePython(log);
+  await renewAddedGo(settings, log, { signal: stopping });
   const installation = await startInstallation({ settings, mode: 'development', parts, log });
   const { createSetUpLink } = await import('./set-up-link.ts');
   const link = await createSetUpLink(installation.databaseUrl, settings.publicUrl, new Date());

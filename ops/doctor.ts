@@ -4,7 +4,8 @@
  *     npm run doctor              one line per wall, then what to do about those that do not hold
  *     npm run doctor -- --json    the same for a program
  *
- * Exit codes: 0 if every wall holds; 2 if the judge works, but a wall does not hold; 1 if nothing could be tried.
+ * Exit codes: 0 if every wall holds; 2 if the judge works, but a wall does not hold or an added language is not built;
+ * 1 if nothing could be tried.
  */
 import { accessSync, constants } from 'node:fs';
 import { parseArgs } from 'node:util';
@@ -16,24 +17,27 @@ import { tryPython } from '../grader/sandbox/trials/try-python.ts';
 import { whyNoJudge } from '../grader/sandbox/why-no-judge.ts';
 import { diagnose, exitCodeOf, inWords } from './doctor/diagnosis.ts';
 import { exitWith, OperatorError, runCommand } from '../contract/command/failure.ts';
+import { goStateOf, goStateWords } from './go/added-go.ts';
 import { readSettings } from './settings.ts';
 
 const usage = `Usage: ${commandLine('doctor', '[--json]')}
 Tries each wall around the judge's processes, and says which holds here.
-Exit codes: 0 every wall holds; 2 a wall does not hold; 1 nothing could be tried.`;
+Exit codes: 0 every wall holds; 2 a wall does not hold, or Go is added but not built; 1 nothing could be tried.`;
 
 async function main(): Promise<void> {
   const { json, help } = readFlags();
   if (help) return console.log(usage);
-  const { dataDir } = readSettings(process.env, { signs: false });
+  const settings = readSettings(process.env, { signs: false });
+  const { dataDir } = settings;
+  const go = goStateOf(settings);
   const broken = whyNoJudge();
   if (broken !== undefined) throw new OperatorError(broken);
 
   const walls = await tryWalls(isWritable(dataDir) ? dataDir : undefined);
   const { refusal } = await chooseStep();
   const diagnosis = diagnose(walls, { platform: process.platform, root: process.getuid?.() === 0, refusal });
-  console.log(json ? JSON.stringify(diagnosis, null, 2) : inWords(diagnosis));
-  await exitWith(exitCodeOf(diagnosis));
+  console.log(json ? JSON.stringify({ ...diagnosis, go }, null, 2) : `${inWords(diagnosis)}\n\n${goStateWords(go)}`);
+  await exitWith(go.kind === 'not-built' ? 2 : exitCodeOf(diagnosis));
 }
 
 function readFlags(): { json?: boolean; help?: boolean } {

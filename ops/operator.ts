@@ -1,10 +1,12 @@
 /**
- * Account commands for the operator's terminal, which need no sign-in.
+ * Commands for the operator's terminal, which need no sign-in.
  *
  *     npm run operator -- reset-password EMAIL      prints a link to set a new password
  *     npm run operator -- make-operator EMAIL       lets them run the installation
  *     npm run operator -- restore EMAIL             brings a removed account back
  *     npm run operator -- list                      lists all accounts
+ *     npm run operator -- add-language go           builds and proves Go, then lets this machine's workers judge it
+ *     npm run operator -- remove-language go        undoes that
  */
 import { plainEmail } from '../records/account/email-address.ts';
 import { makeOperator } from '../records/account/operators.ts';
@@ -46,10 +48,12 @@ const deeds: Record<string, Deed> = {
 
 async function main(): Promise<void> {
   const [command = '', address, ...rest] = process.argv.slice(2);
+  const isOfLanguage = command === 'add-language' || command === 'remove-language';
+  if (isOfLanguage && address !== undefined && rest.length === 0) return changeLanguage(command, address);
   const deed = Object.hasOwn(deeds, command) ? deeds[command] : undefined;
   if (rest.length > 0 || (deed ? address === undefined : command !== 'list' || address !== undefined))
     throw new OperatorError(
-      `usage: ${commandLine('operator', 'list')}, or ${commandLine('operator', Object.keys(deeds).join('|'))} EMAIL`,
+      `usage: ${commandLine('operator', 'list')}, or ${commandLine('operator', Object.keys(deeds).join('|'))} EMAIL, or ${commandLine('operator', 'add-language|remove-language')} go`,
     );
   const settings = readSettings();
   if (settings.databaseUrl === undefined && readNote(settings.dataDir, 'postgres-password') === undefined)
@@ -68,6 +72,15 @@ async function main(): Promise<void> {
       await database.$disconnect();
     }
   });
+}
+
+async function changeLanguage(command: 'add-language' | 'remove-language', language: string): Promise<void> {
+  const settings = readSettings(process.env, { signs: false });
+  const stopping = stopSignal();
+  // Imported late, so that an operator can get back into an account on a machine where the judge does not load.
+  const { addLanguage, removeLanguage } = await import('./go/language-commands.ts');
+  if (command === 'add-language') await addLanguage(language, settings, console.log, stopping);
+  else removeLanguage(language, settings, console.log);
 }
 
 async function selectAccount(database: PrismaClient, typed: string): Promise<Account> {

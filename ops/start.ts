@@ -10,6 +10,7 @@ import { commandLine } from '../contract/command/command-line.ts';
 import { OperatorError, runCommand } from '../contract/command/failure.ts';
 import { requireReachable, startInstallation } from './installation.ts';
 import { ensurePython } from './build-python.ts';
+import { renewAddedGo } from './go/added-go.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 import { proxyWarning, readSettings, settingWarnings } from './settings.ts';
 import { siteFirst } from './site-first.ts';
@@ -29,6 +30,7 @@ async function main(): Promise<void> {
   await requireReachable(settings, parts);
   await ensureGenerated(log, stopping);
   if (parts.includes('worker')) await ensurePython(log, stopping).catch(goOnWithoutPython);
+  if (parts.includes('worker')) await renewAddedGo(settings, log, { signal: stopping });
   if (parts.includes('web')) await ensure(site(), log, stopping);
   const installation = await startInstallation({
     settings,

@@ -28,7 +28,11 @@ const commands = {
   verify: { takes: 'FILE', does: 'checks that a backup is whole', runs: ['ops/backup.ts', 'verify'] },
   restore: { takes: 'FILE', does: 'restores a backup into an empty place', runs: ['ops/backup.ts', 'restore'] },
   doctor: { takes: '', does: 'tries each wall of the sandbox on this machine', runs: ['ops/doctor.ts'] },
-  operator: { takes: 'list | ACTION EMAIL', does: 'gets someone back into an account', runs: ['ops/operator.ts'] },
+  operator: {
+    takes: 'list | ACTION EMAIL',
+    does: 'gets someone back into an account; also add-language go, remove-language go',
+    runs: ['ops/operator.ts'],
+  },
   regrade: { takes: '[--apply]', does: 'rejudges what an older suite failed', runs: ['ops/regrade.ts'] },
   'import-text': { takes: '[INCIDENT FILE]', does: 'stores an outage report', runs: ['ops/import-text.ts'] },
   'seed:demo': { takes: '[--remove]', does: 'adds a demo class to look at', runs: ['ops/seed-demo.ts'] },
@@ -75,7 +79,8 @@ function readCommand(argv, { env, cwd, home }) {
   if (!Object.hasOwn(commands, name))
     return mistake(`unknown command ${name}. Choose one of: ${Object.keys(commands).join(', ')}.`);
   if (data.value === '') return mistake('--data needs a folder.');
-  if (data.value && env.DATABASE_URL && !['start', 'doctor'].includes(name))
+  const isOfThisMachine = ['start', 'doctor'].includes(name) || (name === 'operator' && /-language$/.test(given[0]));
+  if (data.value && env.DATABASE_URL && !isOfThisMachine)
     return mistake('--data and DATABASE_URL name different databases; leave one of them out.');
 
   const { value: port, rest } = name === 'start' ? takeFlag(given, '--port') : { rest: given };

@@ -17,13 +17,13 @@ export interface Stores {
 
 /** Under root the server runs as another user, who may be unable to enter root's home or the checkout. */
 const shared = '/var/lib/quorum-dojo';
-/** For a user who has no home folder. */
-const inCheckout = join(import.meta.dirname, '../../../.data-postgresql');
 
-export function storesOf(env: Environment, isRoot: boolean): Stores {
+export function storesOf(env: Environment, isRoot: boolean, program: 'postgresql' | 'go' = 'postgresql'): Stores {
+  // For a user who has no home folder.
+  const inCheckout = join(import.meta.dirname, `../../../.data-${program}`);
   if (isRoot) return { read: [shared, inCheckout], write: [shared, inCheckout] };
   const homes = [env.QUORUM_DOJO_HOME || [], defaultHome()].flat();
-  const own = [...homes.map((home) => resolve(env.INIT_CWD ?? '.', home, 'postgresql')), inCheckout];
+  const own = [...homes.map((home) => resolve(env.INIT_CWD ?? '.', home, program)), inCheckout];
   // The Docker image's build fetches as root.
   return { read: [...own, shared], write: own };
 }

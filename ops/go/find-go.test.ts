@@ -1,0 +1,59 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { UnfitGo } from '../../grader/sandbox/go/toolchain/index.ts';
+import { emptyMachine, writeScript } from '../../prisma/embedded/builds/testing/machine.ts';
+import { findGo, withGo, type Go } from './find-go.ts';
+
+const saying = (version: string) => `echo go version go${version} linux/amd64`;
+const quiet = () => undefined;
+
+/** `programs` are the scripts on its PATH. */
+function machineWith(programs: Record<string, string>) {
+  const { top, store, machine } = emptyMachine();
+  const bin = join(top, 'bin');
+  for (const [name, script] of Object.entries(programs)) writeScript(bin, name, script);
+  return { top, bin, store, machine: { ...machine, env: { PATH: bin } } };
+}
+
+const micromamba = `PATH=/usr/bin:/bin
+while [ "$1" != --prefix ]; do shift; done
+mkdir -p "$2/bin" && printf '#!/bin/sh\\n${saying('1.26.3')}\\n' > "$2/bin/go" && chmod +x "$2/bin/go"`;
+
+test('the machine’s Go comes before conda-forge’s', async () => {
+  const { bin, store, machine } = machineWith({ go: saying('1.26.1'), micromamba });
+  expect(await findGo(quiet, { machine })).toEqual({ executable: join(bin, 'go'), title: `Go 1.26.1 from ${bin}` });
+  expect(existsSync(store)).toBe(false);
+});
+
+test('another version gives way to conda-forge’s, which then serves without micromamba', async () => {
+  const { machine } = machineWith({ go: saying('1.25.7'), micromamba });
+  await expect(findGo(quiet, { machine, fetches: false })).rejects.toThrow('is version 1.25.7');
+  expect((await findGo(quiet, { machine })).title).toBe('Go 1.26.3 from conda-forge');
+  expect((await findGo(quiet, { machine: { ...machine, env: {} } })).title).toBe('Go 1.26.3 from conda-forge');
+});
+
+test('a Go that the hooks do not fit gives way to the next, and is named if there is none', async () => {
+  const build = async ({ title }: Go) => {
+    if (title.startsWith('Go 1.26.9')) throw new UnfitGo('its runtime has changed.');
+    return title;
+  };
+  const go = saying('1.26.9');
+  expect(await withGo(build, quiet, machineWith({ go, micromamba }))).toBe('Go 1.26.3 from conda-forge');
+  await expect(withGo(build, quiet, machineWith({ go }))).rejects.toThrow('is unfit (its runtime has changed)');
+});
+
+test('the Go of the last build is found although it is not on PATH', async () => {
+  const { top, machine } = machineWith({});
+  const preferred = join(writeScript(join(top, 'sdk'), 'go', saying('1.26.3')), 'go');
+  expect((await findGo(quiet, { machine, preferred })).executable).toBe(preferred);
+});
+
+test.each([
+  [{}, /^found no usable Go 1\.26: micromamba is not on PATH, so conda-forge cannot supply it\. Install Go 1\.26/],
+  [{ go: saying('1.26rc1') }, /is version 1\.26rc1; micromamba/],
+  [{ go: 'exit 1' }, /does not run; micromamba/],
+  [{ micromamba: 'echo "critical libmamba No network"; exit 1' }, /from conda-forge failed \(No network\)\./],
+])('a machine with %o is refused in one line', async (programs, line) => {
+  await expect(findGo(quiet, machineWith(programs))).rejects.toThrow(line);
+});
