@@ -1,5 +1,5 @@
 # One image for the site and for workers. docs/operating.md explains it; compose.yaml runs it.
-FROM node:24-bookworm-slim
+FROM node:24-bookworm-slim AS sources
 WORKDIR /opt/quorum-dojo
 
 # The libraries get a layer of their own, which stays cached until the lockfile changes.
@@ -8,9 +8,17 @@ COPY ops/bootstrap.cjs ops/
 RUN node ops/bootstrap.cjs && npm cache clean --force
 
 COPY . .
+
+# Builds Go's toolchain, and proves it. Go itself stays behind in this stage.
+FROM sources AS go-toolchain
+COPY --from=golang:1.26-bookworm /usr/local/go /usr/local/go
+RUN ADDED_LANGUAGES=go node ops/bootstrap.cjs ops/operator.ts add-language go
+
+FROM sources
+COPY --from=go-toolchain /opt/quorum-dojo/grader/sandbox/go/generated grader/sandbox/go/generated
 RUN node ops/bootstrap.cjs ops/build.ts && rm -rf .next/cache && install -d -o node -g node -m 700 /data
 
-ENV HOST=0.0.0.0 DATA_DIR=/data
+ENV HOST=0.0.0.0 DATA_DIR=/data ADDED_LANGUAGES=go
 VOLUME /data
 EXPOSE 3000
 # The programs belong to root, so the site cannot change them.

@@ -41,6 +41,7 @@ services:
     environment:
       <<: *settings
       JUDGE_CHILDREN: ${JUDGE_CHILDREN:-}
+      ADDED_LANGUAGES: ${ADDED_LANGUAGES:-go}
     # Docker allows no namespaces inside a container. As root with just these rights, the worker can at least run the judge's
     # children as another user, and end them.
     user: root
