@@ -32,8 +32,19 @@ describe('Fluent', () => {
     });
     expect(distinction('fluent', ...everyKataTwice, ...inPython).state.kind).toBe('earned');
   });
+  it('counts Go as a language of its own, beside TypeScript or Python', () => {
+    const inGo = inPython.map(({ kata }) => pass(kata, { language: 'go' }));
+    const analyses = everyKataTwice.filter(({ kind }) => kind !== 'submission');
+    const inGoAgain = inPython.map(({ kata }) => pass(kata, { language: 'go' }));
+    expect(distinction('fluent', ...everyKataTwice, ...inGo).state.kind).toBe('earned');
+    expect(distinction('fluent', ...analyses, ...inPython, ...inGo).state.kind).toBe('earned');
+    expect(distinction('fluent', ...analyses, ...inGo, ...inGoAgain).state.kind).toBe('open');
+  });
   it('is not offered if a kata has one language only', () => {
-    const katas = allOpen.map((kata) => ({ ...kata, languages: kata.languages.filter((one) => one !== 'python') }));
+    const katas = allOpen.map((kata) => ({
+      ...kata,
+      languages: kata.languages.filter((one) => one !== 'python' && one !== 'go'),
+    }));
     expect(distinctionsOf(everyKataTwice, katas).map(({ id }) => id)).not.toContain('fluent');
   });
   it('names the language that a kata still lacks', () => {

@@ -25,7 +25,7 @@ export const submissions: Table<Row> = {
     attempt_mode: ({ mode }) => mode,
     /** 1, 2, 3… among the learner's attempts at the kata. */
     attempt_number: ({ number }) => number,
-    /** `typescript`, `javascript` or `python`. */
+    /** `typescript`, `javascript`, `python` or `go`. */
     language: ({ language }) => language,
     submitted_at: ({ at }) => at,
     /** The time on the attempt's clock. */
