@@ -18,10 +18,10 @@ export const pagesChannel = 'pages';
 /**
  * One message on either channel. An attempt's means that it began, got extra time, ended or has a new draft. A writing's
  * means that it was submitted outside an attempt, or reviewed. A cohort's means that someone joined or left,
- * or carries an announcement. A conversation's names its submission.
+ * or carries an announcement. A conversation's names its submission. An inspection's means that it has its answer.
  */
 export const newsSchema = z.object({
-  kind: z.enum([...judgingKinds, 'attempt', 'writing', 'cohort', 'conversation']),
+  kind: z.enum([...judgingKinds, 'attempt', 'writing', 'cohort', 'conversation', 'inspection']),
   id: z.uuid(),
   /** Present if a new draft is all that happened, so that no listener needs to read. */
   draft: z.object({ revision: z.int(), tab: z.uuid(), savedAt: z.number() }).optional(),

@@ -33,8 +33,9 @@ export function createNews(databaseUrl: string, log: (line: string) => void = co
   let retry: NodeJS.Timeout | undefined;
 
   const tell = (news: PieceOfNews | null): void => {
-    const groups =
-      news === null || news.announced ? [...listeners.values()] : [listeners.get(undefined), listeners.get(news.id)];
+    // An inspection concerns only the request that waits for it.
+    const general = news?.kind === 'inspection' ? undefined : listeners.get(undefined);
+    const groups = news === null || news.announced ? [...listeners.values()] : [general, listeners.get(news.id)];
     for (const listener of groups.flatMap((group) => [...(group ?? [])])) listener(news);
   };
 

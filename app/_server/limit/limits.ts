@@ -1,5 +1,6 @@
 /** All of the site's rate limits. A class of two hundred behind one address must never hit the per-address limits. */
 import { createHash } from 'node:crypto';
+import { inspectionsPerMinute } from '../../../contract/inspecting.ts';
 import type { Limit } from './counting.ts';
 import { createLimiter, createLocalLimiter } from './limiter.ts';
 import { countedTries } from './slow-down.ts';
@@ -34,6 +35,8 @@ export const limits = {
   ownData: createLimiter('own-data', 10, hour),
   submissions: createLimiter('submission', 30, minute),
   runs: createLimiter(...runsLimit),
+  /** Sources that an editor has compiled, for its marks or to format them. */
+  inspections: createLocalLimiter('inspection', inspectionsPerMinute, minute),
   attempts: createLimiter('attempt', 30, minute),
   grants: createLimiter('grant', 300, minute),
   /** Changes to notices and notes on rules, each of which reaches a whole cohort's open pages. */

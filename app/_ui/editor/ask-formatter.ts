@@ -16,7 +16,7 @@ export interface FormatterReply {
 }
 
 export interface Formatter {
-  /** Resolves to null if the worker fails. The next question then starts another. */
+  /** Resolves to null if the language has no worker, or it fails. The next question then starts another. */
   ask<Answer>(question: FormatterQuestion): Promise<Answer | null>;
   stop: () => void;
 }

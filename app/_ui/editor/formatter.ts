@@ -2,32 +2,31 @@
  * Puts a language's formatter behind Monaco's Format Document, which applies the result as one undo step and keeps the
  * caret. Client only.
  */
-import type { Formatted } from '../../../content/source/format-source.ts';
 import type { Language } from '../../../contract/languages.ts';
-import type { Formatter } from './ask-formatter.ts';
 import type { FormatOutcome, FormatReport } from './format-report.ts';
 import { editedAs, monaco } from './monaco.ts';
 
-/** Serves the workbench's model. `counted` names the function whose length the judge limits, if there is one. */
+/** Serves the workbench's model. */
 export function provideFormatter(
-  formatter: Formatter,
-  { language, counted }: { language: Language; counted: string | null },
+  language: Language,
+  format: (source: string) => Promise<FormatOutcome>,
   onReport: (report: FormatReport) => void,
 ): monaco.IDisposable {
-  const ask = async (source: string): Promise<FormatOutcome> => {
-    const answer = await formatter.ask<Formatted>({ kind: 'format', source, language, counted });
-    if (!answer) return { kind: 'unavailable' };
-    return answer.kind === 'formatted' && answer.source === source ? { kind: 'unchanged' } : answer;
-  };
   const solution = { language: editedAs(language), scheme: 'file' };
   return monaco.languages.registerDocumentFormattingEditProvider(solution, {
-    async provideDocumentFormattingEdits(model) {
+    async provideDocumentFormattingEdits(model, _options, token) {
       const [source, range] = [model.getValue(), model.getFullModelRange()];
+      const leave = (outcome: FormatOutcome, text = source) => (onReport({ outcome, source: text }), []);
       onReport({ outcome: { kind: 'formatting' }, source });
-      const outcome = await ask(source);
-      // If the learner types or moves the caret meanwhile, Monaco drops the edit, and this report never applies.
-      onReport({ outcome, source: outcome.kind === 'formatted' ? outcome.source : source });
-      return outcome.kind === 'formatted' ? [{ range, text: outcome.source }] : [];
+      const outcome = await format(source);
+      if (model.isDisposed()) return [];
+      if (outcome.kind !== 'formatted') return leave(outcome);
+      if (outcome.source === source) return leave({ kind: 'unchanged' });
+      // Monaco cancels if the learner types or moves the caret meanwhile.
+      if (token.isCancellationRequested || model.getValue() !== source)
+        return leave({ kind: 'overtaken' }, model.getValue());
+      onReport({ outcome, source: outcome.source });
+      return [{ range, text: outcome.source }];
     },
   });
 }

@@ -1,19 +1,16 @@
 /** Go's colours and indentation: Monaco's own, adjusted to match our TypeScript. Client only. */
 import { conf, language } from 'monaco-editor/languages/definitions/go/go.js';
-import type { monaco, Monaco } from './monaco.ts';
+import { basicTypes, constants, keywords } from './go-names/predeclared.ts';
+import type { monaco } from './monaco.ts';
 
-export const goConfiguration = ({ languages: { IndentAction } }: Monaco): monaco.languages.LanguageConfiguration => ({
+/** As gofmt has it, a case lines up with its switch. */
+export const goConfiguration: monaco.languages.LanguageConfiguration = {
   ...conf,
-  onEnterRules: [{ beforeText: /^\s*(case\b.*|default):\s*(\/\/.*)?$/, action: { indentAction: IndentAction.Indent } }],
-});
-
-export const keywords = `break case chan const continue default defer else fallthrough for func go goto if import
-  interface map package range return select struct switch type var`.split(/\s+/);
-
-export const basicTypes = `any bool byte comparable complex64 complex128 error float32 float64 int int8 int16 int32
-  int64 rune string uint uint8 uint16 uint32 uint64 uintptr`.split(/\s+/);
-
-export const constants = ['true', 'false', 'nil', 'iota'];
+  indentationRules: {
+    increaseIndentPattern: /^(?!\s*\/\/)(\s*(case\b.*|default):|.*[([{])\s*(\/\/.*)?$/,
+    decreaseIndentPattern: /^\s*([)\]}]|(case\b.*|default):)/,
+  },
+};
 
 const nameAs = (otherwise: string) => ({
   cases: { '@keywords': 'keyword', '@basicTypes': 'type', '@default': otherwise },

@@ -5,6 +5,7 @@
 import { languageRecords, type Language } from '../../../contract/languages.ts';
 import type { Work } from '../../../contract/newest-draft.ts';
 import type { Formatter } from './ask-formatter.ts';
+import type { FormatOutcome } from './format-report.ts';
 import { editedAs, monaco, readAs, type Monaco } from './monaco.ts';
 import type { TypeState } from './type-state.ts';
 
@@ -27,6 +28,8 @@ export interface CheckerTask {
   contract: string | null;
   /** The editor's texts so far. */
   sources: Work['sources'];
+  /** The function whose length the judge limits, if any. */
+  counted: string | null;
   formatter: Formatter;
   onState(state: TypeState): void;
 }
@@ -34,6 +37,8 @@ export interface CheckerTask {
 export interface Checker {
   /** Checks the solution's current text, always in the same model. `onState` gets the result. */
   examine(model: monaco.editor.ITextModel): void;
+  /** Present if the checker also formats, instead of a worker. */
+  format?: (source: string) => Promise<FormatOutcome>;
   dispose(): void;
 }
 

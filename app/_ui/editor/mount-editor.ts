@@ -80,7 +80,7 @@ export interface EditorOptions extends EditorListeners {
   /** In an attempt from memory, the learner must type everything. */
   pasteOff: boolean;
   /** The function whose length the judge limits, if any. */
-  counted: string | null;
+  counted(language: Language): string | null;
   settings: EditorSettings;
 }
 
@@ -103,7 +103,8 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
   const solutions = new Map<Language, OpenSolution>();
   const open = (language: Language, { contract, starters }: Materials): OpenSolution => {
     sources = { ...starters, ...sources };
-    const { slug, counted, onFormat } = options;
+    const { slug, onFormat } = options;
+    const counted = options.counted(language);
     const onState = (state: TypeState) => !disposed && language === shown && options.onTypes(state);
     const solution = openSolution({ slug, language, contract, sources, counted, onFormat, onState });
     solution.model.onDidChangeContent(() => taking || changed(language, solution.model.getValue()));

@@ -1,7 +1,7 @@
 /** The workbench's solution in one language: its model, with a checker and a formatter. Client only. */
 import { openFormatter } from './ask-formatter.ts';
 import { solutionPath } from './contract.ts';
-import type { FormatReport } from './format-report.ts';
+import type { FormatOutcome, FormatReport } from './format-report.ts';
 import { provideFormatter } from './formatter.ts';
 import { supportOf, type CheckerTask } from './language-support.ts';
 import { editedAs, monaco } from './monaco.ts';
@@ -14,17 +14,17 @@ export interface OpenSolution {
 }
 
 interface SolutionTask extends Omit<CheckerTask, 'formatter'> {
-  /** The function whose length the judge limits, if any. */
-  counted: string | null;
   onFormat(report: FormatReport): void;
 }
 
 export function openSolution(task: SolutionTask): OpenSolution {
-  const { language, sources } = task;
+  const { language, sources, counted } = task;
   const support = supportOf(language);
   const formatter = openFormatter(language);
-  const formatting = provideFormatter(formatter, task, task.onFormat);
   const checker = support.startChecker({ ...task, formatter });
+  const askWorker = async (source: string): Promise<FormatOutcome> =>
+    (await formatter.ask<FormatOutcome>({ kind: 'format', source, language, counted })) ?? { kind: 'unavailable' };
+  const formatting = provideFormatter(language, checker.format ?? askWorker, task.onFormat);
   const uri = monaco.Uri.parse(solutionPath(language));
   monaco.editor.getModel(uri)?.dispose();
   const model = monaco.editor.createModel(sources[language] ?? '', editedAs(language), uri);

@@ -1,17 +1,34 @@
 /** The language service's latest report on the solution. The editor claims nothing until the service has answered. */
+import type { LineCount } from '../../../content/source/line-count.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import type { ContractProblem } from './contract.ts';
+import type { Hindrance } from './inspector.ts';
 
-/** `checker` is the language's name, unless TypeScript checks it. */
-export type TypeState = { checker?: string } & (
+/**
+ * `checker` is the language's name, unless TypeScript checks it. `lines` is the limited function's length, if the
+ * checker counts it instead of a worker.
+ */
+export type TypeState = { checker?: string; lines?: LineCount } & (
   | { kind: 'starting' }
+  /** The server has the checker, and has yet to answer about this text. */
+  | { kind: 'checking' }
+  | { kind: 'unchecked'; reason: Hindrance }
   /** `problems` counts the solution's syntax and type errors. `contract` lists its missing or mistyped exports. */
   | { kind: 'ready'; problems: number; contract: readonly ContractProblem[] }
   /** The worker failed to start or died. That is our failure, and the learner can still submit. */
   | { kind: 'unavailable' }
-  /** The type checker is not running, but the parser is. */
+  /** The type checker is not running, or may not see the contract, but the parser is at work. */
   | { kind: 'syntax-only'; problems: number }
 );
+
+const hindrances: Record<Hindrance, string> = {
+  offline: 'offline',
+  busy: 'server busy',
+  'no-worker': 'no compiler running',
+  failed: 'our fault',
+  'signed-out': 'signed out',
+  'too-large': 'too large',
+};
 
 /** The status text in the editor's footer. */
 export function describeTypes(state: TypeState): string {
@@ -19,6 +36,10 @@ export function describeTypes(state: TypeState): string {
   switch (state.kind) {
     case 'starting':
       return `${checker} starting`;
+    case 'checking':
+      return `${checker} checking`;
+    case 'unchecked':
+      return `${checker} not checked: ${hindrances[state.reason]}`;
     case 'ready':
       return `${checker} ready, ${counted(state.problems, 'problem')}`;
     case 'syntax-only':

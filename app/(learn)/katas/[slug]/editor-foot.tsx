@@ -29,7 +29,7 @@ export function EditorFoot({ solution, kata, vimRef }: EditorFootProps) {
       <span className="whitespace-nowrap">
         Ln {cursor.line}, Col {cursor.column}
       </span>
-      {limit && <Lines limit={limit} count={count} />}
+      {limit && <Lines limit={limit} count={types.lines ?? count} />}
       <span ref={vimRef} className="vim-status" translate="no" />
       <span className="flex-1 truncate text-right max-wide:invisible" data-types={types.kind}>
         {describeTypes(types)}

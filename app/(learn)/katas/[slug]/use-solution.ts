@@ -1,7 +1,7 @@
 'use client';
 /** The learner's work in the editor: one source per language, the prose beside them, and whether all of it is saved. */
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { lineLimitOf } from '../../../../content/source/line-limit.ts';
+import { limitedFunctionIn, lineLimitOf } from '../../../../content/source/line-limit.ts';
 import type { AttemptNews } from '../../../../contract/attempt-events.ts';
 import type { Prose } from '../../../../contract/draft.ts';
 import { languageRecords, type Language } from '../../../../contract/languages.ts';
@@ -99,6 +99,7 @@ export function useSolution({ owner, kata, server, work, materials, pasteOff, on
     const shown = opened.shown ?? first;
     // If that language has yet to arrive, the editor waits for it in one that has.
     const opening = [shown, ...kata.languages].find(materialsOf)!;
+    const limit = lineLimitOf(kata.slug);
     setWritten(opened.sources);
     setLanguage(shown);
     setProse(opened.prose);
@@ -109,7 +110,7 @@ export function useSolution({ owner, kata, server, work, materials, pasteOff, on
       materials: materialsOf(opening)!,
       sources: opened.sources,
       pasteOff,
-      counted: lineLimitOf(kata.slug)?.function ?? null,
+      counted: (of) => limit && limitedFunctionIn(of, limit),
       settings,
       onChange: (of, source) => {
         setWritten((before) => ({ ...before, [of]: source }));
