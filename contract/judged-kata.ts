@@ -37,3 +37,12 @@ export interface GoKata {
   /** How Go declares each of the suite's exports: `func Start(env raft.Env) raft.Node`. */
   exports: Readonly<Record<string, string>>;
 }
+
+/** A part is judged as a kata of its own, with no static checks. Throws a RangeError if the kata lacks it. */
+export function narrowedTo(part: string | undefined, kata: JudgedKata): JudgedKata {
+  if (part === undefined) return kata;
+  const suiteFile = new Map(Object.entries(kata.parts ?? {})).get(part);
+  if (suiteFile === undefined) throw new RangeError(`${kata.slug} has no part ${JSON.stringify(part)} to judge`);
+  const { staticFile: _, ...whole } = kata;
+  return { ...whole, suiteFile };
+}

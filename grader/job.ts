@@ -165,8 +165,8 @@ const isStaticReplay = (job: Job, statics: Statics | undefined): boolean =>
   job.kind === 'grade' && (statics?.rules ?? []).some(({ id }) => id === job.replay?.invariant);
 
 /** 32 bits of a hash, so under one key the same source and suite always get the same seed. */
-const seedOf = (suiteHash: string, source: string, key?: Uint8Array): number =>
+export const seedOf = (suiteHash: string, source: string, key?: Uint8Array): number =>
   (key ? createHmac('sha256', key) : createHash('sha256')).update(`${suiteHash}\n${source}`).digest().readUInt32BE(0);
 
-const mergedHash = (...hashes: string[]): string =>
+export const mergedHash = (...hashes: string[]): string =>
   createHash('sha256').update(hashes.join('\n')).digest('hex').slice(0, 12);

@@ -4,7 +4,7 @@
  * pages.
  */
 import { type Inspection, inspectionSchema } from '../contract/inspection.ts';
-import type { JudgedKata } from '../contract/judged-kata.ts';
+import { type JudgedKata, narrowedTo } from '../contract/judged-kata.ts';
 import type { GradeRequest, RunRequest } from '../contract/request.ts';
 import type { RunReport } from '../contract/run-report.ts';
 import type { Verdict } from '../contract/verdict.ts';
@@ -81,15 +81,10 @@ export function createJudge(options: JudgeOptions): Judge {
   const lanes = children + spares;
   const parser = options.parser ?? createParser(undefined, lanes);
 
-  /** A part is judged as a kata of its own, with no static checks. */
   const kataOf = ({ kata: slug, part }: Pick<RunRequest, 'kata' | 'part'>): JudgedKata => {
     const kata = katas.find((one) => one.slug === slug);
     if (!kata) throw new RangeError(`There is no kata ${JSON.stringify(slug)} to judge`);
-    if (part === undefined) return kata;
-    const suiteFile = new Map(Object.entries(kata.parts ?? {})).get(part);
-    if (suiteFile === undefined) throw new RangeError(`${slug} has no part ${JSON.stringify(part)} to judge`);
-    const { staticFile: _, ...whole } = kata;
-    return { ...whole, suiteFile };
+    return narrowedTo(part, kata);
   };
   const checkers = new Map<string, Promise<StaticChecker>>();
   const checkerOf = memoise(async (file) => createStaticChecker(file, undefined, lanes), checkers);

@@ -1,9 +1,12 @@
 /** `npm run --silent grade -- <kata> <file>`: the site's judge in a terminal, with no database or server. */
 import { suiteFiles } from '../content/kata-files/suite-files.ts';
+import { exitWith } from '../contract/command/failure.ts';
 import { CannotReplay } from '../contract/replay.ts';
+import type { GradeRequest } from '../contract/request.ts';
 import type { Verdict } from '../contract/verdict.ts';
 import { createJudge } from '../grader/judge.ts';
 import { whyNoJudge } from '../grader/sandbox/why-no-judge.ts';
+import { gradeExec } from './grade/exec.ts';
 import { exitCodeOf, exitCodes } from './grade/exit-code.ts';
 import { type Command, readCommand } from './grade/read-command.ts';
 import { UsageError } from './grade/usage-error.ts';
@@ -13,18 +16,27 @@ const warn = (line: string): void => void process.stderr.write(`${line}\n`);
 
 async function main(args: string[]): Promise<number> {
   const command = await readCommand(args);
+  const { request, json } = command;
+  const graded = 'command' in request ? gradeExec(request, args) : gradeSource(request);
+  const { verdict, notes } = await graded.catch((error: unknown) => {
+    throw error instanceof CannotReplay ? new UsageError(`${error.message}${adviceFor(command)}`) : error;
+  });
+  const colours = process.stdout.isTTY && !process.env.NO_COLOR;
+  const text = json
+    ? JSON.stringify(verdict)
+    : verdictText(verdict, { colours, replayed: request.replay !== undefined });
+  console.log(text);
+  // JSON stands alone on standard output.
+  if (notes.length > 0) console[json ? 'error' : 'log'](['', ...notes].join('\n'));
+  const remark = remarkOn(verdict, command);
+  if (remark !== undefined) warn(`quorum-dojo: ${remark}`);
+  return exitCodeOf(verdict.kind);
+}
+
+async function gradeSource(request: GradeRequest): Promise<{ verdict: Verdict; notes: string[] }> {
   const judge = createJudge({ katas: suiteFiles(), children: 1, log: warn });
   try {
-    const verdict = await judge.grade(command.request).catch((error: unknown) => {
-      throw error instanceof CannotReplay ? new UsageError(`${error.message}${adviceFor(command)}`) : error;
-    });
-    const colours = process.stdout.isTTY && !process.env.NO_COLOR;
-    const replayed = command.request.replay !== undefined;
-    const text = command.json ? JSON.stringify(verdict) : verdictText(verdict, { colours, replayed });
-    await new Promise<void>((resolve) => process.stdout.write(`${text}\n`, () => resolve()));
-    const remark = remarkOn(verdict, command);
-    if (remark !== undefined) warn(`quorum-dojo: ${remark}`);
-    return exitCodeOf(verdict.kind);
+    return { verdict: await judge.grade(request), notes: [] };
   } finally {
     await judge.close();
   }
@@ -39,10 +51,11 @@ function remarkOn({ kind, suite }: Verdict, { replayedSuite = suite }: Command):
   return replayedSuite === suite ? undefined : 'the suite has changed since that verdict, so the replay may differ.';
 }
 
-try {
-  process.exitCode = await main(process.argv.slice(2));
-} catch (error) {
+function explain(error: unknown): number {
+  if (error instanceof Error && error.name === 'AbortError') return 130;
   const isUsers = error instanceof UsageError;
   warn(isUsers ? error.message : String((error as Error).stack));
-  process.exitCode = isUsers ? exitCodes.usage : exitCodes.internalError;
+  return isUsers ? exitCodes.usage : exitCodes.internalError;
 }
+
+await exitWith(await main(process.argv.slice(2)).catch(explain));

@@ -19,20 +19,24 @@ const tableSchema = z.strictObject({
 });
 type Table = z.infer<typeof tableSchema>;
 
+/** `protocol` stands for any program that speaks docs/protocol.md. */
+type Dialect = Language | 'protocol';
+
 /** `folder` is a kata's. The table is empty if the family has none, as JavaScript's has not. */
-export function readTable(folder: string, language: Language): Table {
-  const file = join(/* turbopackIgnore: true */ folder, 'words', `${languageRecords[language].family}.json`);
+export function readTable(folder: string, language: Dialect): Table {
+  const family = language === 'protocol' ? language : languageRecords[language].family;
+  const file = join(/* turbopackIgnore: true */ folder, 'words', `${family}.json`);
   return tableSchema.parse(existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {});
 }
 
 /** Adds the kata's own table to the one in content/words, which all katas share. */
-export function readVocabulary(folder: string, language: Language, use: Exclude<keyof Table, 'names'>): Vocabulary {
+export function readVocabulary(folder: string, language: Dialect, use: Exclude<keyof Table, 'names'>): Vocabulary {
   const [shared, own] = [readTable(join(folder, '..', '..'), language), readTable(folder, language)];
   return { ...shared.names, ...shared[use], ...own.names, ...own[use] };
 }
 
 /** Undefined for a language that needs no rewording. */
-export function readWording(folder: string, language: Language): Wording | undefined {
+export function readWording(folder: string, language: Dialect): Wording | undefined {
   const sentences = readVocabulary(folder, language, 'verdicts');
   if (Object.keys(sentences).length === 0) return undefined;
   return { sentences, spelling: readVocabulary(folder, language, 'viewer') };

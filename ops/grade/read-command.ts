@@ -3,17 +3,21 @@ import { parseArgs } from 'node:util';
 import { findKata, judgedKatas } from '../../content/catalogue.ts';
 import { commandLine } from '../../contract/command/command-line.ts';
 import { findLanguageOfFile, languageRecords, languages } from '../../contract/languages.ts';
-import { type GradeRequest, gradeRequestSchema, seedSchema } from '../../contract/request.ts';
+import { type GradeRequest, seedSchema } from '../../contract/request.ts';
 import { chooseReplay, parseSaved } from './read-replay.ts';
 import { readSource, whyUnreadable } from './read-source.ts';
 import { UsageError } from './usage-error.ts';
 
-// Without --silent, npm prints lines of its own before the verdict.
-const command = commandLine('grade', '<kata> <file>').replace('npm run', 'npm run --silent');
-const usage = `Usage: ${command} [--json] [--part NAME] [--seed N] [--schedules N] [--replay verdict.json [--rule ID]]`;
+/** Without --silent, npm prints lines of its own before the verdict. */
+export const gradeLine = (args: string): string => commandLine('grade', args).replace(/^npm run/, '$& --silent');
+
+const usage = `Usage: ${gradeLine('<kata> <file>')} [--json] [--part NAME] [--seed N] [--schedules N] [--replay verdict.json [--rule ID]]. In place of <file>, --exec 'COMMAND' judges a program in any language.`;
+
+/** What `--exec` asks for. It is no part of a `GradeRequest`, so that nobody can send one to a site. */
+export type ExecRequest = Omit<GradeRequest, 'language' | 'source'> & { command: string };
 
 export interface Command {
-  request: GradeRequest;
+  request: GradeRequest | ExecRequest;
   json: boolean;
   /** The suite that gave the verdict to be replayed. */
   replayedSuite?: string;
@@ -24,13 +28,18 @@ type Flags = ReturnType<typeof parseFlags>['values'];
 /** Throws a `UsageError` for any mistake in the arguments or files. */
 export async function readCommand(args: string[]): Promise<Command> {
   const { values, positionals } = parseFlags(args);
-  if (values.replay !== undefined) return readReplayCommand(values.replay, values, positionals);
-  const [kata, file, ...others] = positionals;
+  if (values.exec !== undefined && positionals.length > 1)
+    throw new UsageError(`--exec takes the place of a file. Put its whole command in quotes: --exec 'java Raft.java'.`);
+  // The command stands where a file would.
+  const named = values.exec === undefined ? positionals : [...positionals, values.exec];
+  if (values.exec?.trim() === '') throw new UsageError(`--exec needs a command, such as 'java Raft.java'.`);
+  if (values.replay !== undefined) return readReplayCommand(values.replay, values, named);
+  const [kata, file, ...others] = named;
   if (!kata || !file || others.length > 0 || values.rule !== undefined) throw new UsageError(usage);
-  const solution = await readSolution(kata, values.part, file);
+  const solution = await readSolution(kata, values, file);
   const seed = seedOf(values);
   const schedules = wholeNumber('--schedules', values.schedules, 1, 10_000_000);
-  return { json: values.json, request: gradeRequestSchema.parse({ ...solution, seed, schedules }) };
+  return { json: values.json, request: { ...solution, seed, schedules } };
 }
 
 /** The verdict names its kata, so the command need not. */
@@ -46,13 +55,13 @@ async function readReplayCommand(verdictFile: string, flags: Flags, positionals:
   const seed = seedOf(flags) ?? saved.seed;
   const request = {
     seed,
-    ...(await readSolution(saved.kata, flags.part ?? saved.part, file)),
+    ...(await readSolution(saved.kata, { part: saved.part, ...flags }, file)),
     replay: chooseReplay(saved, verdictFile, flags.rule),
   };
   return { json: flags.json, request, replayedSuite: saved.suite };
 }
 
-async function readSolution(kata: string, part: string | undefined, file: string): Promise<GradeRequest> {
+async function readSolution(kata: string, { part, exec }: Flags, file: string): Promise<Command['request']> {
   const open = judgedKatas.map(({ slug }) => slug);
   if (!open.includes(kata))
     throw new UsageError(`Cannot grade kata ${JSON.stringify(kata)}. Choose one of: ${open.join(', ')}.`);
@@ -61,10 +70,13 @@ async function readSolution(kata: string, part: string | undefined, file: string
     throw new UsageError(
       `${kata} has no part ${JSON.stringify(part)}. ${known ? `Use --part ${known}, or leave it out.` : 'Leave out --part.'}`,
     );
+  if (exec !== undefined) return { kata, part, command: exec };
   const language = findLanguageOfFile(file);
   if (!language) {
     const endings = languages.flatMap((one) => languageRecords[one].endings).join(', ');
-    throw new UsageError(`Cannot detect the language of ${file}. Use one of these extensions: ${endings}.`);
+    throw new UsageError(
+      `Cannot detect the language of ${file}. Use one of these extensions: ${endings}. For another language, use --exec.`,
+    );
   }
   return { kata, part, language, source: await readFile(file) };
 }
@@ -77,7 +89,7 @@ const readFile = (file: string): Promise<string> =>
 function parseFlags(args: string[]) {
   const text = { type: 'string' } as const;
   const json = { type: 'boolean', default: false } as const;
-  const options = { json, part: text, seed: text, schedules: text, replay: text, rule: text };
+  const options = { json, exec: text, part: text, seed: text, schedules: text, replay: text, rule: text };
   try {
     return parseArgs({ args, allowPositionals: true, options });
   } catch (error) {

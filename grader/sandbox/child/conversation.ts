@@ -6,7 +6,7 @@ import type { RealmCommand, RealmReply } from '../realm-protocol.ts';
 import { describeThrownOut } from './thrown-out.ts';
 
 /** Sends the realm a command, with the submission if the command is `open`. */
-export type Ask = (command: RealmCommand, submission?: ivm.Reference) => Promise<RealmReply>;
+export type Ask<Submission = ivm.Reference> = (command: RealmCommand, submission?: Submission) => Promise<RealmReply>;
 
 /** Milliseconds between two progress reports. */
 const progressPauseMs = 50;
@@ -14,11 +14,11 @@ const progressPauseMs = 50;
 const slices = 40;
 
 /** Takes one submission from `open` to its outcome. Throws if the isolate is gone. */
-export async function converse(
-  isolate: ivm.Isolate,
-  ask: Ask,
-  module: ivm.Reference,
-  { seed, limits, job }: JudgeRequest,
+export async function converse<Submission>(
+  isolate: { readonly isDisposed: boolean },
+  ask: Ask<Submission>,
+  module: Submission,
+  { seed, limits, job }: Pick<JudgeRequest, 'seed' | 'limits' | 'job'>,
   report: (progress: ChildReply) => void,
 ): Promise<Outcome> {
   const progress = { schedules: 0 };
@@ -46,7 +46,7 @@ export async function converse(
 }
 
 async function grade(
-  ask: Ask,
+  ask: Ask<never>,
   seed: number,
   { schedules, replay }: Job & { kind: 'grade' },
   progress: { schedules: number },
@@ -71,7 +71,7 @@ function asOutcome(reply: RealmReply): Outcome {
   return reply;
 }
 
-async function printed(ask: Ask): Promise<string> {
+async function printed(ask: Ask<never>): Promise<string> {
   const reply = await ask({ kind: 'console' }).catch(() => undefined);
   return reply?.kind === 'printed' ? reply.text : '';
 }

@@ -84,7 +84,7 @@ async function judgeInOwnRealm(
     JSON.parse(
       entry.applySync(undefined, [JSON.stringify(command), submission?.derefInto()]) as unknown as string,
     ) as RealmReply;
-  const outcome = await converse(isolate, ask, realm, { ...request, kind: 'judge' }, report);
+  const outcome = await converse(isolate, ask, realm, request, report);
   for (const handle of [realm, guest.module, takeIn, context]) handle.release();
   return outcome;
 }

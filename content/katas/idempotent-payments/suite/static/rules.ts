@@ -17,4 +17,5 @@ export const handlerUnder30Lines = {
   explanation:
     'A reviewer must see at a glance that money moves once. In a long handler, a path that skips the claim is easy to miss.',
   source: 'the prompt: “Limits”',
+  readsSource: true,
 };

@@ -1,0 +1,97 @@
+/**
+ * Judges a program on this machine, in any language, with no sandbox. Only the `grade` command may call this: it runs
+ * a shell command.
+ */
+import { type JudgedKata, narrowedTo } from '../../contract/judged-kata.ts';
+import { CannotReplay } from '../../contract/replay.ts';
+import type { GradeRequest } from '../../contract/request.ts';
+import type { StaticRule } from '../../contract/static-checks.ts';
+import { printable } from '../../contract/text/sanitise.ts';
+import type { Verdict } from '../../contract/verdict.ts';
+import type { Wording } from '../../contract/vocabulary.ts';
+import { inLanguage } from '../in-language.ts';
+import { asVerdict, mergedHash, seedOf } from '../job.ts';
+import { bundleJudge, stopBundling } from '../sandbox/bundle.ts';
+import { type Ending, endingOf } from '../sandbox/endings.ts';
+import type { SourcePositions } from '../sandbox/engine.ts';
+import { defaultLimits } from '../sandbox/limits.ts';
+import type { Outcome } from '../sandbox/outcome.ts';
+import type { Job } from '../sandbox/processes/child-protocol.ts';
+import type { SuiteDescription } from '../sandbox/realm-protocol.ts';
+import { defaultPatience } from './protocol.ts';
+import { enterRealm } from './realm.ts';
+import { type Sat, type Sit, type SittingOptions, withSittings } from './sittings.ts';
+import { loadStatics } from './statics.ts';
+import { findExtra, findUnsteadiness } from './steadiness.ts';
+import { troubleText } from './trouble-text.ts';
+
+export interface ProgramRequest extends Pick<GradeRequest, 'part' | 'seed' | 'schedules' | 'replay'> {
+  /** It must have a facade. */
+  kata: JudgedKata;
+  /** For `/bin/sh`. */
+  command: string;
+  /** The protocol's words for the judge's sentences. */
+  wording: Wording;
+}
+
+export interface ProgramResult {
+  verdict: Verdict;
+  /** The rules about a source's text. The verdict lists them as not reached. */
+  unchecked: readonly StaticRule[];
+  /** The end of what the program wrote to its standard error. */
+  stderr: string;
+}
+
+type Options = Partial<Pick<SittingOptions, 'patience' | 'signal' | 'onProgress'>>;
+
+/** A program that breaks the protocol has `crashed`. Rejects for an unplayable replay, a stop and our own failures. */
+export async function gradeProgram(request: ProgramRequest, options: Options = {}): Promise<ProgramResult> {
+  const startedAt = performance.now();
+  const kata = narrowedTo(request.part, request.kata);
+  const { part, command, wording, replay, schedules = kata.schedules } = request;
+  const { patience = defaultPatience } = options;
+  const [script, statics] = await Promise.all([bundleJudge(kata.suiteFile, kata.facadeFile), loadStatics(kata)]);
+  await stopBundling();
+  // It is JavaScript's version, because no engine of ours takes part.
+  const suite = statics.hash === undefined ? script.hash : mergedHash(script.hash, statics.hash);
+  const seed = request.seed ?? replay?.seed ?? seedOf(suite, command);
+  const job = statics.jobFor({ kind: 'grade', schedules, replay });
+
+  const sat = await withSittings({ ...options, kata: kata.slug, command, patience }, (sit) =>
+    judgeSteadily(sit, { script: script.code, seed, job }),
+  );
+  let ending: Ending;
+  if (sat.kind === 'trouble') ending = { kind: 'crashed', error: troubleText(sat, patience) };
+  else if (sat.result.kind === 'unplayable') throw new CannotReplay(printable(sat.result.message, 500));
+  else
+    ending = await statics.check(endingOf(sat.result, positionsIn(wording), defaultLimits), sat.result, seed, replay);
+
+  const { invariants } = enterRealm(script.code)({ kind: 'describe' }) as SuiteDescription;
+  const provenance = {
+    ...{ kata: kata.slug, ...(part !== undefined && { part }), suite, seed },
+    ...{ schedules: 0, events: 0, traceHash: '', coverage: {} },
+    elapsedMs: Math.round(performance.now() - startedAt),
+    invariants: invariants.length + statics.rules.length,
+  };
+  const verdict = asVerdict.ended(provenance, ending);
+  return {
+    verdict: sat.kind === 'trouble' ? verdict : inLanguage(verdict, wording),
+    unchecked: statics.rules.filter(({ readsSource }) => readsSource),
+    stderr: sat.remains.stderr,
+  };
+}
+
+/** The outcome counts only if the program can repeat it. */
+async function judgeSteadily(sit: Sit, task: { script: string; seed: number; job: Job }): Promise<Sat<Outcome>> {
+  const sat = await sit('judge', task);
+  if (sat.kind === 'trouble' && sat.trouble.kind !== 'extra') return sat;
+  const found = await (sat.kind === 'trouble' ? findExtra(sit) : findUnsteadiness(sit));
+  return found ? { ...found, kind: 'trouble' } : sat;
+}
+
+/** A line is the program's own word. A function is named after the event that stands for it: `start()` is `boot`. */
+const positionsIn = ({ sentences }: Wording): SourcePositions => ({
+  original: (line, column) => ({ line, column }),
+  rewrite: (text) => text,
+  nameOf: (name) => sentences[`${name}()`] ?? name,
+});

@@ -1,0 +1,46 @@
+/** The guest protocol as JSON lines (docs/protocol.md): its version, its limits, and how a program can break it. */
+
+export const protocolVersion = 1;
+
+/** The judge's first line, which the program must equal with its own. */
+export const helloOf = (kata: string): string => JSON.stringify(['hello', protocolVersion, kata]);
+
+/** The calls that wait for an `answer`. */
+export const questions: readonly unknown[] = ['random', 'draws', 'hash'];
+
+export const lineUnitsMax = 1_000_000;
+/** In one event. */
+export const linesMax = 100_000;
+
+/** Wall-clock time, because a program that has forgotten to flush uses no CPU time. */
+export interface Patience {
+  /** For `hello`, which may have to wait for a compiler. */
+  startMs: number;
+  eventMs: number;
+}
+export const defaultPatience: Patience = { startMs: 60_000, eventMs: 10_000 };
+
+/** Why a program cannot be judged. `event` is the judge's line that it was handling, and `line` is one of its own. */
+export type Trouble = { event: string } & (
+  | Stop
+  | { kind: 'not-a-frame' | 'object' | 'unknown-call' | 'huge' | 'endless' | 'extra' | 'wrong-hello'; line: string }
+  /** Two executions of one life had the same events, but not the same calls. Undefined stands for no call at all. */
+  | { kind: 'unsteady' | 'sharing'; line: string | undefined; other: string | undefined }
+);
+
+/** `last` is its last whole line in that event, and `partial` the text after its last line break. */
+export interface Stop {
+  kind: 'exited' | 'silent';
+  last: string | undefined;
+  partial: string;
+}
+
+/** Ends a task in the judge's thread. */
+export class Troubled extends Error {
+  readonly trouble: Trouble;
+
+  constructor(trouble: Trouble) {
+    super(trouble.kind);
+    this.trouble = trouble;
+  }
+}

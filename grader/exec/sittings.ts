@@ -1,0 +1,82 @@
+/** A sitting is one task of the judge's thread on a new process of the program's. The main thread keeps its time. */
+import { on } from 'node:events';
+import { Worker } from 'node:worker_threads';
+import { cells } from './link.ts';
+import { type Remains, type Running, startProcess } from './process.ts';
+import type { Patience } from './protocol.ts';
+import type { Answer, Reply, Tasks } from './tasks.ts';
+
+export type Sat<Result> = Answer<Result> & { remains: Remains };
+
+export type Sit = <Name extends keyof Tasks>(
+  name: Name,
+  task: Parameters<Tasks[Name]>[0],
+) => Promise<Sat<ReturnType<Tasks[Name]>>>;
+
+export type Progress =
+  | { kind: 'progress'; schedules: number; of: number }
+  /** The program has taken some seconds, and not yet answered `hello`. */
+  | { kind: 'slow-start' }
+  | { kind: 'replaying' };
+
+export interface SittingOptions {
+  kata: string;
+  command: string;
+  patience: Patience;
+  /** Ends the program, and then rejects the sitting. */
+  signal?: AbortSignal | undefined;
+  onProgress?: ((progress: Progress) => void) | undefined;
+}
+
+/** Lends `use` a thread for its sittings, which must come one after another. */
+export async function withSittings<T>(options: SittingOptions, use: (sit: Sit) => Promise<T>): Promise<T> {
+  const { kata, command, signal, onProgress } = options;
+  const thread = new Worker(new URL('./thread/main.ts', import.meta.url));
+  // Throws if the thread fails, even between two sittings.
+  const replies = on(thread, 'message');
+  const answer = async (): Promise<Answer<unknown>> => {
+    for (;;) {
+      const [reply] = (await replies.next()).value as [Reply];
+      if (reply.kind !== 'progress') return reply;
+      onProgress?.(reply);
+    }
+  };
+  const sit = async (name: keyof Tasks, task: unknown): Promise<Sat<unknown>> => {
+    signal?.throwIfAborted();
+    if (name !== 'judge') onProgress?.({ kind: 'replaying' });
+    const running = await startProcess(command);
+    const watching = watch(running, options);
+    thread.postMessage({ name, task, kata, link: running.link });
+    const [answered] = await Promise.allSettled([answer()]);
+    clearInterval(watching);
+    const remains = await running.stop();
+    signal?.throwIfAborted();
+    if (answered.status === 'rejected') throw answered.reason;
+    return { ...answered.value, remains };
+  };
+  try {
+    return await use(sit as Sit);
+  } finally {
+    await thread.terminate();
+  }
+}
+
+const tickMs = 100;
+const slowStartMs = 5_000;
+/** After this, a halted thread must be blocked in a write, to a program that does not read. */
+const haltMs = 2_000;
+
+/** It counts ticks rather than reading the clock, so that Ctrl+Z or a closed lid does not look like a hang. */
+function watch(running: Running, { patience, signal, onProgress }: SittingOptions): NodeJS.Timeout {
+  let [progress, stillMs, haltedMs] = [0, 0, 0];
+  return setInterval(() => {
+    const now = Atomics.load(running.link.shared, cells.progress);
+    stillMs = now === progress ? stillMs + tickMs : 0;
+    progress = now;
+    if (progress === 0 && stillMs === slowStartMs) onProgress?.({ kind: 'slow-start' });
+    if (haltedMs === 0 && !signal?.aborted && stillMs < (progress === 0 ? patience.startMs : patience.eventMs)) return;
+    running.halt();
+    haltedMs += tickMs;
+    if (haltedMs > haltMs) running.kill();
+  }, tickMs);
+}

@@ -1,0 +1,37 @@
+/** What the main thread asks of the judge's thread, and what it hears back. Types only. */
+import type { Outcome } from '../sandbox/outcome.ts';
+import type { Job } from '../sandbox/processes/child-protocol.ts';
+import type { Link } from './link.ts';
+import type { Trouble } from './protocol.ts';
+
+/** A life in the transcript. */
+export interface Place {
+  execution: number;
+  life: number;
+}
+
+/** A replayed life did not repeat the transcript's line at index `at`. */
+export interface Difference extends Place {
+  at: number;
+  event: string;
+  recorded: string;
+  /** Undefined if the program stopped instead. */
+  replayed: string | undefined;
+}
+
+/** Each task gets a new process of the program's. All but the first work on the transcript that it leaves. */
+export interface Tasks {
+  judge(task: { script: string; seed: number; job: Job }): Outcome;
+  /** Replays that life, or else every life, each by itself. */
+  replay(task: { only?: Place }): Difference | undefined;
+  /** Repeats that execution, or else the last, and the one before it. Its only finding is the trouble `extra`. */
+  findExtra(task: { execution?: number }): undefined;
+}
+
+export type Request = {
+  [Name in keyof Tasks]: { name: Name; task: Parameters<Tasks[Name]>[0]; kata: string; link: Link };
+}[keyof Tasks];
+
+export type Answer<Result> = { kind: 'result'; result: Result } | { kind: 'trouble'; trouble: Trouble };
+
+export type Reply = Answer<unknown> | { kind: 'progress'; schedules: number; of: number };

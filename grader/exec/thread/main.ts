@@ -1,0 +1,45 @@
+/** The judge's thread. It blocks while the program works, and leaves signals, time and processes to the main thread. */
+import { parentPort } from 'node:worker_threads';
+import type { Transport } from '../../../contract/guest-protocol.ts';
+import { converse } from '../../sandbox/child/conversation.ts';
+import { defaultLimits } from '../../sandbox/limits.ts';
+import type { RealmCommand } from '../../sandbox/realm-protocol.ts';
+import { helloOf, Troubled } from '../protocol.ts';
+import { enterRealm } from '../realm.ts';
+import type { Reply, Request } from '../tasks.ts';
+import { findExtra, replay } from './replay.ts';
+import { Transcript } from './transcript.ts';
+import { createTransport } from './transport.ts';
+import { Wire } from './wire.ts';
+
+const transcript = new Transcript();
+const reply = (message: Reply): void => parentPort!.postMessage(message);
+
+async function carryOut({ name, task, kata, link }: Request): Promise<unknown> {
+  const wire = new Wire(link, helloOf(kata));
+  if (name === 'replay') return replay(wire, transcript, task.only);
+  if (name === 'findExtra') return findExtra(wire, transcript, task.execution);
+
+  const realm = enterRealm(task.script);
+  const transport = createTransport(wire, transcript);
+  const outcome = await converse(
+    { isDisposed: false },
+    async (command: RealmCommand, submission?: Transport) => realm(command, submission),
+    transport,
+    { ...task, limits: defaultLimits },
+    (progress) => progress.kind === 'progress' && reply(progress),
+  );
+  transport.finish();
+  return outcome;
+}
+
+// Any other error is ours. It ends the thread, and the main thread reports it.
+parentPort!.on('message', (request: Request) => {
+  void carryOut(request).then(
+    (result) => reply({ kind: 'result', result }),
+    (error: unknown) => {
+      if (!(error instanceof Troubled)) throw error;
+      reply({ kind: 'trouble', trouble: error.trouble });
+    },
+  );
+});

@@ -1,0 +1,89 @@
+/** Plays the transcript to a new process of the program's, without the suite. */
+import { Troubled } from '../protocol.ts';
+import type { Difference, Place } from '../tasks.ts';
+import type { Line, Transcript } from './transcript.ts';
+import { endOf } from './transport.ts';
+import { frameIn, type Wire } from './wire.ts';
+
+/**
+ * The judge's lines are all known, so many go in one write. This many UTF-16 units fit into any empty pipe, so that the
+ * judge never waits to write while the program does.
+ */
+const batchUnitsMax = 1_300;
+
+/** Replays lives one by one, the latest first, so that none has the neighbours that it had before. */
+export function replay(wire: Wire, { executions }: Transcript, only: Place | undefined): Difference | undefined {
+  for (const [execution, all] of [...executions].reverse()) {
+    if (only && only.execution !== execution) continue;
+    for (const [life, lines] of [...Map.groupBy(all, (line) => line.life)].reverse()) {
+      if (only && only.life !== life) continue;
+      const difference = replayLife(wire, lines);
+      if (difference) return { execution, life, ...difference };
+      wire.write(endOf(life));
+    }
+  }
+  return undefined;
+}
+
+function replayLife(wire: Wire, lines: readonly Line[]): Omit<Difference, keyof Place> | undefined {
+  let [sent, event] = [0, ''];
+  for (const [at, { kind, text }] of lines.entries()) {
+    if (at === sent) sent = sendBatch(wire, lines, at);
+    if (kind === 'event') wire.expect((event = text));
+    if (kind !== 'call') continue;
+    const replayed = nextCall(wire);
+    if (!isSame(text, replayed)) return { at, event, recorded: text, replayed };
+  }
+  return undefined;
+}
+
+/** Returns the index of the judge's first line that is still to be sent. */
+function sendBatch(wire: Wire, lines: readonly Line[], from: number): number {
+  let [batch, at] = ['', from];
+  for (; at < lines.length; at++) {
+    const { kind, text } = lines[at]!;
+    if (kind === 'call') continue;
+    if (batch !== '' && batch.length + text.length > batchUnitsMax) break;
+    batch += `${text}\n`;
+  }
+  wire.write(batch);
+  return at;
+}
+
+/** Undefined if the program stopped. What it prints may vary, as a time or an address does. */
+function nextCall(wire: Wire): string | undefined {
+  try {
+    for (;;) {
+      const line = wire.read();
+      if (!line.includes('print') || frameIn(line)?.[0] !== 'print') return line;
+    }
+  } catch (error) {
+    if (error instanceof Troubled) return undefined;
+    throw error;
+  }
+}
+
+/** An error's text may vary too. */
+const isSame = (recorded: string, replayed: string | undefined): boolean =>
+  recorded === replayed || [recorded, replayed ?? ''].every((line) => frameIn(line)?.[0] === 'failed');
+
+/**
+ * Repeats the events of two executions in their order, and throws at the first that has a line too many.
+ * It stops if the program leaves the transcript, whose answers then no longer fit.
+ */
+export function findExtra(wire: Wire, { executions }: Transcript, last = [...executions.keys()].at(-1)!): void {
+  for (const lines of [executions.get(last - 1) ?? [], executions.get(last) ?? []]) {
+    let event = '';
+    for (const { kind, text } of lines) {
+      if (kind === 'event') wire.expect((event = text));
+      if (kind !== 'call') wire.write(`${text}\n`);
+      else if (!isSame(text, nextCall(wire))) return;
+      else if (['done', 'failed'].includes(frameIn(text)?.[0] as string)) wire.refuseLate();
+    }
+    for (const life of new Set(lines.map((line) => line.life))) {
+      wire.write(endOf(life));
+      wire.expect(endOf(life));
+      wire.refuseLate();
+    }
+  }
+}

@@ -1,0 +1,59 @@
+/** Says why a program could not be judged, and what to do about it. */
+import { printable } from '../../contract/text/sanitise.ts';
+import { lineUnitsMax, linesMax, type Patience, protocolVersion, type Stop } from './protocol.ts';
+import type { Found } from './steadiness.ts';
+
+const quoteUnitsMax = 160;
+const quote = (line: string | undefined): string =>
+  line === undefined ? 'nothing' : `\`${printable(line.trim(), quoteUnitsMax)}\``;
+
+const isHello = (event: string): boolean => event.startsWith('["hello"');
+
+export function troubleText({ trouble, remains }: Found, patience: Patience): string {
+  const event = quote(trouble.event);
+  switch (trouble.kind) {
+    case 'exited':
+      return exitText(trouble, remains.status);
+    case 'silent':
+      return silenceText(trouble, remains.late, isHello(trouble.event) ? patience.startMs : patience.eventMs);
+    case 'wrong-hello':
+      return `Your program answered ${event} with ${quote(trouble.line)}. Its first line must be the same: this judge speaks version ${protocolVersion} of the protocol, and you asked for that kata.`;
+    case 'not-a-frame':
+      return `Your program answered ${event} with ${quote(trouble.line)}, which is not a JSON array on one line. Standard output is only for frames: print everything else to standard error, and silence any build tool.`;
+    case 'object':
+      return `Your program answered ${event} with ${quote(trouble.line)}, but no frame holds a JSON object. List the values in the protocol’s order, and put a body’s JSON inside a string.`;
+    case 'unknown-call':
+      return `Your program answered ${event} with ${quote(trouble.line)}, which is no call that it can make there. Check the name and the values against the protocol.`;
+    case 'huge':
+      return `Your program answered ${event} with a line of over ${lineUnitsMax.toLocaleString('en')} characters: ${quote(trouble.line)}. End each frame with a line break.`;
+    case 'endless':
+      return `Your program answered ${event} with over ${linesMax.toLocaleString('en')} lines and no \`done\`. The last was ${quote(trouble.line)}. Check for an infinite loop.`;
+    case 'extra':
+      return `Your program wrote ${quote(trouble.line)} after it had finished ${event}. Write nothing between \`done\` or \`failed\` and the next event, and do not answer \`end\`.`;
+    case 'unsteady':
+      return `Your program is not deterministic. Given the same events twice, a life answered ${event} once with ${quote(trouble.line)} and once with ${quote(trouble.other)}. Take time and random numbers only from the judge, use no threads, and do not rely on the order of a hash table.`;
+    case 'sharing':
+      return `Your program seems to share state between lives. A life answered ${event} with ${quote(trouble.line)}, but with ${quote(trouble.other)} when it ran alone on the same events. Keep nothing in global or static variables, and begin afresh at each \`start\`. If you do that already, look for a rare use of the real clock or of unseeded randomness.`;
+  }
+}
+
+function exitText({ event, last, partial }: Stop & { event: string }, status: number | string): string {
+  // The shell's own codes.
+  if (isHello(event) && (status === 126 || status === 127))
+    return `Your program could not start: the shell ${status === 126 ? 'cannot execute' : 'did not find'} the command.`;
+  const how = typeof status === 'number' ? `exited with code ${status}` : `was ended by ${status}`;
+  const words = partial.trim() || last;
+  const advice = isHello(event) ? 'Check that it compiles and starts.' : 'It must run until its input ends.';
+  return `Your program ${how} before it had answered ${quote(event)}.${words ? ` Its last line was ${quote(words)}.` : ''} ${advice}`;
+}
+
+function silenceText({ event, last, partial }: Stop & { event: string }, late: string, limitMs: number): string {
+  const what = `Your program did not finish ${quote(event)} within ${limitMs / 1_000} s.`;
+  const [buffered] = late.trim().split('\n');
+  if (partial.trim()) return `${what} It wrote ${quote(partial)} without a line break. End each line, then flush.`;
+  if (buffered)
+    return `${what} It wrote ${quote(buffered)} only when the judge closed its input. Read one line at a time, and flush standard output before you read the next.`;
+  if (last)
+    return `${what} Its last line was ${quote(last)}. End each event with \`done\`, then flush, and check for an infinite loop.`;
+  return `${what} It wrote nothing. Flush standard output before each read, and check for an infinite loop.`;
+}
