@@ -13,6 +13,7 @@ export default {
     'app/_server/roster/reading/reader.ts',
     'e2e/harness/steady-nonce.ts',
     'grader/sandbox/child/{child,watch-parent}.ts',
+    'grader/exec/{thread/main,testing/programs/*}.ts',
     'grader/sandbox/testing/endless-job.ts',
     'grader/sandbox/static-checks/static-child.ts',
     'grader/sandbox/trials/trial-child.ts',
@@ -30,7 +31,7 @@ export default {
     'content/testing/{describe-kata,print-mutant}.ts',
     'grader/sandbox/testing/static-toy.ts',
     'ops/{start,dev,web,test,e2e,generate,import-text,operator,regrade,seed-demo,bench-load,bench-mutate,bench-pages,bench-steps,bench-turns,write-rules}.ts',
-    'ops/{backup,bench,build,build-site,check-python,compare-verdicts,grade,katas,live,migrate,package}.ts',
+    'ops/{backup,bench,build,build-site,check-python,compare-verdicts,example,grade,katas,live,migrate,package}.ts',
     // Named to vitest and Playwright by ops/test.ts.
     'ops/unit-progress.ts',
     'e2e/harness/browser-progress.ts',

@@ -13,7 +13,7 @@ const commands = {
   start: { takes: '[web|worker] [--port N]', does: 'runs the site, or one part of it', runs: ['ops/start.ts'] },
   grade: {
     takes: 'KATA FILE [--json]',
-    does: 'judges a file without the site; also --seed N, --schedules N, --replay FILE',
+    does: "judges a file, or with --exec 'COMMAND' any program; also --seed N, --schedules N, --replay FILE",
     runs: ['ops/grade.ts'],
     needs: 'judge',
   },
@@ -24,6 +24,12 @@ const commands = {
     needs: 'live',
   },
   katas: { takes: '', does: 'lists the katas that grade can judge', runs: ['ops/katas.ts'], needs: 'judge' },
+  example: {
+    takes: '',
+    does: 'prints Raft.java, a starter for grade --exec',
+    runs: ['ops/example.ts'],
+    needs: 'judge',
+  },
   backup: { takes: 'FILE', does: 'writes a backup, even while the site runs', runs: ['ops/backup.ts', 'backup'] },
   verify: { takes: 'FILE', does: 'checks that a backup is whole', runs: ['ops/backup.ts', 'verify'] },
   restore: { takes: 'FILE', does: 'restores a backup into an empty place', runs: ['ops/backup.ts', 'restore'] },
@@ -48,7 +54,7 @@ Usage: npx quorum-dojo COMMAND [--data DIR]
 ${rows.join('\n')}
 
 Data stay in ${join(home, 'data')} unless you give --data or set DATA_DIR.
-The manual begins at ${resolve(__dirname, '../../docs/operating.md')}`;
+The manual begins at ${resolve(__dirname, '../../docs/operating.md')}, and protocol.md beside it explains --exec.`;
 }
 
 /**

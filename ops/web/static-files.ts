@@ -11,6 +11,7 @@ import { compressOnce } from './compress-once.ts';
 const types: Record<string, string> = {
   '.css': 'text/css; charset=UTF-8',
   '.ico': 'image/x-icon',
+  '.java': 'text/x-java-source; charset=UTF-8',
   '.js': 'application/javascript; charset=UTF-8',
   '.json': 'application/json; charset=UTF-8',
   '.mjs': 'application/javascript; charset=UTF-8',

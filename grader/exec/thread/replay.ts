@@ -73,9 +73,8 @@ const isSame = (recorded: string, replayed: string | undefined): boolean =>
  */
 export function findExtra(wire: Wire, { executions }: Transcript, last = [...executions.keys()].at(-1)!): void {
   for (const lines of [executions.get(last - 1) ?? [], executions.get(last) ?? []]) {
-    let event = '';
     for (const { kind, text } of lines) {
-      if (kind === 'event') wire.expect((event = text));
+      if (kind === 'event') wire.expect(text);
       if (kind !== 'call') wire.write(`${text}\n`);
       else if (!isSame(text, nextCall(wire))) return;
       else if (['done', 'failed'].includes(frameIn(text)?.[0] as string)) wire.refuseLate();

@@ -5,7 +5,7 @@ import remarkGfm from 'remark-gfm';
 import { readGuide } from '../../../_server/help/read-guide.ts';
 import { Link } from '../../../_ui/link.tsx';
 import { untranslated } from '../../../_ui/prose/untranslated.tsx';
-import { anchorOf, linkTarget, type Guide } from './guides.ts';
+import { anchorOf, downloadTarget, linkTarget, type Guide } from './guides.ts';
 
 type Element = NonNullable<ExtraProps['node']>;
 
@@ -17,6 +17,13 @@ const components: Components = {
   h2: ({ node, children }) => <h2 id={anchorOf(textOf(node!))}>{children}</h2>,
   h3: ({ node, children }) => <h3 id={anchorOf(textOf(node!))}>{children}</h3>,
   a: ({ href = '', children }) => {
+    const file = downloadTarget(href);
+    if (file !== undefined)
+      return (
+        <a href={file} download>
+          {children}
+        </a>
+      );
     const target = linkTarget(href);
     return target === null ? children : <Link href={target}>{children}</Link>;
   },

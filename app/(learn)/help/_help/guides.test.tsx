@@ -12,6 +12,10 @@ test('a link leads to another guide, and becomes text if the site does not show 
   expect(links.map(linkTarget)).toEqual(['/help#keys', '/help/editor', '#keys', null, null]);
 });
 
+test('the page on the protocol offers the Java starter for download', async () => {
+  expect(renderToStaticMarkup(await renderGuide('protocol'))).toContain('<a href="/examples/Raft.java" download="">');
+});
+
 test('every link between the guides finds its heading', async () => {
   const pages = new Map<string, string>();
   for (const guide of Object.keys(guides).filter(isGuide))

@@ -5,6 +5,7 @@ export const guides = {
   learning: 'Learning',
   editor: 'The editor',
   python: 'Python',
+  protocol: 'Any language',
   executions: 'Executions',
   judge: 'The judge',
   reviewing: 'Reviewing',
@@ -21,9 +22,12 @@ export type Guide = keyof typeof guides;
 export const isGuide = (name: string): name is Guide => Object.hasOwn(guides, name);
 
 /** An attempt from memory hides such a page. */
-export const quotesRules = (guide: Guide): boolean => guide === 'judge';
+export const quotesRules = (guide: Guide): boolean => guide === 'judge' || guide === 'protocol';
 
 export const addressOf = (guide: Guide): string => (guide === 'learning' ? '/help' : `/help/${guide}`);
+
+/** The address of a file that the manual links to and the site serves. */
+export const downloadTarget = (href: string): string | undefined => /^\.\.\/public(\/.+)$/.exec(href)?.[1];
 
 /** Where a link in the manual leads on the site. Null if the site does not show its target. */
 export function linkTarget(href: string): string | null {
