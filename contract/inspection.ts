@@ -10,7 +10,7 @@ export type Problem = z.infer<typeof problemSchema>;
 export const inspectionSchema = z.object({
   /** Empty if the judge would run the source. */
   problems: z.array(problemSchema).max(problemsMax),
-  /** The source as its language's formatter prints it. Null if it does not parse. */
+  /** The source as its language's formatter prints it. Null if it does not parse, or would be far too long. */
   formatted: z.string().nullable(),
 });
 export type Inspection = z.infer<typeof inspectionSchema>;

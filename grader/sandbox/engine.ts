@@ -43,5 +43,5 @@ export interface SourcePositions {
 export type Rejection = z.infer<typeof rejectedSchema>;
 /** `formatted` is for static checks, if only the engine has the language's formatter. */
 export type Admission =
-  | { kind: 'admitted'; program: Program; positions: SourcePositions; formatted?: string }
+  | { kind: 'admitted'; program: Program; positions: SourcePositions; formatted?: string | undefined }
   | Rejection;

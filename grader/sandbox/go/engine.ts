@@ -15,9 +15,10 @@ import { findToolchain, type Toolchain } from './toolchain/find-toolchain.ts';
 import { goVersion } from './toolchain/hooks.ts';
 import { commonHash, contractPathOf, kataHash } from './toolchain/sources.ts';
 
-/** `lanes` is how many sources it compiles at once. */
+/** `lanes` is how many sources it builds at once, and how many it checks. */
 export function createGoEngine(limits: Limits, lanes: number): Engine {
-  const builders = createLanes(lanes, () => ({}));
+  // An editor's check never makes a verdict wait.
+  const [building, checking] = [createLanes(lanes, () => ({})), createLanes(lanes, () => ({}))];
   const transportCode = (): Promise<string> => bundleExpression('./go/transport/index.ts');
 
   const build = async ({ kata, source, exports: wanted }: Submitted, link: boolean) => {
@@ -31,7 +32,7 @@ export function createGoEngine(limits: Limits, lanes: number): Engine {
       ownTable: tableOf(toolchain, own),
       wholeTable: `${tableOf(toolchain, Object.keys(toolchain.archives))}packagefile solution=solution.a\n`,
     };
-    const answer = await builders.use(() => runBuilder(order, limits));
+    const answer = await (link ? building : checking).use(() => runBuilder(order, limits));
     return { answer, objections: objectionsTo(answer, { source, contract, exports, limits }) };
   };
 
@@ -59,7 +60,7 @@ export function createGoEngine(limits: Limits, lanes: number): Engine {
         kind: 'admitted',
         program,
         positions: positionsIn(source, answer),
-        formatted: answer.formatted ?? source,
+        formatted: answer.formatted ?? undefined,
       };
     },
     async inspect(submitted) {

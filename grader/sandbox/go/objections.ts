@@ -47,13 +47,15 @@ function unpolished({ offences, unparsed, declared, stopped }: Answer, submitted
   if (exhausted)
     return [tooLarge(`The compiler ran out of ${limit} on your code. Simplify its largest types and values.`)];
 
-  // Every import was checked, so one that fails shows damage to the library.
   const errors = errorsIn(output, step === 'compile' ? 'solution.go' : 'main.go');
-  const isOurs = errors.some(({ text }) => /^(?:could not import|internal compiler error)/.test(text));
+  // Every import was checked, so one that fails shows damage to the library. A later line may be quoting the source.
+  const isOurs = /^(?:could not import|internal compiler error)/.test(errors[0]?.text ?? '');
   if (step === 'compile' && errors.length > 0 && (unparsed || !isOurs))
     return errors.map((error) => ({ ...error, reason: 'syntax', message: error.text }));
   if (/file too large|too much data|symbol too large|function too big/.test(output))
-    return [tooLarge(`Your program compiles to more than ${fileMib} MiB. Make its largest variables smaller.`)];
+    return [
+      tooLarge(`Your program compiles to more than ${fileMib} MiB. Make its largest types and variables smaller.`),
+    ];
   const unfit = new Set(errors.flatMap(({ line }) => exportOnLine(submitted.exports, line) ?? []));
   if (step === 'bind' && unfit.size > 0 && !isOurs) return [...unfit].map((one) => misdeclared(one, declared));
   throw new Error(`Go’s ${step} step failed: ${output.slice(0, 2_000)}`);

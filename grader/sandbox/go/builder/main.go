@@ -41,11 +41,11 @@ func main() {
 
 	a := answer{outline: read([]byte(o.Source), o.Importable)}
 	if len(a.Offences) == 0 {
-		a.Stopped = build(o, a.Formatted != nil)
+		a.Stopped = build(o, a.Unparsed == nil)
 	}
 	a.CPUMs = stepsTime.Milliseconds()
 	must(json.NewEncoder(os.Stdout).Encode(a))
-	if o.Link && len(a.Offences) == 0 && a.Formatted != nil && a.Stopped == nil {
+	if o.Link && len(a.Offences) == 0 && a.Unparsed == nil && a.Stopped == nil {
 		module, err := os.ReadFile("guest.wasm")
 		must(err)
 		_, err = os.Stdout.Write(module)
@@ -63,7 +63,8 @@ func build(o order, parsed bool) *stop {
 	compile = append(compile, "-trimpath", workingFolder())
 	link := []string{filepath.Join(o.Toolchain, "link"), "-s", "-w", "-buildmode=c-shared"}
 	steps := []step{
-		{"compile", slices.Concat(compile, []string{"-p", "solution", "-importcfg", "own.cfg", "-o", "solution.a", "solution.go"})},
+		// Without inlining, a verdict can name the function that never returns.
+		{"compile", slices.Concat(compile, []string{"-l", "-p", "solution", "-importcfg", "own.cfg", "-o", "solution.a", "solution.go"})},
 		{"bind", slices.Concat(compile, []string{"-p", "main", "-importcfg", "whole.cfg", "-o", "main.a", "main.go"})},
 		{"link", slices.Concat(link, []string{"-importcfg", "whole.cfg", "-o", "guest.wasm", "main.a"})},
 	}

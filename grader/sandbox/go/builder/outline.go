@@ -21,7 +21,7 @@ type outline struct {
 	Unparsed *finding `json:"unparsed"`
 	// Declared lists the package's names and methods.
 	Declared []finding `json:"declared"`
-	// Formatted is gofmt's text, or nil if the source does not parse.
+	// Formatted is gofmt's text, or nil if there is none or it is too long.
 	Formatted *string `json:"formatted"`
 }
 
@@ -32,6 +32,9 @@ type finding struct {
 	Line   int    `json:"line"`
 	Column int    `json:"column"`
 }
+
+// Only deep nesting makes a source grow this much.
+const formattedBytesMax = 256 << 10
 
 func read(source []byte, importable []string) outline {
 	o := outline{Offences: directivesIn(source), Declared: []finding{}}
@@ -62,10 +65,8 @@ func read(source []byte, importable []string) outline {
 			o.Declared = append(o.Declared, at(kind, name.Name, name.Pos()))
 		}
 	}
-	// The printer refuses a few files that the parser takes. The compiler then says what is wrong, if anything is.
 	var printed bytes.Buffer
-	o.Formatted = new(string(source))
-	if format.Node(&printed, files, file) == nil {
+	if format.Node(&printed, files, file) == nil && printed.Len() <= formattedBytesMax {
 		o.Formatted = new(printed.String())
 	}
 	return o

@@ -87,8 +87,8 @@ func (s step) run(l limits) *stop {
 	case swollen.Load():
 		stopped.Exhausted = "memory"
 	case state.Exited():
-	// The kernel's account of the time may be a little behind its limit's.
-	case used.Seconds() > 0.9*float64(l.CPUSeconds):
+	// The kernel's limit counts ticks, which overstate the time on a busy machine. No usual step comes near half of it.
+	case used.Seconds() > float64(l.CPUSeconds)/2:
 		stopped.Exhausted = "time"
 	default:
 		must(fmt.Errorf("%s: %w", s.name, err))
