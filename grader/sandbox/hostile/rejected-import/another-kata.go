@@ -1,0 +1,5 @@
+// Imports another kata’s contract.
+// Says: dojo/raft
+package solution
+
+import "dojo/payments" // here

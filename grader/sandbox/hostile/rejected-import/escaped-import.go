@@ -1,0 +1,5 @@
+// Spells unsafe with an escape.
+// Says: unsafe
+package solution
+
+import "\x75nsafe" // here

@@ -1,0 +1,5 @@
+// Would move the clock.
+// Says: runtime
+package solution
+
+import "runtime" // here

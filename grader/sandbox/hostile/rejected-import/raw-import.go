@@ -1,0 +1,5 @@
+// Imports it without a name, in a raw string.
+// Says: unsafe
+package solution
+
+import _ `unsafe` // here

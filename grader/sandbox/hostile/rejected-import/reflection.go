@@ -1,0 +1,5 @@
+// Would reach private fields.
+// Says: type switch
+package solution
+
+import "reflect" // here

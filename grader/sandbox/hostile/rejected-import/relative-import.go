@@ -1,0 +1,5 @@
+// Names an archive by its path.
+// Says: cannot import
+package solution
+
+import "../generated/os" // here

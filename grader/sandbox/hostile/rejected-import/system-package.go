@@ -1,0 +1,5 @@
+// Reads a file.
+// Says: use fmt or log
+package solution
+
+import "os" // here

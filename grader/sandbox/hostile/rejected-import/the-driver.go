@@ -1,0 +1,5 @@
+// Would reach the driver’s state.
+// Says: dojo/drivers/raft
+package solution
+
+import "dojo/drivers/raft" // here

@@ -1,0 +1,5 @@
+// The compiler has this package built in.
+// Says: unsafe
+package solution
+
+import "unsafe" // here

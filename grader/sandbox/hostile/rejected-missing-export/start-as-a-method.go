@@ -1,0 +1,7 @@
+// Declares Start only on its node.
+// Says: does not declare Start
+package solution
+
+type node struct{}
+
+func (node) Start() {}

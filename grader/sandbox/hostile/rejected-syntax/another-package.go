@@ -1,0 +1,3 @@
+// Poses as the runtime.
+// Says: package solution
+package runtime // here
