@@ -51,6 +51,7 @@ export const quoted = new RegExp(
     /(?<=threw )“.*/,
     /(?<=threw: ).*/,
     /(?<=^|with )(?!Error: |TypeError: The [\w.]+ is )[A-Z]\w*: .*/, // an exception, after its class
+    /(?<=^|with )(?:panic|fatal error|deadlock): .*/, // Go's report
     /\n {2}line \d.*/, // a traceback
     /(?<=with the body )(?!null\b)(?:"(?:[^"\\]|\\.)*"?|\S)*/, // JSON, unless there is no body
   ]

@@ -7,9 +7,11 @@ const dojoFile = "solution.go"
 var dojoFrames [48]uintptr
 
 // DojoLine returns the learner's innermost line on this goroutine's stack, or 0.
-func DojoLine() (line int32) {
-	gp := getg()
-	systemstack(func() { line = dojoLineOf(gp) })
+func DojoLine() int32 { return DojoLineOf(DojoSelf()) }
+
+// DojoLineOf does the same for any goroutine.
+func DojoLineOf(goroutine DojoGoroutine) (line int32) {
+	systemstack(func() { line = dojoLineOf((*g)(goroutine)) })
 	return line
 }
 

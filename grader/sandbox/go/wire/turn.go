@@ -24,6 +24,8 @@ var (
 	Report = func() {}
 	// HasTimers is set by a kata in which time passes.
 	HasTimers bool
+	// Awaited is the goroutine that owes the judge an answer in a later event, if there is one.
+	Awaited runtime.DojoGoroutine
 )
 
 var (
@@ -75,6 +77,9 @@ func moveAlarm(due int64) {
 		End()
 	}
 	if alarm = due; due != never {
+		if Awaited != nil {
+			tellLine(Awaited)
+		}
 		Begin(setTimer)
 		PutInt(alarmID)
 		PutFloat(float64(max(0, due-now)) / 1e6)
@@ -98,10 +103,12 @@ func OnPlaceholder(report func()) {
 }
 
 // Here tells a watching judge which of the learner's lines makes the next call.
-func Here() {
+func Here() { tellLine(runtime.DojoSelf()) }
+
+func tellLine(goroutine runtime.DojoGoroutine) {
 	if watched {
 		Begin(line)
-		PutInt(int(runtime.DojoLine()))
+		PutInt(int(runtime.DojoLineOf(goroutine)))
 		End()
 	}
 }
