@@ -75,6 +75,7 @@ const job = JSON.stringify({ kata: 'raft-election', language: 'typescript', sour
 
 function bodyFor(method: string, path: string): string | undefined {
   if (method === 'PUT') return save;
+  if (path === '/api/inspections') return JSON.stringify({ kata: 'raft-election', language: 'go', source: '' });
   return method === 'POST' && /^\/api\/(runs|submissions)$/.test(path) ? job : undefined;
 }
 

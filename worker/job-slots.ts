@@ -15,12 +15,16 @@ export interface SlotContext extends Taking {
   boss: Pick<PgBoss, 'complete' | 'fail' | 'touch'>;
   /** Finishes the job, or rejects if it should be retried. */
   judge(job: JobInput): Promise<void>;
+  /** Called when a slot has found no job. */
+  onIdle?(): void;
   log(line: string): void;
 }
 
 export interface JobSlots {
   /** Says that a job may be waiting. */
   lookNow(): void;
+  /** How many slots are free, with no job that may be waiting for them. */
+  idleCount(): number;
   /** Stops taking jobs. Resolves when all current jobs have finished, or have been handed back after `graceMs`. */
   stop(graceMs: number): Promise<void>;
 }
@@ -42,6 +46,7 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
   const inHand = new Map<Turn, { whose: Whose; since: number }>();
   let stopping = false;
   let handedBack = false;
+  let isTaking = false;
   /** False while the queue is known to hold nothing for such a slot, which spares asking it. */
   const mayWait: Record<Whose, boolean> = { anybody: true, newcomers: true };
   let wake = (): void => undefined;
@@ -58,6 +63,7 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
     const areHeldUp = people.size < slots || others.every(([, { since }]) => performance.now() - since > longMs);
     return areHeldUp ? 'newcomers' : null;
   };
+  const idleCount = (): number => (mayWait.anybody || isTaking ? 0 : Math.max(0, slots - inHand.size));
 
   async function seeThrough(job: Turn): Promise<void> {
     const beating = setInterval(() => void boss.touch(judgingQueue, job).catch(() => undefined), beatMs).unref();
@@ -83,7 +89,8 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
   async function fill(whose: Whose): Promise<void> {
     // Before the statement, because news that arrives during it may be of a job that it cannot see.
     mayWait[whose] = mayWait.newcomers = false;
-    const job = await takeTurn(whose, context);
+    isTaking = true;
+    const job = await takeTurn(whose, context).finally(() => (isTaking = false));
     if (job === null) return;
     if (job.more) lookNow();
     inHand.set(job, { whose, since: performance.now() });
@@ -102,6 +109,7 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
   async function run(): Promise<void> {
     while (!stopping) {
       const whose = freeSlot();
+      if (idleCount() > 0) context.onIdle?.();
       if (whose !== null && mayWait[whose]) await fill(whose).catch(note);
       else await unless(new Promise<void>((resolve) => (wake = resolve)), mayWait.newcomers ? glanceMs : lookMs);
     }
@@ -112,6 +120,7 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
   const running = run();
   return {
     lookNow,
+    idleCount,
     async stop(graceMs) {
       stopping = true;
       clearInterval(polling);

@@ -16,6 +16,7 @@ import { suiteFiles } from '../content/kata-files/suite-files.ts';
 import { createPrisma } from '../prisma/client.ts';
 import { poolOptions } from '../prisma/connection.ts';
 import { readAddedLanguages } from '../contract/command/added-languages.ts';
+import { inspectionWaits } from '../contract/inspecting.ts';
 import { describeError } from '../contract/log/log-text.ts';
 import { createLog } from '../contract/log/log.ts';
 import { judgingChannel, judgingKinds } from '../contract/queue.ts';
@@ -26,6 +27,7 @@ import { bury } from './bury.ts';
 import { createCalmLog } from './calm-log.ts';
 import { expire, expireOverdue } from './expire.ts';
 import { createHeartbeat } from './heartbeat.ts';
+import { startInspections, sweepInspections } from './inspections.ts';
 import { startSlots, type JobSlots } from './job-slots.ts';
 import { judgeJob } from './judge-job.ts';
 import { watchLanguages } from './languages.ts';
@@ -101,6 +103,9 @@ boss.on('error', (error) => log(`worker: queue: ${error.message}`));
 const expiring = { database, boss, now: () => new Date(), log };
 
 let slots: JobSlots | undefined;
+// At most half of the slots' cores, so that a job that arrives meanwhile finds one.
+const room = (): number => Math.min(slots?.idleCount() ?? 0, Math.ceil(children / 2));
+const inspections = startInspections({ database, judge, languages, room, log: judgeLog });
 
 async function findLost(): Promise<void> {
   const count = await sendLost(expiring);
@@ -151,15 +156,22 @@ async function start(): Promise<void> {
     languages,
     boss,
     judge: (job) => judgeJob(job, { judge, records, workerId, log, tell }),
+    onIdle: inspections.resume,
     log,
   }));
-  await patiently(() => boss.getDb().listen!(judgingChannel, (news) => void (isOfJob(news) && lookNow()), lookNow));
+  const hear = (news: string): void => {
+    if (news === inspectionWaits) inspections.lookNow();
+    else if (isOfJob(news)) lookNow();
+  };
+  const catchUp = (): void => [inspections.lookNow, lookNow].forEach((look) => look());
+  await patiently(() => boss.getDb().listen!(judgingChannel, hear, catchUp));
   every(beatMs, () => heartbeat.beat());
   every(takeOverMs, async () => {
     if ((await takeOver(boss, records, presence)) > 0) lookNow();
   });
   every(netMs, () => expireOverdue(expiring));
   every(netMs, findLost);
+  every(netMs, () => sweepInspections(database));
   every(sweepMs, () => records.sweep());
   await records.sweep();
   tell(`worker ${workerId}: ready, ${children} sandbox ${children === 1 ? 'child' : 'children'} warm`);
@@ -172,6 +184,8 @@ async function stop(why: string): Promise<void> {
   // If the database is down, jobs cannot be handed back, and a surviving worker takes them over.
   setTimeout(() => process.exit(1), graceMs + 2000).unref();
   timers.forEach(clearInterval);
+  // An editor asks again by itself, so no inspection is worth waiting for.
+  void inspections.stop();
   await slots?.stop(graceMs);
   await boss.stop({ graceful: true, timeout: 1000 });
   await judge.close();

@@ -278,6 +278,21 @@ describe('the slots of a worker', () => {
     await slots.stop(0);
   });
 
+  it('have room for an inspection only once no job is waiting', async () => {
+    await flood(await learner('x'), 2);
+    const { begun, judge, endFirst } = held();
+    const begunWhenIdle: number[] = [];
+    const onIdle = () => begunWhenIdle.push(begun.length);
+    const slots = startSlots(1, { database, workerId, boss, judge, onIdle, log: () => undefined });
+    for (const count of [1, 2]) {
+      await eventually(() => expect(begun).toHaveLength(count));
+      expect([slots.idleCount(), begunWhenIdle]).toEqual([0, []]);
+      endFirst();
+    }
+    await eventually(() => expect([slots.idleCount(), begunWhenIdle[0]]).toEqual([1, 2]));
+    await slots.stop(0);
+  });
+
   it('let a newcomer in beside slow jobs, even if each has a different owner', async () => {
     const [x, y] = [await learner('x'), await learner('y')];
     await flood(x, 2);

@@ -66,6 +66,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/standing': accountsPage,
   'POST /api/submissions': accountsApi,
   'POST /api/runs': accountsApi,
+  'POST /api/inspections': accountsApi,
   'GET /api/katas/[slug]/submissions': accountsApi,
 
   // For the cohort's learners, about themselves: selectOptionalPlace (cohort/learner.ts).

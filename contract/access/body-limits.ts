@@ -24,6 +24,9 @@ export const draftLimit = { ...usualLimit, bytes: 4 * mebibyte } as const satisf
 /** The same from one of our pages, whose prose is no larger in a request than in a draft. */
 export const workLimit = { ...usualLimit, bytes: 2 * mebibyte } as const satisfies BodyLimit;
 
+/** One source of 64 KiB. */
+const sourceLimit = { ...usualLimit, bytes: 400 * kibibyte } as const satisfies BodyLimit;
+
 /** A list of 1 MB, or 2,000 rows of seven values and the invitations that they replace. */
 export const rosterLimit = { ...workLimit, values: 20_000 } as const satisfies BodyLimit;
 
@@ -36,6 +39,7 @@ export const bodyLimits: Readonly<Record<string, BodyLimit>> = {
   'PUT /api/drafts/leisure/[kind]/[of]': draftLimit,
   'POST /api/submissions': workLimit,
   'POST /api/runs': workLimit,
+  'POST /api/inspections': sourceLimit,
   'POST /api/publications/[incident]': reportLimit,
 
   '/katas/[slug]': workLimit,

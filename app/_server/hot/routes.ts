@@ -11,6 +11,7 @@ import { discussionEvents } from '../conversation/events.ts';
 import { answerDraftText, answerLeisureDraft } from '../draft/read-request.ts';
 import { answerDraftSave } from '../draft/save-request.ts';
 import { jobEvents } from '../event-stream/job-events.ts';
+import { answerInspection } from '../inspection/request.ts';
 import { answerHealth, answerMetrics } from '../installation/monitor-requests.ts';
 import { answerHandIn, answerSubmissionList } from '../submission/requests.ts';
 import { withSession } from './with-session.ts';
@@ -34,6 +35,7 @@ export const hotRoutes: Readonly<Record<string, HotRoute>> = {
 
   'POST /api/submissions': signed((session, _params, request) => answerHandIn(session, 'submission', request)),
   'POST /api/runs': signed((session, _params, request) => answerHandIn(session, 'run', request)),
+  'POST /api/inspections': signed((session, _params, request) => answerInspection(session, request)),
   'GET /api/katas/[slug]/submissions': signed((session, { slug }) => answerSubmissionList(session, slug)),
   'GET /api/submissions/[id]/notes': signed((session, { id }) => answerInstructorNotes(session, id)),
   'GET /api/attempts/[id]': signed((session, { id }) => attemptNow(session, id)),

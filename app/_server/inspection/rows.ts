@@ -1,0 +1,76 @@
+/** The site's statements on a learner's `Inspection` row. worker/inspections.ts has the worker's. */
+import { inspectionWaits } from '../../../contract/inspecting.ts';
+import type { Language } from '../../../contract/languages.ts';
+import { judgingChannel } from '../../../contract/queue.ts';
+import { encodeText } from '../../../contract/text/codec.ts';
+import { lackedByAll } from '../../../contract/turns.ts';
+import { Prisma } from '../../../prisma/generated/client.ts';
+import { sessionHolds } from '../account/actor.ts';
+import type { Session } from '../account/session-token.ts';
+import { database } from '../database.ts';
+
+export interface Asked {
+  id: string;
+  session: Session;
+  kata: string;
+  language: Language;
+  source: string;
+}
+
+interface Queued {
+  signedIn: boolean;
+  /** Whether a running worker has the language. */
+  served: boolean;
+  /** Whether a from-memory attempt hides the contract. */
+  hidden: boolean;
+  /** False if the learner's row is in use, or they must rest. */
+  written: boolean;
+  /** What is left of their rest. */
+  restMs: number | null;
+}
+
+/** Checks the session and writes the row in one statement. A worker may take the row for `lineMs`. */
+export async function queueInspection({ id, session, kata, language, source }: Asked, lineMs: number): Promise<Queued> {
+  const { accountId } = session;
+  const [queued] = await database().$queryRaw<Queued[]>`
+    with latest as (
+      select mode, "endedAt", "end" from "Attempt" where "accountId" = ${accountId}::uuid and kata = ${kata}
+      order by number desc limit 1
+    ), facts as (
+      select ${sessionHolds(session)} as "signedIn",
+        ${language}::text <> all(${Prisma.raw(lackedByAll)}) as served,
+        exists (select from latest where mode = 'from-memory' and "endedAt" is null) as hidden,
+        -- As for a run, overtime is still from memory.
+        exists (select from latest where mode = 'from-memory' and ("endedAt" is null or "end" = 'expired')) as "fromMemory"
+    ), written as (
+      insert into "Inspection" as own ("accountId", id, kata, language, "fromMemory", source, "busyUntil")
+      select ${accountId}::uuid, ${id}::uuid, ${kata}::text, ${language}::text, "fromMemory",
+        ${encodeText(source)}::bytea, now() + ${lineMs}::int * interval '1 ms'
+      from facts where "signedIn" and served
+      on conflict ("accountId") do update set id = excluded.id, kata = excluded.kata, language = excluded.language,
+        "fromMemory" = excluded."fromMemory", source = excluded.source, "busyUntil" = excluded."busyUntil",
+        state = 'queued', answer = null
+      where own."busyUntil" <= now()
+      returning pg_notify(${judgingChannel}, ${inspectionWaits})::text
+    )
+    select "signedIn", served, hidden, exists (select from written) as written,
+      (select (extract(epoch from "busyUntil" - now()) * 1000)::int from "Inspection"
+        where "accountId" = ${accountId}::uuid and state = 'done') as "restMs"
+    from facts`;
+  return queued!;
+}
+
+/** Takes the answer out of the row. Undefined until it is there; null if the worker failed. */
+export async function collectAnswer({ id, session: { accountId } }: Asked): Promise<string | null | undefined> {
+  const [row] = await database().$queryRaw<{ answer: string | null }[]>`
+    with was as (
+      select answer from "Inspection" where "accountId" = ${accountId}::uuid and id = ${id}::uuid and state = 'done' for update)
+    update "Inspection" set answer = null from was where "accountId" = ${accountId}::uuid returning was.answer`;
+  return row?.answer;
+}
+
+/** Deletes the row unless a worker has taken it. Returns whether an answer may still come. */
+export async function leaveLine({ id, session: { accountId } }: Asked): Promise<boolean> {
+  await database().inspection.deleteMany({ where: { accountId, id, state: 'queued' } });
+  return (await database().inspection.count({ where: { accountId, id } })) > 0;
+}
