@@ -23,6 +23,7 @@ const briefOptimising = ['--max-inlined-bytecode-size-cumulative=300', '--invoca
 
 const shared = {
   allowOnly: false,
+  setupFiles: ['ops/testing/skip-needy.ts'],
   // A process per file would take longer to load its packages than most files take to run their tests.
   isolate: false,
   // isolated-vm loads only in its own process, and only if Node starts without its snapshot.
@@ -42,7 +43,11 @@ const ownFiles = '(\\.test|fresh-start|prompt-example|solutions/.*|processes/(he
  * every file, and turn each use of an import into a call, which slows the suites' inner loops.
  */
 const native = new RegExp(`^${root}/${folders}/(?!.*${ownFiles}\\.ts$).*\\.ts$`);
-const judging = { ...shared, setupFiles: 'contract/testing/fresh-start.ts', server: { deps: { external: [native] } } };
+const judging = {
+  ...shared,
+  setupFiles: ['contract/testing/fresh-start.ts', ...shared.setupFiles],
+  server: { deps: { external: [native] } },
+};
 
 export default defineConfig({
   test: {

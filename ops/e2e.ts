@@ -5,11 +5,14 @@ import { requireChromium } from './chromium.ts';
 import { runCommand } from '../contract/command/failure.ts';
 import { ensurePython } from './build-python.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
+import { whyMissing } from './test-needs.ts';
 
 await runCommand(async () => {
   const log = (line: string): void => console.log(line);
   await ensureGenerated(log);
   await ensurePython(log);
+  const whyNoGo = await whyMissing('go', log);
+  if (whyNoGo !== undefined) log(`Skipping the tests that need Go: ${whyNoGo}`);
   await ensure(site(), log);
   const playwright = join(import.meta.dirname, '../node_modules/.bin/playwright');
   const env = { SCREENSHOTS: '1', ...process.env, CHROMIUM_PATH: requireChromium(log) };

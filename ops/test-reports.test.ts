@@ -32,11 +32,26 @@ test('a browser test that passes at its second try has passed, and is named with
     passed: 9,
     failed: 1,
     flaky: [{ test: 'drafts.spec.ts › a draft is merged', reason: 'Error: not visible' }],
+    skipped: [],
   });
 });
 
 test('unit tests are counted; a run that ended before it could report counts nothing', () => {
-  expect(readUnitReport(reportOf({ numPassedTests: 7, numFailedTests: 2 }))).toEqual({ passed: 7, failed: 2 });
-  expect(readUnitReport(join(folder, 'missing.json'))).toEqual({ passed: 0, failed: 0 });
-  expect(readBrowserReport(join(folder, 'missing.json'))).toEqual({ passed: 0, failed: 0, flaky: [] });
+  expect(readUnitReport(reportOf({ numPassedTests: 7, numFailedTests: 2 }))).toEqual({
+    passed: 7,
+    failed: 2,
+    skipped: [],
+  });
+  expect(readUnitReport(join(folder, 'missing.json'))).toEqual({ passed: 0, failed: 0, skipped: [] });
+  expect(readBrowserReport(join(folder, 'missing.json'))).toEqual({ passed: 0, failed: 0, flaky: [], skipped: [] });
+});
+
+test('a skipped test is named with its file and its group', () => {
+  const assertionResults = ['passed', 'skipped'].map((status) => ({ fullName: `in Go @go is ${status}`, status }));
+  const unit = reportOf({ testResults: [{ name: join(process.cwd(), 'a/b.test.ts'), assertionResults }] });
+  expect(readUnitReport(unit).skipped).toEqual([{ file: 'a/b.test.ts', title: 'in Go @go is skipped' }]);
+  const group = { title: 'in Go @go', specs: [spec('is kept', 'expected'), spec('is merged', 'skipped')] };
+  expect(readBrowserReport(reportOf({ suites: [{ suites: [group] }] })).skipped).toEqual([
+    { file: 'e2e/drafts.spec.ts', title: 'in Go @go is merged' },
+  ]);
 });

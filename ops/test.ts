@@ -7,6 +7,7 @@
  *
  * Failures are printed last, with their output, followed by one line, `N passed, N failed`. It counts unit and browser
  * tests, and each failed check as one failure. A browser test that passes on its retry counts as passed, and is named.
+ * So are the tests that need a tool that cannot be had (ops/test-needs.ts).
  */
 import { globSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,11 +16,14 @@ import { requireChromium } from './chromium.ts';
 import { shareCompiledCode } from './compile-cache.ts';
 import { exitWith, OperatorError, runCommand } from '../contract/command/failure.ts';
 import { ensurePython } from './build-python.ts';
+import { NoGo } from './go/find-go.ts';
+import { tryFindGo } from './go/try-go.ts';
 import { thisMachine } from './live/servers/installed.ts';
 import { serverLines } from './live/servers/products.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 import { stopSignal } from './stop-signal.ts';
 import { chooseTests } from './test-choice.ts';
+import { type Need, needs, type Skipped, skippedLines, whyMissing } from './test-needs.ts';
 import { readBrowserReport, readUnitReport, type Count, type Flaky } from './test-reports.ts';
 import { runStep, StepFailure } from './test-step.ts';
 
@@ -33,6 +37,9 @@ const signal = stopSignal();
 const total: Count = { passed: 0, failed: 0 };
 const failures: StepFailure[] = [];
 const flaky: Flaky[] = [];
+const skipped: Skipped[] = [];
+/** Why each tool cannot be had. */
+const missing = new Map<Need, string>();
 
 /** The checks make much short-lived garbage, and the collector's helper threads would only compete with other work. */
 const thriftyHeap = ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc'];
@@ -75,11 +82,20 @@ async function checks(): Promise<void> {
   for (const check of [
     tool('types and lint', 'oxlint'),
     script('Python’s types, lint and format', 'ops/check-python.ts'),
+    ...((await canCheckGo()) ? [script('gofmt and go vet', 'ops/check-go.ts')] : []),
     tool('format', 'oxfmt', '--check'),
     script('dependency rules', 'node_modules/.bin/depcruise', '--config', '.dependency-cruiser.mjs', ...cruised),
     script('unused code', 'node_modules/.bin/knip', '--no-config-hints'),
   ])
     if (!(await holds(() => runStep({ ...check, yields: true }, log)))) total.failed += 1;
+}
+
+/** The tests need only the toolchain, but these checks need Go itself. */
+async function canCheckGo(): Promise<boolean> {
+  const go = missing.has('go') ? undefined : await tryFindGo(log, signal);
+  if (go instanceof NoGo) missing.set('go', go.message);
+  if (missing.has('go')) skipped.push({ file: '', title: 'gofmt and go vet @go' });
+  return !missing.has('go');
 }
 
 async function build(): Promise<void> {
@@ -106,7 +122,9 @@ async function unitTests(files: readonly string[] = []): Promise<void> {
   const options = [...reporters, `--outputFile.json=${report}`];
   const run = tool('unit tests and the content contract', 'vitest', 'run', ...files, ...options);
   const held = await holds(() => runStep({ ...run, tellsProgress: true }, log));
-  add(readUnitReport(report), held);
+  const read = readUnitReport(report);
+  add(read, held);
+  skipped.push(...read.skipped);
 }
 
 async function browserTests(files: readonly string[] = []): Promise<void> {
@@ -120,27 +138,39 @@ async function browserTests(files: readonly string[] = []): Promise<void> {
   const read = readBrowserReport(report);
   add(read, held);
   flaky.push(...read.flaky);
+  // A quick run would have left the others out anyway.
+  skipped.push(...read.skipped.filter(({ title }) => process.env.TEST_DEPTH === 'full' || !title.includes('@full')));
 }
 
-/** Otherwise every test process that judges Python would build it. */
-async function python(): Promise<void> {
-  if (!(await holds(() => ensurePython(log, signal)))) total.failed += 1;
+/** Otherwise every test process that judges a language would build it. Python's build fills Go's download. */
+async function prepareLanguages(): Promise<void> {
+  const prepare = (need: Need) =>
+    holds(async () => {
+      missing.set(need, 'preparing it failed, as shown above.');
+      const why = await whyMissing(need, log, signal);
+      if (why === undefined) missing.delete(need);
+      else missing.set(need, why);
+    });
+  const held = await Promise.all([...needs.map(prepare), holds(() => ensurePython(log, signal))]);
+  total.failed += held.filter((one) => !one).length;
+  process.env.TEST_WITHOUT = [...missing.keys()].join(',');
 }
 
 async function everything(): Promise<void> {
   const building = holds(build);
+  const preparing = prepareLanguages();
   const tests = async (): Promise<void> => {
-    await python();
+    await preparing;
     await unitTests();
     if (await building) await browserTests();
     else total.failed += 1;
   };
   // The build rewrites files that the type check reads.
-  await Promise.all([tests(), building.then(checks)]);
+  await Promise.all([tests(), Promise.all([building, preparing]).then(checks)]);
 }
 
 async function part({ unit, browser }: { unit: string[]; browser: string[] }): Promise<void> {
-  await python();
+  await prepareLanguages();
   if (unit.length > 0) await unitTests(unit);
   if (browser.length === 0) return;
   if (await holds(build)) await browserTests(browser);
@@ -162,6 +192,10 @@ await runCommand(async () => {
   for (const { test, reason } of flaky) log(`\nPassed only on retry: ${test}\n  ${reason}`);
   const triedLive = choice.kind === 'everything' || choice.unit.some((file) => file.startsWith('ops/live'));
   if (args.includes('--full') && triedLive) log(`\n${serverLines(thisMachine).join('\n')}`);
+  for (const [need, why] of missing) {
+    const lines = skippedLines(need, why, skipped);
+    if (lines.length > 0) log(`\n${lines.join('\n')}`);
+  }
   log(`\n${total.passed} passed, ${total.failed} failed`);
   await exitWith(total.failed > 0 || total.passed === 0 ? 1 : 0);
 });

@@ -3,11 +3,13 @@
  * data. It sends its parent one message with the details, and stops when the IPC channel closes.
  */
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { writeAddedLanguages } from '../../contract/command/added-languages.ts';
 import { startInstallation } from '../../ops/installation.ts';
 import { readSettings } from '../../ops/settings.ts';
+import { isLeftOut } from '../../ops/test-needs.ts';
 import { choosePort } from '../../prisma/free-port.ts';
 
 export interface InstallationUnderTest {
@@ -24,6 +26,10 @@ const port = await choosePort();
 const url = `http://127.0.0.1:${port}`;
 const settings = readSettings({ PORT: String(port), PUBLIC_URL: url, DATA_DIR: join(folder, 'data') });
 const workerPidFile = join(folder, 'worker.pid');
+
+// The worker has Go only if its toolchain is built, too.
+mkdirSync(settings.dataDir, { mode: 0o700 });
+writeAddedLanguages(settings.dataDir, isLeftOut('go') ? [] : ['go']);
 
 if (process.argv.includes('--steady-nonce'))
   process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=${import.meta.resolve('./steady-nonce.ts')}`;

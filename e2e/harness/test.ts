@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { type BrowserContext, expect, type Page, test as base } from '@playwright/test';
 import { byDepth, isFull } from '../../contract/testing/depth.ts';
+import { whySkipped } from '../../ops/test-needs.ts';
 import { createPrisma } from '../../prisma/client.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 import { someAttempt } from '../../prisma/testing/attempt.ts';
@@ -42,6 +43,8 @@ interface Fixtures {
   killWorker(): void;
   /** Leaves a test whose title ends in `@full` to `npm run test:full`, before its other fixtures are set up. */
   keepsDepth: void;
+  /** Skips a test that is marked `@go` if Go cannot be had. Otherwise every installation has Go. */
+  hasItsTools: void;
   /** Fails any test in which a page violates the content security policy. */
   keepsPolicy: void;
   /** Applies `languageService` to the contexts that a test creates with `browser`. */
@@ -99,6 +102,14 @@ export const test = base.extend<Fixtures, SharedFixtures>({
   keepsDepth: [
     async ({}, provide, { tags }) => {
       base.skip(!isFull && tags.includes('@full'), 'Only npm run test:full runs it.');
+      await provide();
+    },
+    { auto: true },
+  ],
+  hasItsTools: [
+    async ({}, provide, { tags }) => {
+      const why = await whySkipped(tags.join(' '));
+      base.skip(why !== undefined, why);
       await provide();
     },
     { auto: true },
