@@ -129,6 +129,23 @@ describe('the grade command', () => {
     expect(mended).toMatchObject({ code: 0, stderr: '', stdout: expect.stringMatching(/^● Replayed: /) });
   });
 
+  test(
+    'judges a .go file from Windows with every flag, and replays its verdict @go',
+    { timeout: 180_000 },
+    async () => {
+      const { source } = await mutantOf('logical-clocks', 'struct-copy-shares-its-slice.go');
+      const path = join(folder, 'Solution.GO');
+      await writeFile(path, `\uFEFF${source.replaceAll('\n', '\r\n')}`, 'utf16le');
+      const flags = ['--part', 'process', '--seed', '7', '--schedules', '30', '--json'];
+      const { code, stdout } = await grade('logical-clocks', path, ...flags);
+      expect([code, JSON.parse(stdout)]).toMatchObject([1, { kind: 'failed', part: 'process', seed: 7 }]);
+
+      const right = join(import.meta.dirname, '../content/katas/logical-clocks/solutions/structs-and-slices.go');
+      const mended = await grade(right, '--replay', await file('go.json', stdout));
+      expect(mended).toMatchObject({ code: 0, stderr: '', stdout: expect.stringMatching(/^● Replayed: /) });
+    },
+  );
+
   test('exits 2 for a counterexample that was damaged, and blames no solution', async () => {
     const execution = { format: 'quorum-dojo-execution', version: 1, kata: 'logical-clocks', suite: '', seed: 1 };
     const saved = await file('damaged.json', JSON.stringify({ ...execution, schedule: [{ kind: 'flood' }] }));
@@ -148,6 +165,7 @@ describe('the grade command', () => {
     ['an unknown kata', ['paxos', 'x.ts'], 'Cannot grade kata "paxos"'],
     ['a missing file', ['logical-clocks', 'nowhere.ts'], 'Cannot read nowhere.ts: no such file (ENOENT).'],
     ['an unknown language', ['logical-clocks', 'solution.rb'], 'Cannot detect the language of solution.rb'],
+    ['a language that the kata lacks', ['election-on-etcd', 'solution.go'], 'Cannot grade election-on-etcd in Go.'],
     ['a bad seed', ['logical-clocks', cli, '--seed', '-1'], '--seed'],
     [
       'a seed beyond 32 bits',

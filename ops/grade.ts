@@ -1,6 +1,6 @@
 /** `npm run --silent grade -- <kata> <file>`: the site's judge in a terminal, with no database or server. */
 import { suiteFiles } from '../content/kata-files/suite-files.ts';
-import { exitWith } from '../contract/command/failure.ts';
+import { exitWith, OperatorError } from '../contract/command/failure.ts';
 import { CannotReplay } from '../contract/replay.ts';
 import type { GradeRequest } from '../contract/request.ts';
 import type { Verdict } from '../contract/verdict.ts';
@@ -8,6 +8,7 @@ import { createJudge } from '../grader/judge.ts';
 import { whyNoJudge } from '../grader/sandbox/why-no-judge.ts';
 import { gradeExec } from './grade/exec.ts';
 import { exitCodeOf, exitCodes } from './grade/exit-code.ts';
+import { prepareLanguage } from './grade/prepare-language.ts';
 import { type Command, readCommand } from './grade/read-command.ts';
 import { UsageError } from './grade/usage-error.ts';
 import { verdictText } from './grade/verdict-text.ts';
@@ -34,6 +35,7 @@ async function main(args: string[]): Promise<number> {
 }
 
 async function gradeSource(request: GradeRequest): Promise<{ verdict: Verdict; notes: string[] }> {
+  await prepareLanguage(request.language, warn);
   const judge = createJudge({ katas: suiteFiles(), children: 1, log: warn });
   try {
     return { verdict: await judge.grade(request), notes: [] };
@@ -54,7 +56,13 @@ function remarkOn({ kind, suite }: Verdict, { replayedSuite = suite }: Command):
 function explain(error: unknown): number {
   if (error instanceof Error && error.name === 'AbortError') return 130;
   const isUsers = error instanceof UsageError;
-  warn(isUsers ? error.message : String((error as Error).stack));
+  warn(
+    isUsers
+      ? error.message
+      : error instanceof OperatorError
+        ? `quorum-dojo: ${error.message}`
+        : String((error as Error).stack),
+  );
   return isUsers ? exitCodes.usage : exitCodes.internalError;
 }
 

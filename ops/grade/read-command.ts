@@ -78,6 +78,11 @@ async function readSolution(kata: string, { part, exec }: Flags, file: string): 
       `Cannot detect the language of ${file}. Use one of these extensions: ${endings}. For another language, use --exec.`,
     );
   }
+  const offered = findKata(kata)!.languages;
+  if (!offered.includes(language)) {
+    const names = offered.map((one) => languageRecords[one].name).join(' or ');
+    throw new UsageError(`Cannot grade ${kata} in ${languageRecords[language].name}. Write it in ${names}.`);
+  }
   return { kata, part, language, source: await readFile(file) };
 }
 
