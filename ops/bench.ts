@@ -30,6 +30,7 @@ import * as measure from './bench/measure.ts';
 import * as speed from './bench/speed.ts';
 import { measureVariant } from './bench/variants.ts';
 import { searchShortest } from './bench/shortest-known.ts';
+import { tryBuildGo } from './go/try-go.ts';
 import { createJudge } from '../grader/judge.ts';
 
 const flag = { type: 'boolean' } as const;
@@ -50,7 +51,11 @@ if (values.only !== undefined && !parts.includes(values.only)) {
 }
 const onlyGuest = guests.find((language) => language === values.only);
 const measuresGuests = values.only !== 'variants' && values.against === undefined;
-const measured = onlyGuest ? [onlyGuest] : measuresGuests ? guests : [];
+const wanted = onlyGuest ? [onlyGuest] : measuresGuests ? guests : [];
+const whyNoGo = wanted.includes('go') ? await tryBuildGo(say) : undefined;
+if (whyNoGo !== undefined) say(`Cannot measure Go: ${whyNoGo}`);
+const measured = wanted.filter((language) => language !== 'go' || whyNoGo === undefined);
+if (onlyGuest && measured.length === 0) process.exit(2);
 const katas = (await measuredKatas(measured)).filter(({ slug }) => values.kata === undefined || slug === values.kata);
 if (katas.length === 0) {
   say(`No open kata is named "${values.kata}".`);

@@ -1,15 +1,34 @@
 /**
  * `npm run compare-verdicts -- COMMIT [--seed N]`: judges every solution and mutant here and at that commit. Exits 1 if
- * a verdict differs in more than its wording. It skips the katas and the language unknown to that commit.
+ * a verdict differs in more than its wording. It skips the katas and the languages unknown to that commit, and Go
+ * if it cannot be had.
  */
 import { parseArgs } from 'node:util';
 import { suiteFiles } from '../content/kata-files/suite-files.ts';
 import { OperatorError, runCommand } from '../contract/command/failure.ts';
 import { seedSchema } from '../contract/request.ts';
+import type { Language } from '../contract/languages.ts';
 import { createJudge } from '../grader/judge.ts';
-import { checkOut } from './bench/check-out.ts';
+import { checkOut, type EarlierJudge } from './bench/check-out.ts';
 import { measuredKatas } from './bench/katas.ts';
 import { compareKata } from './bench/same-verdicts.ts';
+import { ensureGo } from './go/ensure-go.ts';
+import { NoGo } from './go/find-go.ts';
+import { tryFindGo } from './go/try-go.ts';
+
+/** Makes both judges ready for the further languages that both can judge, and names the others. */
+async function commonGuests({ commit, judgesPython, buildGo }: EarlierJudge): Promise<Language[]> {
+  const python: Language[] = judgesPython ? ['python'] : [];
+  if (!judgesPython) console.log(`Skipping Python, which ${commit} cannot judge.`);
+  const go = buildGo && (await tryFindGo(console.log));
+  if (!buildGo || !go || go instanceof NoGo) {
+    console.log(go instanceof NoGo ? `Skipping Go: ${go.message}` : `Skipping Go, which ${commit} cannot judge.`);
+    return python;
+  }
+  await ensureGo(console.log);
+  await buildGo(go.executable);
+  return [...python, 'go'];
+}
 
 await runCommand(async () => {
   const { values, positionals } = parseArgs({
@@ -23,11 +42,11 @@ await runCommand(async () => {
   const earlier = await checkOut(positionals[0]!);
   if (!earlier) throw new OperatorError(`this repository has no commit "${positionals[0]}" that contains a judge.`);
 
+  const guests = await commonGuests(earlier);
   const options = { children: 1, log: console.error };
   const judges = { before: earlier.createJudge(options), now: createJudge({ ...options, katas: suiteFiles() }) };
-  if (!earlier.judgesPython) console.log(`Skipping Python, which ${earlier.commit} cannot judge.`);
   let differing = 0;
-  for (const kata of await measuredKatas(earlier.judgesPython ? ['python'] : [])) {
+  for (const kata of await measuredKatas(guests)) {
     if (!earlier.judges(kata.slug)) {
       console.log(`Skipping ${kata.slug}, which ${earlier.commit} cannot judge.`);
       continue;

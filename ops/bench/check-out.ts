@@ -4,12 +4,15 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { JudgedKata } from '../../contract/judged-kata.ts';
 import type { Judge, JudgeOptions } from '../../grader/judge.ts';
+import type * as Toolchain from '../../grader/sandbox/go/toolchain/index.ts';
 
 export interface EarlierJudge {
   /** The abbreviated hash. */
   commit: string;
   /** Whether that commit has a Python engine. */
   judgesPython: boolean;
+  /** Builds that commit's toolchain with this Go. Undefined if it has no Go engine. */
+  buildGo: ((executable: string) => Promise<void>) | undefined;
   /** Whether that commit has the kata's suite. */
   judges(kata: string): boolean;
   /** With that commit's katas. */
@@ -29,9 +32,13 @@ export async function checkOut(name: string): Promise<EarlierJudge | undefined> 
   const { createJudge } = (await import(join(folder, 'grader/judge.ts'))) as { createJudge(options: object): Judge };
   const katas = await katasIn(folder);
   const judgesPython = existsSync(join(folder, 'grader/sandbox/python'));
+  const toolchain = join(folder, 'grader/sandbox/go/toolchain/index.ts');
+  const buildGo = existsSync(toolchain)
+    ? async (executable: string) => ((await import(toolchain)) as typeof Toolchain).buildToolchain(executable, katas!)
+    : undefined;
   const judges = (kata: string): boolean =>
     katas?.some(({ slug }) => slug === kata) ?? existsSync(join(folder, 'content/katas', kata, 'suite/index.ts'));
-  return { commit, judgesPython, judges, createJudge: (options) => createJudge({ ...options, katas }) };
+  return { commit, judgesPython, buildGo, judges, createJudge: (options) => createJudge({ ...options, katas }) };
 }
 
 /** Undefined for an older judge, which reads the catalogue itself. */

@@ -1,19 +1,32 @@
 /**
- * What a verdict costs in Python, beside the same solution in JavaScript in a fresh isolate. The two take turns, so
- * that a busy machine slows both alike.
+ * What a verdict costs in another language, beside the same solution in JavaScript in a fresh isolate. The two take
+ * turns, so that a busy machine slows both alike. No other judge may be working: the figures cover every sandbox process.
  */
 import { suiteFiles } from '../../content/kata-files/suite-files.ts';
 import { engineOf, type Program } from '../../content/testing/solutions.ts';
-import { findTwins } from '../../content/testing/twins.ts';
-import { createJudge, type Judge } from '../../grader/judge.ts';
-import { atMost, type Figure, figuresOf, median } from './figures.ts';
+import { findTwins, type Twins } from '../../content/testing/twins.ts';
+import { languageRecords } from '../../contract/languages.ts';
+import { createJudge, type Judge, type JudgeOptions } from '../../grader/judge.ts';
+import { atMost, type Figure, figuresOf, median, type Row } from './figures.ts';
+import { timeGoBuild } from './go-build.ts';
 import { grade } from './grade.ts';
 import type { Guest, MeasuredKata } from './katas.ts';
 import { withProcessorTime } from './processor-time.ts';
 
 const seeds = [1, 2, 3, 4, 5];
+const pythonTimesMax = 3;
+/** Each request of the payments kata is a process, and a process costs Go the most. */
+const goTimesMax: Readonly<Record<string, number>> = {
+  'logical-clocks': 3.5,
+  'raft-election': 4,
+  'idempotent-payments': 6.5,
+};
 
-/** Empty if the kata has no Python. No other judge may be working: the figures cover every sandbox process. */
+interface Timing {
+  cpuMs: number;
+  traceHash: string;
+}
+
 export async function measureLanguage(
   kata: MeasuredKata,
   guest: Guest,
@@ -23,35 +36,94 @@ export async function measureLanguage(
   if (!twins) return [];
   const katas = suiteFiles().filter(({ slug }) => slug === kata.slug);
   const options = { katas, children: 1, log, submissionsPerIsolate: 0 };
+  const rows = guest.language === 'go' ? measureGo(kata, guest, twins, options) : measurePython(kata, twins, options);
+  return figuresOf(kata.slug, await rows);
+}
+
+async function measurePython(kata: MeasuredKata, { twin, original }: Twins, options: JudgeOptions): Promise<Row[]> {
   const [bare, whole] = [createJudge({ ...options, limits: { isolatedReplays: 0 } }), createJudge(options)];
-  const timed = async (judge: Judge, program: Program, seed: number) => {
-    const { result, processorMs = NaN } = await withProcessorTime(() => grade(judge, kata, program, { seed }));
-    if (result.kind !== 'passed') throw new Error(`${kata.slug}/${program.file} is ${result.kind} with seed ${seed}.`);
-    return { cpuMs: processorMs, traceHash: result.traceHash };
-  };
   try {
     for (const judge of [bare, whole]) await judge.warm();
     // A process compiles the interpreter for its first Python verdict, and optimises it afterwards.
-    const cold = await timed(bare, twins.twin, 0);
-    await timed(whole, twins.twin, 0);
+    const cold = await timed(bare, kata, twin, 0);
+    await timed(whole, kata, twin, 0);
     const rounds = [];
     for (const seed of seeds) {
-      const javascript = await timed(bare, twins.original, seed);
-      const python = await timed(bare, twins.twin, seed);
-      rounds.push({ javascript, python, replayed: await timed(whole, twins.twin, seed) });
+      const javascript = await timed(bare, kata, original, seed);
+      const guest = await timed(bare, kata, twin, seed);
+      rounds.push({ javascript, guest, replayed: await timed(whole, kata, twin, seed) });
     }
-    const differing = rounds.filter(({ javascript, python }) => javascript.traceHash !== python.traceHash).length;
-    const ratio = median(rounds.map(({ javascript, python }) => python.cpuMs / javascript.cpuMs));
-    const replaysMs = median(rounds.map(({ python, replayed }) => replayed.cpuMs - python.cpuMs));
-    return figuresOf(kata.slug, [
-      ['CPU time, JavaScript in a fresh isolate', median(rounds.map(({ javascript }) => javascript.cpuMs)), 'ms'],
-      ['CPU time, Python without its replays', median(rounds.map(({ python }) => python.cpuMs)), 'ms'],
-      ['Python relative to JavaScript', ratio, 'times', atMost(3)],
-      ['CPU time, Python’s replays', replaysMs, 'ms'],
+    return [
+      ...compared(twin, 'without its replays', rounds, pythonTimesMax),
+      ['CPU time, Python’s replays', median(rounds.map(({ guest, replayed }) => replayed.cpuMs - guest.cpuMs)), 'ms'],
       ['CPU time, a process’s first Python verdict, without its replays', cold.cpuMs, 'ms'],
-      ['trace hashes that differ', differing, `of ${seeds.length}`, atMost(0)],
-    ]);
+    ];
   } finally {
     await Promise.all([bare.close(), whole.close()]);
   }
+}
+
+async function measureGo(
+  kata: MeasuredKata,
+  go: Guest,
+  { twin, original }: Twins,
+  options: JudgeOptions,
+): Promise<Row[]> {
+  const judge = createJudge(options);
+  const builds: { cpuMs: number; wallMs: number }[] = [];
+  /** The compiler is no sandbox process, so its time is added. */
+  const timedWithBuild = async (program: Program, seed: number): Promise<Timing> => {
+    const build = await timeGoBuild(kata, program);
+    builds.push(build);
+    const { cpuMs, traceHash } = await timed(judge, kata, program, seed);
+    return { cpuMs: cpuMs + build.cpuMs, traceHash };
+  };
+  try {
+    await judge.warm();
+    for (const program of [original, twin]) await timed(judge, kata, program, 0);
+    const rounds = [];
+    for (const seed of seeds)
+      rounds.push({ javascript: await timed(judge, kata, original, seed), guest: await timedWithBuild(twin, seed) });
+    const each: Row[] = [];
+    for (const solution of go.solutions) {
+      const times = [];
+      for (const seed of seeds.slice(0, 3)) times.push((await timedWithBuild(solution, seed)).cpuMs);
+      each.push([`CPU time, ${solution.file}`, median(times), 'ms', atMost(10_000)]);
+    }
+    return [
+      ...compared(twin, 'with its build', rounds, goTimesMax[kata.slug]),
+      ['a Go build, CPU time', median(builds.map(({ cpuMs }) => cpuMs)), 'ms', atMost(400)],
+      ['a Go build, wall time', median(builds.map(({ wallMs }) => wallMs)), 'ms', atMost(400)],
+      ...each,
+    ];
+  } finally {
+    await judge.close();
+  }
+}
+
+async function timed(judge: Judge, kata: MeasuredKata, program: Program, seed: number): Promise<Timing> {
+  const { result, processorMs = NaN } = await withProcessorTime(() => grade(judge, kata, program, { seed }));
+  if (result.kind !== 'passed') throw new Error(`${kata.slug}/${program.file} is ${result.kind} with seed ${seed}.`);
+  return { cpuMs: processorMs, traceHash: result.traceHash };
+}
+
+function compared(
+  twin: Program,
+  how: string,
+  rounds: Record<'javascript' | 'guest', Timing>[],
+  timesMax?: number,
+): Row[] {
+  const { name } = languageRecords[twin.language];
+  const ratio = median(rounds.map(({ javascript, guest }) => guest.cpuMs / javascript.cpuMs));
+  const differing = rounds.filter(({ javascript, guest }) => javascript.traceHash !== guest.traceHash).length;
+  return [
+    [
+      `CPU time, JavaScript beside ${name}, in a fresh isolate`,
+      median(rounds.map(({ javascript }) => javascript.cpuMs)),
+      'ms',
+    ],
+    [`CPU time, ${name} ${how}`, median(rounds.map(({ guest }) => guest.cpuMs)), 'ms'],
+    [`${name} relative to JavaScript`, ratio, 'times', timesMax === undefined ? undefined : atMost(timesMax)],
+    [`${name} trace hashes that differ`, differing, `of ${seeds.length}`, atMost(0)],
+  ];
 }
