@@ -20,7 +20,7 @@ export default {
     'ops/{doctor,pages}.ts',
     'ops/live/node/main.ts',
     'ops/web/testing/toy-page.ts',
-    'ops/testing/judge-processes.ts',
+    'ops/testing/{judge-processes,skip-needy}.ts',
     'grader/sandbox/python/{image/build-images,transport/index}.ts',
     'content/katas/*/facade/index.ts',
     'grader/sandbox/realm/{main,own-realm}.ts',
@@ -31,7 +31,7 @@ export default {
     'content/testing/{describe-kata,print-mutant}.ts',
     'grader/sandbox/testing/static-toy.ts',
     'ops/{start,dev,web,test,e2e,generate,import-text,operator,regrade,seed-demo,bench-load,bench-mutate,bench-pages,bench-steps,bench-turns,write-rules}.ts',
-    'ops/{backup,bench,build,build-site,check-python,compare-verdicts,example,grade,katas,live,migrate,package}.ts',
+    'ops/{backup,bench,build,build-site,check-go,check-python,compare-verdicts,example,grade,katas,live,migrate,package}.ts',
     // Named to vitest and Playwright by ops/test.ts.
     'ops/unit-progress.ts',
     'e2e/harness/browser-progress.ts',
