@@ -6,7 +6,7 @@
  * - `newProcess` (id, number of processes): the clocks, and the names of the methods that the process lacks.
  * - `localEvent` (process), `send` (process, receiver), `receive` (process, message): the clocks, and the result.
  * - `reread`: every stamp and message that its processes have returned or received, as they are now.
- * - `simulate` (processes, ticks): the trace.
+ * - `simulate` (processes, ticks): the trace, and optionally true if the call has left memory behind for good.
  * - `concurrentPairs` and `verify` (trace): the pairs.
  *
  * Clocks and stamps are lists of Lamport time and vector, and a message adds its sender and receiver. In `reread`, a
@@ -74,6 +74,7 @@ export default defineFacade((launch) => ({
     const instance = new Instance(launch);
     const module = { instance, kept: new Kept(instance) };
     let processes = 0;
+    let simulations = 0;
     const pairsOf = (name: string, trace: TraceEvent[]): unknown => {
       instance.given.push(trace);
       return instance.ask([name, 0, trace.map(rowOf)])[1];
@@ -89,7 +90,9 @@ export default defineFacade((launch) => ({
           for (let left = 3 * ticks + 1; left > 0; left--) numbers.push(random());
           return numbers;
         };
-        const trace = instance.ask(['simulate', 0, processes, ticks], draws)[1];
+        const [, trace, leaks] = instance.ask(['simulate', 0, processes, ticks], draws);
+        // Hundreds of calls would fill the memory. The suite looks for kept state only in a module's first two.
+        if (++simulations >= 2 && leaks === true) instance.endLife();
         return isList(trace) ? trace.map(eventOf) : trace;
       },
       concurrentPairs: (trace: TraceEvent[]) => pairsOf('concurrentPairs', trace),

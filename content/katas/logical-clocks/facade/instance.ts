@@ -36,6 +36,12 @@ export class Instance implements Host {
     return this.#done;
   }
 
+  /** Its next event starts another life. The suite never mixes simulations with processes or traces, which this loses. */
+  endLife(): void {
+    this.#life?.end();
+    this.#life = undefined;
+  }
+
   now(): number {
     return 0;
   }

@@ -144,11 +144,14 @@ describe('a wrong program @go', { timeout }, () => {
       /Verify\(\) modified the trace/,
     ],
     'clears the trace of an earlier call': [
-      [[faults, '}'], ['clear(earlier)', 'earlier = trace', faults, '}', 'var earlier []clocks.Event']],
+      [
+        [faults, '}'],
+        ['clear(earlier)', 'earlier = trace', faults, '}', 'var earlier []clocks.Event'],
+      ],
       /Verify\(\) modified the trace/,
     ],
-    'numbers its messages in a package-level variable': [
-      ['sent := 0', 'sent := total; defer func() { total = sent }()'],
+    'numbers its messages in a package-level variable, and leaves a goroutine behind': [
+      ['sent := 0', 'sent := total; defer func() { total = sent }(); go func() { select {} }()'],
       /^A package-level variable keeps state from an earlier call/,
     ],
   };
@@ -159,7 +162,12 @@ describe('a wrong program @go', { timeout }, () => {
 
   test.runIf(isFull)('fails the part if its processes share a package-level variable', async () => {
     const source = `${process.replaceAll('p.now', 'now')}var now clocks.Stamp`;
-    const shared = applied([['return &process{', 'now = clocks.Stamp{Vector: make([]int, processes)}; return &process{']], source);
-    expect(said(await judge.grade(part(shared)))).toMatch(/^These processes run in one program.* package-level variable\.$/);
+    const shared = applied(
+      [['return &process{', 'now = clocks.Stamp{Vector: make([]int, processes)}; return &process{']],
+      source,
+    );
+    expect(said(await judge.grade(part(shared)))).toMatch(
+      /^These processes run in one program.* package-level variable\.$/,
+    );
   });
 });
