@@ -15,6 +15,7 @@ test('a password is reset by a link that works once', async ({
   const page = await elsewhere.newPage();
   await page.goto('/standing');
   await page.getByRole('link', { name: 'Forgot your password?' }).click();
+  await expect(page).toHaveTitle(/^Forgot your password\?/);
   await takeScreenshots(page, 'password-request', expectAccessible);
   await page.getByLabel('Email').fill(learner.email);
   await page.keyboard.press('Enter');
