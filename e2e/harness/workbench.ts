@@ -9,6 +9,12 @@ import type { Verdict } from '../../contract/verdict.ts';
 /** How long to wait for a result. Five seconds of CPU time may take a minute on a busy machine. */
 const patienceMs = 60_000;
 
+/**
+ * Waits until an element exists. `expect` would wait too, but at every try in which the element is missing it describes
+ * the whole page, in case that try is the last.
+ */
+const arrivalOf = (element: Locator): Promise<void> => element.waitFor({ state: 'attached', timeout: patienceMs });
+
 export class Workbench {
   readonly page: Page;
   readonly prompt: Locator;
@@ -58,7 +64,9 @@ export class Workbench {
 
   /** Waits for this save state in the bar. */
   async expectSaved(state: string): Promise<void> {
-    await expect(this.page.locator(`[data-saved=${state}]`)).toBeVisible();
+    const saved = this.page.locator(`[data-saved=${state}]`);
+    await arrivalOf(saved);
+    await expect(saved).toBeVisible();
   }
 
   /** Types a line above all others. Only the full tests press each key, because the editor redraws for each. */
@@ -78,7 +86,9 @@ export class Workbench {
 
   /** Waits until the language service has checked the editor's current text. */
   async untilTyped(answer: RegExp | string): Promise<void> {
-    await expect(this.editor.locator('[data-types=ready]')).toHaveText(answer);
+    const checked = this.editor.locator('[data-types=ready]');
+    await arrivalOf(checked);
+    await expect(checked).toHaveText(answer);
   }
 
   /** Replaces the editor's text through the clipboard. */
@@ -108,6 +118,7 @@ export class Workbench {
   async end(): Promise<void> {
     await this.page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
     await this.page.getByRole('dialog').getByRole('button', { name: 'Submit and end' }).click();
+    await arrivalOf(this.start);
     await expect(this.start).toContainText('You ended the attempt');
   }
 
@@ -140,12 +151,14 @@ export class Workbench {
 
   async expectVerdict(kind: Verdict['kind']): Promise<Locator> {
     const verdict = this.verdict.locator('[data-verdict]');
+    await arrivalOf(verdict);
     await expect(verdict).toHaveAttribute('data-verdict', kind, { timeout: patienceMs });
     return verdict;
   }
 
   async expectRun(kind: RunReport['kind']): Promise<Locator> {
     const report = this.verdict.locator('[data-run]');
+    await arrivalOf(report);
     await expect(report).toHaveAttribute('data-run', kind, { timeout: patienceMs });
     return report;
   }
