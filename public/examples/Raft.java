@@ -7,13 +7,10 @@
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.BufferedReader;
 import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -170,8 +167,12 @@ public class Raft {
 
     // The protocol.
 
-    private static final BufferedReader IN = new BufferedReader(new InputStreamReader(System.in, UTF_8));
-    private static final PrintWriter OUT = new PrintWriter(new FileOutputStream(FileDescriptor.out), false, UTF_8);
+    private static final FileInputStream STDIN = new FileInputStream(FileDescriptor.in);
+    private static final FileOutputStream STDOUT = new FileOutputStream(FileDescriptor.out);
+    private static final byte[] INPUT = new byte[4096];
+    private static final StringBuilder OUTPUT = new StringBuilder();
+    private static int at;
+    private static int filled;
 
     public static void main(String[] arguments) {
         System.setOut(System.err);
@@ -189,7 +190,7 @@ public class Raft {
                     try {
                         handle(lives.get(frame.get(1)), frame);
                     } catch (RuntimeException | AssertionError | StackOverflowError error) {
-                        write("failed", error.toString(), lineIn(error));
+                        write("failed", escaped(error.toString()), lineIn(error));
                     }
                 }
             }
@@ -248,64 +249,76 @@ public class Raft {
 
     /** The judge's next frame. The program ends with its input. */
     private static List<?> read() {
-        try {
-            OUT.flush();
-            String line = IN.readLine();
-            if (line == null) System.exit(0);
-            return (List<?>) new Json(line).value();
-        } catch (IOException error) {
-            throw new UncheckedIOException(error);
-        }
-    }
-
-    private static void write(Object... frame) {
-        OUT.println(Json.append(new StringBuilder(), Arrays.asList(frame)));
+        if (peek() == '\n') at++;
+        return (List<?>) readValue();
     }
 
     /** As much JSON as this kata needs: the judge's lines have no objects, spaces or escapes. */
-    private static final class Json {
-        private final String text;
-        private int at;
-
-        Json(String text) {
-            this.text = text;
-        }
-
-        Object value() {
-            if (text.charAt(at) == '[') {
-                List<Object> list = new ArrayList<>();
-                for (at++; text.charAt(at) != ']'; ) {
-                    list.add(value());
-                    if (text.charAt(at) == ',') at++;
-                }
-                at++;
-                return list;
+    private static Object readValue() {
+        if (peek() == '[') {
+            List<Object> list = new ArrayList<>();
+            for (at++; peek() != ']'; ) {
+                if (peek() == ',') at++;
+                else list.add(readValue());
             }
-            int from = at;
-            while (text.charAt(at) != ',' && text.charAt(at) != ']') at++;
-            return switch (text.charAt(from)) {
-                case '"' -> text.substring(from + 1, at - 1);
-                case 't' -> true;
-                case 'f' -> false;
-                case 'n' -> null;
-                default -> Double.valueOf(text.substring(from, at));
-            };
+            at++;
+            return list;
         }
+        StringBuilder word = new StringBuilder();
+        for (; peek() != ',' && peek() != ']'; at++) word.append(peek());
+        return switch (word.charAt(0)) {
+            case '"' -> word.substring(1, word.length() - 1);
+            case 't' -> true;
+            case 'f' -> false;
+            case 'n' -> null;
+            default -> Double.valueOf(word.toString());
+        };
+    }
 
-        static StringBuilder append(StringBuilder json, Object value) {
-            if (value instanceof List<?> list) {
-                json.append('[');
-                for (int index = 0; index < list.size(); index++) append(index > 0 ? json.append(',') : json, list.get(index));
-                return json.append(']');
-            }
-            boolean isNumber = value instanceof Number number && Double.isFinite(number.doubleValue());
-            if (value == null || value instanceof Boolean || isNumber) return json.append(value);
-            json.append('"');
-            for (char unit : value.toString().toCharArray()) {
-                if (unit < ' ' || unit == '"' || unit == '\\') json.append(String.format("\\u%04x", (int) unit));
-                else json.append(unit);
-            }
-            return json.append('"');
+    private static char peek() {
+        if (at == filled) exchange();
+        return (char) INPUT[at];
+    }
+
+    /** Flushes our lines, and waits for more of the judge's. */
+    private static void exchange() {
+        try {
+            STDOUT.write(OUTPUT.toString().getBytes(UTF_8));
+            OUTPUT.setLength(0);
+            at = 0;
+            filled = STDIN.read(INPUT);
+        } catch (IOException error) {
+            filled = -1;
         }
+        if (filled < 0) System.exit(0);
+    }
+
+    private static void write(Object... frame) {
+        writeValue(Arrays.asList(frame));
+        OUTPUT.append('\n');
+    }
+
+    private static void writeValue(Object value) {
+        if (value instanceof List<?> list) {
+            OUTPUT.append('[');
+            for (int index = 0; index < list.size(); index++) {
+                if (index > 0) OUTPUT.append(',');
+                writeValue(list.get(index));
+            }
+            OUTPUT.append(']');
+        } else if (value == null || value instanceof Boolean || isFinite(value)) {
+            OUTPUT.append(value);
+        } else {
+            OUTPUT.append('"').append(value).append('"');
+        }
+    }
+
+    private static boolean isFinite(Object value) {
+        return value instanceof Number number && Double.isFinite(number.doubleValue());
+    }
+
+    /** Only an error's text can hold characters that a JSON string cannot. */
+    private static String escaped(String text) {
+        return text.replace("\\", "\\\\").replace("\"", "\\\"").replaceAll("\\p{Cntrl}", " ");
     }
 }
