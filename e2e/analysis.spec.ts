@@ -75,7 +75,7 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
     await page.reload();
     await expect(quotationOf(page)).toHaveValue(goodGithubAnalysis.quotation);
     await expect(answersOf(page).first()).toBeEditable();
-    await takeScreenshots(page, 'analysis', expectAccessible, { thorough: true });
+    await takeScreenshots(page, 'analysis', expectAccessible, { bothLooks: true });
     await handInAnalysis(page);
   });
 

@@ -83,7 +83,7 @@ test('a learner who joins and breaks the same rule again and again turns up as s
   const title = (await findRule('logical-clocks', invariant))!.title.replaceAll('`', '');
   await expect(page.getByRole('tooltip', { name: `broke “${title}”` })).toBeVisible();
   await expect(page.getByRole('link', { name: title })).toHaveAttribute('href', new RegExp(`/${invariant}$`));
-  await takeScreenshots(page, 'cohort', expectAccessible, { thorough: true });
+  await takeScreenshots(page, 'cohort', expectAccessible, { bothLooks: true });
 
   await page.getByRole('button', { name: 'Stuck 1' }).click();
   await row.getByRole('link').press('Enter');

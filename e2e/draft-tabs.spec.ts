@@ -28,7 +28,7 @@ test('two tabs that diverge are compared and merged, both stay in the history, a
   await expect(dialog.locator('[data-diff=ready]')).toBeVisible();
   await expect(dialog.locator('.modified .view-lines')).toContainText('// from the second tab');
   await expect(dialog.locator('.original .view-lines')).toContainText('// from the first tab');
-  await takeScreenshots(second.page, 'attempt-merge', expectAccessible, { thorough: true });
+  await takeScreenshots(second.page, 'attempt-merge', expectAccessible, { bothLooks: true });
   await dialog.getByRole('textbox', { name: 'After' }).focus();
   await second.page.keyboard.press('Control+Home');
   await second.page.keyboard.type('// merged ');

@@ -41,7 +41,7 @@ execution(
     expect(await page.title()).toContain(`${title}, step by step`);
     await expect(current(page)).toContainText('Receives a message');
     await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', 'Step 2 of 2, tick 3, violation');
-    await takeScreenshots(page, 'execution', expectAccessible, { thorough: true });
+    await takeScreenshots(page, 'execution', expectAccessible, { bothLooks: true });
     await page.emulateMedia({ forcedColors: 'active' });
     await expectAccessible(page);
     await page.emulateMedia({ forcedColors: null });

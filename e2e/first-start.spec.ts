@@ -112,7 +112,7 @@ test('an operator who starts an installation makes the first account, solves kat
     await expect(page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first()).toContainText(
       /Best—.*Attempts1/,
     );
-    await takeScreenshots(page, 'home', expectAccessible, { thorough: true });
+    await takeScreenshots(page, 'home', expectAccessible, { bothLooks: true });
   });
 
   expect(elsewhere).toEqual([]);

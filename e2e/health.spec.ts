@@ -42,7 +42,7 @@ test('signing in works with what this site serves alone, and nothing that a page
   });
   page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
   await page.goto('/sign-in');
-  await takeScreenshots(page, 'sign-in', expectAccessible, { thorough: true });
+  await takeScreenshots(page, 'sign-in', expectAccessible, { bothLooks: true });
   await page.getByLabel('Email').fill(account.email);
   await page.getByLabel('Password', { exact: true }).fill(account.password);
   await page.getByRole('button', { name: 'Sign in' }).click();

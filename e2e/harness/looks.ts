@@ -20,27 +20,27 @@ const wanted = process.env.SCREENSHOTS === '1';
  * beside the mock-ups. Two more pictures, NAME-1440-forced-dark.png and NAME-390-forced-light.png, show forced colours.
  * The page is left as it was.
  *
- * `check` is slow. A thorough check reads the whole page, wide and light, and then narrow and dark. `npm test` asks
- * for that once for each layout. For the layout's other states it checks only the first look, and leaves out
- * the `costly` parts and rules.
+ * `check` is slow. The full tests run it on the whole page, wide and light, and then narrow and dark. `npm test` checks
+ * only the first look and leaves out the `costly` parts and rules. It is `thorough` for one state of each layout, and
+ * checks `bothLooks` for a few layouts, since all share their colours and controls.
  */
 export async function takeScreenshots(
   page: Page,
   name: string,
   check?: (page: Page, thorough: boolean) => Promise<void>,
-  { thorough = wanted || isFull } = {},
+  { bothLooks = wanted || isFull, thorough = bothLooks }: { bothLooks?: boolean; thorough?: boolean } = {},
 ): Promise<void> {
   const before = page.viewportSize()!;
   // Most pages have the first look already, and each change of look restyles and repaints all of the page.
   if (!wanted && !check) return;
-  if (!wanted && !thorough && isDeepStrictEqual(before, sizes[0])) {
+  if (!wanted && !bothLooks && isDeepStrictEqual(before, sizes[0])) {
     await page.evaluate(() => document.fonts.ready);
-    return check?.(page, false);
+    return check?.(page, thorough);
   }
   if (wanted) mkdirSync(folder, { recursive: true });
   for (const size of sizes) {
     for (const colorScheme of schemes) {
-      const checked = check && (size === sizes[0] ? colorScheme === 'light' : colorScheme === 'dark' && thorough);
+      const checked = check && (size === sizes[0] ? colorScheme === 'light' : colorScheme === 'dark' && bothLooks);
       if (!wanted && !checked) continue;
       await page.setViewportSize(size);
       await page.emulateMedia({ colorScheme });
