@@ -1,12 +1,18 @@
 /** Mistakes that crash a node in Go, through the real judge. */
 import { expect, test } from 'vitest';
-import { sample } from '../../../contract/testing/depth.ts';
+import { isFull, sample } from '../../../contract/testing/depth.ts';
 import { judge } from '../../../grader/sandbox/testing/shared-judge.ts';
 import { applied, type Edit } from '../../testing/mutants.ts';
 import { solutionsOf } from '../../testing/solutions.ts';
 
 const kata = 'raft-election';
 const [timers, selects, sleeps] = ['after-func.go', 'select-loop.go', 'sleeping-ticker.go'];
+
+function requestFor(of: string, edit: Edit) {
+  const { source } = solutionsOf(kata, 'go').find(({ file }) => file === of)!;
+  return { kata, language: 'go', source: applied([edit], source), seed: 1, schedules: 200 } as const;
+}
+const timeout = { timeout: 120_000 };
 
 /** `blamed` is part of the line that the judge must name. */
 const mistakes: [mistake: string, of: string, edit: Edit, error: RegExp, blamed: string][] = [
@@ -30,13 +36,17 @@ const mistakes: [mistake: string, of: string, edit: Edit, error: RegExp, blamed:
 
 test.each(sample(mistakes, ['forgets `go` before its loop'], ([mistake]) => mistake))(
   'a node that %s crashes on that line, in a verdict and in a run @go',
-  { timeout: 120_000 },
+  timeout,
   async (_mistake, of, edit, error, blamed) => {
-    const source = applied([edit], solutionsOf(kata, 'go').find(({ file }) => file === of)!.source);
-    const request = { kata, language: 'go', source, seed: 1, schedules: 200 } as const;
+    const request = requestFor(of, edit);
     for (const result of [await judge.grade(request), await judge.run(request)]) {
       expect(result).toMatchObject({ kind: 'crashed', error: expect.stringMatching(error) });
-      expect('line' in result && source.split('\n')[result.line! - 1]).toContain(blamed);
+      expect('line' in result && request.source.split('\n')[result.line! - 1]).toContain(blamed);
     }
   },
 );
+
+test.runIf(isFull)('a node that sleeps without a unit is told to check it @go', timeout, async () => {
+  const report = await judge.run(requestFor(sleeps, ['time.Sleep(tick)', 'time.Sleep(10)']));
+  expect(report).toMatchObject({ kind: 'crashed', error: expect.stringMatching(/too often.*nanoseconds/) });
+});
