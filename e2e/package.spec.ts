@@ -4,12 +4,15 @@
  */
 import { execFile } from 'node:child_process';
 import { copyFileSync, existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { judgedKatas } from '../content/catalogue.ts';
 import { solutionsOf } from '../content/testing/solutions.ts';
+import { NoGo } from '../ops/go/find-go.ts';
+import { tryFindGo } from '../ops/go/try-go.ts';
 import { thisMachine } from '../ops/live/servers/installed.ts';
 import { products } from '../ops/live/servers/products.ts';
+import { isLeftOut } from '../ops/test-needs.ts';
 import { choosePort } from '../prisma/free-port.ts';
 import { openOperatorFolder } from './harness/operator-folder.ts';
 import { correct } from './harness/sources.ts';
@@ -50,6 +53,17 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
     const copies = readdirSync(join(home, 'programs'));
     expect(copies).toEqual([expect.stringMatching(/^judge-/)]);
     expect(existsSync(join(home, 'programs', copies[0]!, 'node_modules/next'))).toBe(false);
+  });
+
+  await test.step('grade builds Go’s toolchain once, or says what to install', async () => {
+    copyFileSync(join(root, 'content/katas/raft-election/solutions/after-func.go'), join(folder, 'node.go'));
+    const line = 'npx quorum-dojo grade raft-election node.go --schedules 20';
+    const go = isLeftOut('go') ? undefined : await tryFindGo(console.log);
+    const lent = go && !(go instanceof NoGo) ? `PATH="${dirname(go.executable)}:$PATH" ` : '';
+    const { code, stderr } = await operator.run(lent + line);
+    if (lent === '' && code === 2) return expect(stderr).toMatch(/^Cannot grade Go: .*\n$/);
+    expect([code, stderr]).toEqual([0, expect.stringContaining('Building Go’s toolchain')]);
+    expect(await operator.run(line)).toMatchObject({ code: 0, stderr: '' });
   });
 
   await test.step('live runs an election against each real server that this machine has', async () => {
