@@ -11,6 +11,7 @@ import { defineFacade } from '../../../../grader/guest/facade.ts';
 import { type Host, type Life, unknownCall } from '../../../../grader/guest/life.ts';
 import type { Environment, Request } from '../api.d.ts';
 import { carryOut, jsonIn, responseIn } from './calls.ts';
+import { type Timer, timersOf } from './timers.ts';
 
 type Launch = (host: Host) => Life;
 
@@ -33,6 +34,7 @@ function handle(
   const now = (): number => environment.now() - epochMs;
   let hasCalled = false;
   let hasFailed = false;
+  let hasResponded = false;
 
   /** A program that has failed is never entered again. */
   const resume = (enter: () => void): void => {
@@ -40,26 +42,29 @@ function handle(
       if (!hasFailed) enter();
     } catch (thrown) {
       hasFailed = true;
+      // After the response, nothing awaits the failure. So it ends the job, as an unhandled rejection does in JavaScript.
+      if (hasResponded) throw thrown;
       fail(thrown);
     }
   };
   const send = (event: Frame): void => resume(() => life.turn(event));
 
+  const timers = timersOf(environment);
   const life = launch({
     now,
     epochMs,
     random: Math.random,
     setTimer(milliseconds, fire) {
-      const timer = { live: true };
       hasCalled = true;
-      void environment.sleep(milliseconds as number).then(() => timer.live && resume(fire));
-      return timer;
+      return timers.set(milliseconds as number, () => resume(fire));
     },
-    clearTimer: (timer) => void ((timer as { live: boolean }).live = false),
+    clearTimer: (timer) => timers.clear(timer as Timer),
     hear(call) {
       if (call[0] === 'hash') return environment.hash(jsonIn(call[1]));
-      if (call[0] === 'respond') respond(responseIn(call[1]));
-      else if (call[0] === 'unwritten') {
+      if (call[0] === 'respond') {
+        respond(responseIn(call[1]));
+        hasResponded = true;
+      } else if (call[0] === 'unwritten') {
         // The suite knows a handler that is not started by this answer. A placeholder in one branch is an error.
         if (!hasCalled && headers['idempotency-key']) respond({ status: 503, body: null });
       } else {
@@ -86,6 +91,8 @@ function describe(launch: Launch): { schema: unknown; failureModes: unknown } {
     now: () => 0,
     epochMs: 0,
     random: Math.random,
+    // A Go package may start a timer while it is initialised. This life ends before any can fire.
+    setTimer: () => undefined,
     hear(call) {
       if (call[0] !== 'described') throw unknownCall();
       described = call;

@@ -1,10 +1,7 @@
 package driver
 
 import (
-	"encoding/json"
 	"errors"
-	"math"
-	"strconv"
 	"time"
 
 	"dojo/payments"
@@ -15,10 +12,6 @@ import (
 var (
 	insert, get, update = wire.NewWord("insert"), wire.NewWord("get"), wire.NewWord("update")
 	remove, create      = wire.NewWord("delete"), wire.NewWord("create")
-
-	statuses = [...]wire.Word{wire.NewWord("in_progress"), wire.NewWord("completed")}
-	// A record's fields, in the order of its list.
-	fields = [...]wire.Word{wire.NewWord("requestHash"), wire.NewWord("status"), wire.NewWord("createdAt"), wire.NewWord("response")}
 )
 
 var failures = map[string]error{
@@ -28,6 +21,9 @@ var failures = map[string]error{
 	"CHARGE_TIMEOUT":     payments.ErrChargeTimeout,
 	"KEY_REUSED":         payments.ErrKeyReused,
 }
+
+// errInvalid lists all that Go's types leave open. The rule about calls then says which it was.
+var errInvalid = errors.New("payments: empty key, ttl of zero or less, or unknown Status")
 
 type outcome struct {
 	ok     bool
@@ -57,7 +53,11 @@ func await(name wire.Word, put func()) outcome {
 	wire.PutInt(number)
 	put()
 	wire.End()
-	return <-settled
+	o := <-settled
+	if o.err == errInvalid {
+		panic(o.err)
+	}
+	return o
 }
 
 func settle(resolved bool) {
@@ -67,7 +67,7 @@ func settle(resolved bool) {
 	var o outcome
 	switch {
 	case !resolved && wire.ReadNull():
-		o.err = errors.New(wire.ReadText())
+		o.err = errInvalid
 	case !resolved:
 		o.err = failures[wire.ReadText()]
 	case wire.ReadNull():
@@ -107,7 +107,7 @@ func (store) Update(key string, r payments.Record) (bool, error) {
 }
 
 func (store) CompareAndSwap(key string, createdAt time.Time, r payments.Record) (bool, error) {
-	return replace(key, r, func() { putTime(createdAt) })
+	return replace(key, r, func() { wire.PutFloat(millis(createdAt)) })
 }
 
 func replace(key string, r payments.Record, putExpected func()) (bool, error) {
@@ -140,45 +140,4 @@ func (processor) Charge(p payments.Payment, idempotencyKey string) (payments.Cha
 		}
 	})
 	return o.charge, o.err
-}
-
-func bodyOf(r payments.Record) string {
-	if r.Response == nil {
-		return ""
-	}
-	return marshal(r.Response.Body)
-}
-
-func putField(r payments.Record, body string, field int) {
-	switch status := int(r.Status); {
-	case field == 0:
-		wire.PutText(r.RequestHash)
-	case field == 1 && status >= 0 && status < len(statuses):
-		wire.PutWord(statuses[status])
-	case field == 1:
-		wire.PutForeign("Status(" + strconv.Itoa(status) + ")")
-	case field == 2:
-		putTime(r.CreatedAt)
-	case r.Response == nil:
-		wire.PutNull()
-	default:
-		putResponse(r.Response.Status, body)
-	}
-}
-
-func putTime(t time.Time) { wire.PutFloat(float64(t.Unix())*1e3 + float64(t.Nanosecond())/1e6) }
-
-func readRecord() payments.Record {
-	wire.ReadList()
-	r := payments.Record{RequestHash: wire.ReadText()}
-	if wire.ReadWord() == statuses[payments.Completed] {
-		r.Status = payments.Completed
-	}
-	whole, fraction := math.Modf(wire.ReadFloat())
-	r.CreatedAt = time.UnixMilli(int64(whole)).Add(time.Duration(math.Round(fraction * 1e6)))
-	if !wire.ReadNull() {
-		wire.ReadList()
-		r.Response = &payments.Response{Status: wire.ReadInt(), Body: json.RawMessage(wire.ReadText())}
-	}
-	return r
 }

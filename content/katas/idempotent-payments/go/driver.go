@@ -4,6 +4,7 @@ package driver
 import (
 	"encoding/json"
 	"runtime"
+	"strings"
 
 	"dojo/payments"
 	"dojo/wire"
@@ -31,9 +32,6 @@ func HandlePayment(given func(payments.Env, payments.Request) payments.Response)
 func Schema(given string)                       { schema = given }
 func FailureModes(given []payments.FailureMode) { failureModes = given }
 
-// handler is the goroutine that owes the response.
-var handler runtime.DojoGoroutine
-
 func init() {
 	wire.Handle, wire.Observe, wire.HasTimers = handle, observe, true
 	wire.OnPlaceholder(func() {
@@ -56,19 +54,24 @@ func handle(event wire.Word) {
 }
 
 func observe() {
-	if handler != nil && len(pending) == 0 && !wire.IsAlarmSet() {
-		runtime.DojoDeadlock(handler)
+	if wire.Awaited != nil && len(pending) == 0 && !wire.IsAlarmSet() {
+		runtime.DojoDeadlock(wire.Awaited)
 	}
 }
 
 func serve(request payments.Request) {
-	handler = runtime.DojoSelf()
+	wire.Awaited = runtime.DojoSelf()
 	wire.Doing("HandlePayment")
 	response := handlePayment(payments.Env{Store: store{}, Processor: processor{}, Hash: hashOf}, request)
-	body := marshal(response.Body)
-	handler = nil
+	// A panic would have no line here, because the handler has returned.
+	body, err := json.Marshal(response.Body)
+	wire.Awaited = nil
 	wire.Begin(respond)
-	putResponse(response.Status, body)
+	if err != nil {
+		wire.PutForeign("not JSON (" + strings.TrimPrefix(err.Error(), "json: ") + ")")
+	} else {
+		putResponse(response.Status, string(body))
+	}
 	wire.End()
 }
 

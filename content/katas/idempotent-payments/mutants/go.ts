@@ -57,7 +57,7 @@ export default mutants({
   },
   'package-level-map': {
     of: 'waits-on-a-ticker.go',
-    killedBy: 'replay-repeats-the-answer',
+    killedBy: 'declined-is-final',
     bug: 'Keeps its answers in a map, which no other server sees.',
     edits: [
       ['var errOtherBody', ['var answers = map[string]payments.Response{}', '', 'var errOtherBody']],
@@ -86,7 +86,7 @@ export default mutants({
   },
   'duration-without-a-unit': {
     of: 'claim-and-release.go',
-    killedBy: 'young-claim-left-alone',
+    killedBy: 'one-create-at-a-time',
     bug: 'Means 120 seconds, but a Duration counts nanoseconds.',
     edits: [['2 * time.Minute', '120']],
   },

@@ -13,7 +13,7 @@ import (
 
 const (
 	// patience bounds the wait, because the first request may have been killed.
-	patience  = 45 * time.Second
+	patience  = 10 * time.Second
 	pollEvery = time.Second
 )
 

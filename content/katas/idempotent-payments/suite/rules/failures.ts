@@ -218,8 +218,8 @@ export const callsAsAgreed = invariant<History>({
         return finding`${Name(run)} called ${call.name} ${made(call)}, but its ${call.outcome.words}; the signature is ${contractOf[call.name]}.`;
       const createdAt = createdAtOf(call);
       if (createdAt === null) continue;
-      // After a fractional sleep, now() is rounded. So round the bounds as it does.
-      if (createdAt >= epochMs + run.arrivedAt && createdAt <= epochMs + call.issuedAt) continue;
+      // The clock may be between two milliseconds, and a handler may round it either way, as a database would.
+      if (createdAt >= Math.floor(epochMs + run.arrivedAt) && createdAt <= Math.ceil(epochMs + call.issuedAt)) continue;
       const kept = calls.some(
         (other) => other.id < call.id && other.storeKey === call.storeKey && createdAtOf(other) === createdAt,
       );

@@ -13,10 +13,10 @@ let ruffIsStarted = false;
 /** Ruff starts on first use, so a process that checks no Python never loads it. */
 export async function handlerLength({ source, language, formatted }: Omit<Submitted, 'texts'>): Promise<LineCount> {
   const [{ parser }, name] = [languageRecords[language], limitedFunctionIn(language, handlerLimit)];
-  if (parser === 'gofmt') {
-    if (formatted === undefined) throw new Error('The Go engine admitted a source without formatting it.');
-    return countGoLines(formatted, name);
-  }
+  if (parser === 'gofmt')
+    return formatted === undefined
+      ? { kind: 'unformattable', message: 'gofmt’s text is too long.' }
+      : countGoLines(formatted, name);
   if (parser !== 'ruff') return countLines(source, language, name);
   if (!ruffIsStarted)
     startRuff(readFileSync(new URL('ruff_wasm_bg.wasm', import.meta.resolve('@astral-sh/ruff-wasm-web'))));
