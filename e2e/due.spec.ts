@@ -107,6 +107,8 @@ test('an instructor sets two katas in Python and locks one, and the learner’s 
   const save = () => page.getByRole('button', { name: 'Save course' }).click();
   for (const name of ['Lamport and vector clocks', 'Outage postmortem', 'TypeScript', 'JavaScript'])
     await tick(name).press('Space');
+  // Go is listed only if the installation has it.
+  for (const go of await tick('Go').all()) await go.uncheck();
   await page.getByLabel('Raft leader election: Points').fill('60');
   await page.getByLabel('Raft leader election: Due', { exact: true }).fill('2020-02-14');
   await page.getByLabel('Idempotent payments API: Points').fill('40');

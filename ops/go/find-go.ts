@@ -66,7 +66,7 @@ export async function withGo<Result>(use: (go: Go) => Promise<Result>, log: Log,
       return [await use({ executable, title: `Go ${version} from ${origin}` })];
     } catch (error) {
       if (!(error instanceof UnfitGo)) throw error;
-      reasons.push(`the Go from ${origin} is unfit (${reasonOf(error)})`);
+      reasons.push(`the Go from ${origin} is unfit (${reasonOf(error).replace(/^T/, 't')})`);
       return undefined;
     }
   };
