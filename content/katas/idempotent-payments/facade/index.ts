@@ -15,9 +15,17 @@ import { type Timer, timersOf } from './timers.ts';
 
 type Launch = (host: Host) => Life;
 
+/** A goroutine can panic after the response, when the promise can no longer reject. The suite looks here for that. */
+interface Afterwards {
+  failure?: unknown;
+}
+
 export default defineFacade((launch) => {
-  const handlePayment = (request: Request, environment: Environment): Promise<unknown> =>
-    new Promise((respond, fail) => handle(launch, request, environment, respond, fail));
+  const handlePayment = (request: Request, environment: Environment): Promise<unknown> => {
+    const afterwards: Afterwards = {};
+    const response = new Promise((respond, fail) => handle(launch, request, environment, respond, fail, afterwards));
+    return Object.assign(response, { afterwards });
+  };
   let exports: Record<string, unknown> | undefined;
   return { instantiate: () => (exports ??= { handlePayment, ...describe(launch) }) };
 });
@@ -29,6 +37,7 @@ function handle(
   environment: Environment,
   respond: (response: unknown) => void,
   fail: (reason: unknown) => void,
+  afterwards: Afterwards,
 ): void {
   const epochMs = environment.now();
   const now = (): number => environment.now() - epochMs;
@@ -42,9 +51,8 @@ function handle(
       if (!hasFailed) enter();
     } catch (thrown) {
       hasFailed = true;
-      // After the response, nothing awaits the failure. So it ends the job, as an unhandled rejection does in JavaScript.
-      if (hasResponded) throw thrown;
-      fail(thrown);
+      if (hasResponded) afterwards.failure = thrown;
+      else fail(thrown);
     }
   };
   const send = (event: Frame): void => resume(() => life.turn(event));

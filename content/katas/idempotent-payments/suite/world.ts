@@ -7,7 +7,7 @@ import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
 import { choose, deadlineOf, type Invocation, limitOf, nextArrival, type Pending } from './agenda.ts';
 import { readDeed } from './asked.ts';
 import { createBooks } from './books.ts';
-import { errorOf, listen, requestOf } from './crossing.ts';
+import { errorOf, listen, requestOf, requireAlive } from './crossing.ts';
 import { carryOut, type Deeds, type Pace, troubleWith } from './deeds.ts';
 import { durationOf, hasPolled, isHurried } from './durations.ts';
 import { type Asked, environmentFor, epochMs, type Handler } from './environment.ts';
@@ -182,5 +182,6 @@ export function* playAt(pace: Pace, schedule: Schedule, subject: Subject, log: L
     settleDown();
   }
   invocations.forEach(close);
+  for (const invocation of invocations) requireAlive(subject, invocation);
   return books.history(processor.ledger);
 }
