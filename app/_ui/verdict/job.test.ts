@@ -17,6 +17,11 @@ describe('handing in', () => {
     expect(isUnderWay(follow(judging, { kind: 'told', id: 'a', state: { kind: 'done' } }))).toBe(false);
   });
 
+  it('is possible again while the last job waits for a worker that has its language', () => {
+    const waiting = after(accepted('a'), { kind: 'told', id: 'a', state: { kind: 'queued', lacks: 'go' } });
+    expect(follow(waiting, { kind: 'sent' }).sending.kind).toBe('sending');
+  });
+
   it('stops saying that the server is out of reach once the browser is back online, but keeps a refusal', () => {
     expect(after({ kind: 'sent' }, { kind: 'unreachable' }, { kind: 'online' }).sending.kind).toBe('reconnected');
     expect(after({ kind: 'sent' }, { kind: 'unsent', message: 'No.' }, { kind: 'online' }).sending.kind).toBe('unsent');

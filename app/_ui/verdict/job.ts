@@ -17,6 +17,8 @@ export interface Subject {
 /** What the event stream reports. `done` carries the outcome. */
 export interface JobState {
   kind: 'queued' | 'running' | 'done';
+  /** Set while it waits for a worker that has this language. */
+  lacks?: Language | undefined;
 }
 
 export interface Followed<State extends JobState> {
@@ -51,9 +53,12 @@ export type JobEvent<State extends JobState> =
 
 export const noJob = { followed: null, sending: { kind: 'idle' } } as const;
 
-/** Whether a job is in progress. Nothing else may be sent until it is done. */
+/**
+ * Whether a job is in progress. Nothing else may be sent until it is done. One that lacks a worker does not count: it
+ * could keep a learner from submitting in another language until their time is up.
+ */
 export const isUnderWay = ({ followed, sending }: Job<JobState>): boolean =>
-  sending.kind === 'sending' || (followed !== null && followed.state.kind !== 'done');
+  sending.kind === 'sending' || (followed !== null && followed.state.kind !== 'done' && !followed.state.lacks);
 
 /** Returns the next state. It accepts any event, and ignores late and repeated ones. */
 export function follow<State extends JobState>(job: Job<State>, event: JobEvent<State>): Job<State> {

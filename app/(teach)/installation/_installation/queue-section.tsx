@@ -21,6 +21,7 @@ export function QueueSection({ figures }: { figures: Figures }) {
           {queue.oldestWaitSeconds - queue.oldestTurnSeconds > 5 && (
             <Fact name="Longest wait for a turn">
               {spanWords(queue.oldestTurnSeconds)}; older jobs belong to people who have had theirs
+              {queue.lacking.length > 0 && ', or wait for a language'}
             </Fact>
           )}
           <Fact name={`Waits in the last ${recentMinutes} minutes`}>
