@@ -1,0 +1,25 @@
+import { mutantOf } from '../content/testing/mutants.ts';
+import { readKataFile } from './harness/language-walk.ts';
+import { takeScreenshots } from './harness/looks.ts';
+import { expect, test } from './harness/test.ts';
+import { Workbench } from './harness/workbench.ts';
+
+const kata = 'logical-clocks';
+const correct = readKataFile(kata, 'solutions/structs-and-slices.go');
+
+test('a learner sees the compiler’s mark, and fails and then passes a kata in Go @go', async ({ signedIn: page }) => {
+  const workbench = new Workbench(page);
+  await workbench.open(`/katas/${kata}?language=go`);
+
+  await workbench.paste(`${correct}\nvar forgotten int = "one"`);
+  await workbench.untilTyped('Go ready, 1 problem');
+  await expect(workbench.editor.locator('.squiggly-error')).toBeVisible();
+  await takeScreenshots(page, 'go-mark');
+
+  const verdict = await workbench.judge((await mutantOf(kata, 'struct-copy-shares-its-slice.go')).source, 'failed');
+  await expect(verdict).toContainText('slice');
+  await takeScreenshots(page, 'go-failed');
+
+  await workbench.judge(correct, 'passed');
+  await takeScreenshots(page, 'go-passed');
+});
