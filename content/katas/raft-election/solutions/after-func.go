@@ -1,4 +1,4 @@
-// A mutex and time.AfterFunc. The twin of closures.ts: the same draws and messages, and so the same trace hash.
+// A mutex and time.AfterFunc. The twin of one-timer.js: the same draws and messages, and so the same trace hash.
 package solution
 
 import (
