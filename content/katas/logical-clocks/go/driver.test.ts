@@ -106,21 +106,21 @@ describe('a wrong program @go', { timeout }, () => {
     ],
     'sends on a channel that nobody reads': [['sent++', 'make(chan int) <- sent'], /Simulate is blocked \(chan send\)/],
     'sleeps between ticks': [['sent++', 'time.Sleep(time.Millisecond)'], /Simulate is blocked \(sleep\)/, ['time']],
+    'recurses without end': [
+      ['func less(a, b []int) bool {', 'func less(a, b []int) bool { less(b, a)'],
+      /stack overflow/,
+    ],
     'panics in a goroutine': [[tick, 'go func() { panic("oh") }()'], /panic: oh/],
     'calls the placeholder of another function': [
       [tick, 'panic("Verify is not written yet")'],
       /Verify is not written yet/,
-    ],
-    'keeps random for its next call': [
-      ['sent := 0', 'sent := 0; if first == nil { first = random }; first()'],
-      /random was called after Simulate had returned/,
     ],
   };
   test.each(sample(Object.keys(crashes), ['sends on a channel that nobody reads']))(
     'is shown the line on which it %s',
     async (name) => {
       const [edit, error, imports = []] = crashes[name]!;
-      const verdict = await grade(importing(imports, `${applied([edit], solution)}var first func() float64`));
+      const verdict = await grade(importing(imports, applied([edit], solution)));
       expect(said(verdict)).toMatch(error);
       expect(verdict).toMatchObject({ kind: 'crashed', line: lineOf(solution, edit[0]) });
       expect(verdict).not.toHaveProperty('unfinished');
@@ -128,9 +128,14 @@ describe('a wrong program @go', { timeout }, () => {
   );
 
   const faults = 'return faults';
+  const variables = 'var (total int; first func() float64; earlier []clocks.Event)';
   const wrong: Record<string, [edit: Edit, sentence: RegExp]> = {
     'returns no process': [[upTo(from(solution, '&process{'), '\n'), 'nil'], /NewProcess returned nil/],
     'counts beyond what the judge can read': [[tick, 'p.now.Lamport += 1 << 60'], /`Lamport` is \d+, not a/],
+    'keeps random for its next call': [
+      ['sent := 0', 'sent := 0; if first == nil { first = random }; first()'],
+      /the later call panicked .*random was called after Simulate had returned/,
+    ],
     'makes up a kind of event': [
       ['kinds := []clocks.Kind{clocks.Local}', 'kinds := []clocks.Kind{7}'],
       /`Kind` must be clocks\.Local, clocks\.Send or clocks\.Receive/,
@@ -144,10 +149,7 @@ describe('a wrong program @go', { timeout }, () => {
       /Verify\(\) modified the trace/,
     ],
     'clears the trace of an earlier call': [
-      [
-        [faults, '}'],
-        ['clear(earlier)', 'earlier = trace', faults, '}', 'var earlier []clocks.Event'],
-      ],
+      [faults, ['clear(earlier)', 'earlier = trace', faults]],
       /Verify\(\) modified the trace/,
     ],
     'numbers its messages in a package-level variable, and leaves a goroutine behind': [
@@ -157,7 +159,7 @@ describe('a wrong program @go', { timeout }, () => {
   };
   test.each(sample(Object.keys(wrong), []))('is told if it %s', async (name) => {
     const [edit, sentence] = wrong[name]!;
-    expect(said(await grade(`${applied([edit], solution)}var total int`))).toMatch(sentence);
+    expect(said(await grade(applied([edit], solution) + variables))).toMatch(sentence);
   });
 
   test.runIf(isFull)('fails the part if its processes share a package-level variable', async () => {
