@@ -12,13 +12,14 @@ type Row = [
 
 const module = solution as typeof contract;
 
-const listed = ({ lamport, vector, from, to }: Partial<contract.Message>): unknown[] =>
-  from === undefined ? [lamport, vector] : [lamport, vector, from, to];
+/** A vector may be a typed array, which JSON would write as an object. */
+const listed = ({ lamport, vector, from, to }: contract.Stamp & Partial<contract.Message>): unknown[] =>
+  from === undefined ? [lamport, [...vector]] : [lamport, [...vector], from, to];
 const rowOf = ({ process, kind, lamport, vector, message }: contract.TraceEvent): Row => [
   process,
   kind,
   lamport,
-  vector,
+  [...vector],
   message ?? null,
 ];
 

@@ -1,0 +1,61 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { isFull } from '../../contract/testing/depth.ts';
+import { violationsOf } from '../../contract/verdict.ts';
+import { shellWord } from '../../ops/grade/exec.ts';
+import { judge } from '../sandbox/testing/shared-judge.ts';
+import { kataFile } from './testing/commands.ts';
+import { grade, scratchFile } from './testing/grading.ts';
+import { javaNode, starterFile } from './testing/java-node.ts';
+
+const kata = 'raft-election';
+const running = (source: string): string => `java ${shellWord(scratchFile('Raft.java', source))}`;
+
+describe('the Java starter @java', () => {
+  test('compiles without a warning', () => {
+    // The JVM's optimising compiler would not pay off in so short a run.
+    const args = [
+      '-J-XX:TieredStopAtLevel=1',
+      '-Xlint:all',
+      '-Werror',
+      '-d',
+      dirname(scratchFile('none')),
+      starterFile,
+    ];
+    expect(spawnSync('javac', args, { encoding: 'utf8' })).toMatchObject({ status: 0, stdout: '' });
+  });
+
+  test.runIf(isFull)('speaks the protocol, and is no solution', async () => {
+    const { verdict } = await grade({ kata, command: `java ${shellWord(starterFile)}`, schedules: 6 });
+    expect(verdict.kind).toBe('failed');
+    expect(violationsOf(verdict).map(({ invariant }) => invariant)).toContain('election-not-late');
+  });
+
+  test.runIf(isFull)(
+    'passes once it is filled in, with JavaScript’s trace hash',
+    async () => {
+      const source = readFileSync(kataFile(kata, 'solutions/plain.js'), 'utf8');
+      const { traceHash } = await judge.grade({ kata, source, language: 'javascript', seed: 7 });
+      const { verdict } = await grade({ kata, command: running(javaNode()) });
+      expect(verdict).toMatchObject({ kind: 'passed', schedules: 1_000, traceHash });
+    },
+    600_000,
+  );
+
+  test.runIf(isFull).each([
+    ['a violation', 'votedFor = id;\n            save();', 'votedFor = id;', 'environment.send(peer, new RequestVote('],
+    [
+      'an exception',
+      'votes.clear();',
+      'if (id >= 0) throw new IllegalStateException("\\"a\\"\\n\\\\");',
+      'new IllegalState',
+    ],
+  ])('names the line of %s', async (_, part, replacement, culprit) => {
+    const source = javaNode().replace(part, () => replacement);
+    const { verdict } = await grade({ kata, command: running(source), schedules: 40 });
+    const { line = 0 } = verdict.kind === 'crashed' ? verdict : violationsOf(verdict)[0]!;
+    expect(source.split('\n')[line - 1]).toContain(culprit);
+  });
+});

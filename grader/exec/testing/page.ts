@@ -1,0 +1,40 @@
+/** Reads the frames of docs/protocol.md. */
+import { captures, codeIn, sectionOf, textOf } from '../../../ops/manual/testing/pages.ts';
+
+export const page = 'docs/protocol.md';
+
+export const headings: Readonly<Record<string, string>> = {
+  'raft-election': 'Raft',
+  'logical-clocks': 'Logical clocks',
+  'idempotent-payments': 'Payments',
+};
+
+/** For each frame's name, the names of its values. One that starts with … stands for several. */
+type Frames = Map<string, string[]>;
+
+/** The frames in the first column of a section's tables. */
+export function framesUnder(heading: string, from: 'the judge' | 'your program'): Frames {
+  const tables = sectionOf(page, heading).match(/(?:^\|.*\n)+/gm)!;
+  const cells = tables
+    .filter((table) => table.startsWith(`| From ${from} `))
+    .flatMap((table) => captures(table, /^\| (.+?) \|/gm));
+  const frames = cells.flatMap(codeIn).map((frame) => frame.slice(1, -1).split(', '));
+  return new Map(frames.map(([name, ...values]) => [JSON.parse(name!) as string, values]));
+}
+
+/** The lines that fit none of the kata's frames, by name and length. */
+export function misfits(kata: string, from: 'the judge' | 'your program', lines: string): string[] {
+  const frames = new Map([...framesUnder('Common frames', from), ...framesUnder(headings[kata]!, from)]);
+  return [...new Set(lines.trim().split('\n'))].filter((line) => {
+    const [name, ...values] = JSON.parse(line) as [string, ...unknown[]];
+    const named = frames.get(name);
+    if (!named) return name !== 'hello';
+    return named.at(-1)?.startsWith('…') ? values.length < named.length - 1 : values.length !== named.length;
+  });
+}
+
+/** The page's example, as each side's text. */
+export const example = {
+  judge: `${captures(textOf(page), /^> (\[.*)$/gm).join('\n')}\n`,
+  program: `${captures(textOf(page), /^< (\[.*)$/gm).join('\n')}\n`,
+};
