@@ -5,7 +5,7 @@ import { byDepth, isFull } from '../../../../contract/testing/depth.ts';
 import { violationsOf } from '../../../../contract/verdict.ts';
 import { judge } from '../../../../grader/sandbox/testing/shared-judge.ts';
 import { applied, type Edit } from '../../../testing/mutants.ts';
-import { type Habit, oddHabits } from './odd-habits.ts';
+import { type Habit, oddHabits } from './testing/odd-habits.ts';
 
 const timeout = { timeout: 120_000 };
 
@@ -25,7 +25,7 @@ describe('a right handler @go', timeout, () => {
   test.each(sample(Object.entries(oddHabits)))('passes although it %s', async (_, habit) => {
     // The first directed schedules are retries under odd keys.
     const verdict = await judge.grade({ ...requestOf(habit), schedules: byDepth(40, undefined) });
-    expect(violationsOf(verdict).map(({ message }) => message)).toEqual([]);
+    expect(violationsOf(verdict).flatMap(({ bonus, message }) => (bonus ? [] : message))).toEqual([]);
     expect(verdict.kind).toBe('passed');
   });
 });

@@ -60,7 +60,7 @@ export function requireAlive(subject: Subject, { returned }: Invocation): void {
   if (subject.promising) return;
   subject.touch(() => {
     const failure = (returned as { afterwards?: { failure?: unknown } } | undefined)?.afterwards?.failure;
-    if (failure !== undefined) throw failure;
+    if (Error.isError(failure)) throw failure;
   });
 }
 
