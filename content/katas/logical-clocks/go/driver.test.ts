@@ -134,7 +134,7 @@ describe('a wrong program @go', { timeout }, () => {
     'counts beyond what the judge can read': [[tick, 'p.now.Lamport += 1 << 60'], /`Lamport` is \d+, not a/],
     'keeps random for its next call': [
       ['sent := 0', 'sent := 0; if first == nil { first = random }; first()'],
-      /the later call panicked .*random was called after Simulate had returned/,
+      /the later call stopped with .*random was called after Simulate had returned/,
     ],
     'makes up a kind of event': [
       ['kinds := []clocks.Kind{clocks.Local}', 'kinds := []clocks.Kind{7}'],
