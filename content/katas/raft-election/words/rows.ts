@@ -1,7 +1,8 @@
 /** An election as table rows: each event, what it sent, and what the node holds in memory and on disk. */
 import { takesDown } from '../../../../contract/faults.ts';
-import type { TraceEvent } from '../../../../contract/trace.ts';
+import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
 import type { Scene } from '../../../words/scene.ts';
+import { spelt } from '../../../words/spelling.ts';
 import { visibleText } from '../../../words/visible-text.ts';
 import { eventInShort, sentInShort } from './in-short.ts';
 
@@ -29,9 +30,9 @@ export function electionRows({ trace, names: { id: nameOf } }: Scene): ElectionR
     node: nameOf(event.node),
     event: eventInShort(event, nameOf),
     sent: sentInShort(event, nameOf),
-    term: kept(event, 'currentTerm', 0),
-    votedFor: kept(event, 'votedFor', null),
-    role: takesDown(event.kind) ? 'down' : shown(event.state.state),
+    term: kept(trace, event, 'currentTerm', 0),
+    votedFor: kept(trace, event, 'votedFor', null),
+    role: takesDown(event.kind) ? 'down' : shown(trace, event.state.state),
   }));
 }
 
@@ -40,15 +41,16 @@ export const isUnsaved = (rows: readonly ElectionRow[]): boolean =>
   rows.some((row) => [row.term, row.votedFor].some(({ memory, disk }) => memory !== null && disk !== undefined));
 
 /** `fresh` is the initial value for a node that has never saved. */
-function kept({ kind, state, ledger }: TraceEvent, field: string, fresh: number | null): Kept {
+function kept(trace: Trace, { kind, state, ledger }: TraceEvent, field: string, fresh: number | null): Kept {
   const disk = ledger?.disk;
   const saved = typeof disk === 'object' && disk !== null && !Array.isArray(disk) ? disk[field] : undefined;
-  if (takesDown(kind)) return saved === undefined ? { memory: null } : { memory: null, disk: shown(saved) };
-  const memory = shown(state[field]);
-  if (disk === undefined || memory === shown(saved === undefined ? fresh : saved)) return { memory };
-  return { memory, disk: saved === undefined ? 'empty' : shown(saved) };
+  if (takesDown(kind)) return saved === undefined ? { memory: null } : { memory: null, disk: shown(trace, saved) };
+  const memory = shown(trace, state[field]);
+  if (disk === undefined || memory === shown(trace, saved === undefined ? fresh : saved)) return { memory };
+  return { memory, disk: saved === undefined ? 'empty' : shown(trace, saved) };
 }
 
-function shown(value: unknown): string {
+function shown(trace: Trace, value: unknown): string {
+  if (value === null) return spelt(trace, 'null');
   return value === undefined ? '–' : visibleText(typeof value === 'string' ? value : JSON.stringify(value));
 }
