@@ -6,6 +6,7 @@ import { fileNameIn, languageOfFile, languageRecords } from '../../contract/lang
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 import type { TestAccount } from './account.ts';
 import { newestOf } from './attempts.ts';
+import { argument } from './completion.ts';
 import { expectAccessible, takeScreenshots } from './looks.ts';
 import { expect, test } from './test.ts';
 import { passMinutes, tellOf } from './time.ts';
@@ -48,7 +49,8 @@ export async function walkEveryMode(walk: Walk, page: Page, account: TestAccount
   const workbench = new Workbench(page);
   const { request } = page.context();
   const main = page.getByRole('main');
-  const expectOwnWords = (shown: Locator) => expectNoJavaScript(shown, [solution, starter, signatures].join('\n'));
+  const code = [read(contract), solution, starter, signatures].join('\n');
+  const expectOwnWords = (shown: Locator) => expectNoJavaScript(shown, code);
 
   async function draft() {
     const where = { attemptId: (await newestOf(database, account)).id };
@@ -74,6 +76,7 @@ export async function walkEveryMode(walk: Walk, page: Page, account: TestAccount
     await passMinutes(database, attemptId, minutes + 1);
     await tellOf(database, attemptId);
     await expect(page.getByRole('timer')).toContainText('overtime, last draft submitted');
+    await workbench.verdict.getByRole('tab', { name: 'Verdict' }).click();
     return database.submission.findFirstOrThrow({ where: { attemptId, by: 'deadline' } });
   }
 
@@ -155,6 +158,10 @@ export async function walkEveryMode(walk: Walk, page: Page, account: TestAccount
     await takeScreenshots(page, `${language}-${kata}-run`);
     await workbench.submit();
     await workbench.expectVerdict('passed');
+    if (kata === 'idempotent-payments') {
+      await workbench.editor.getByRole('button', { name: 'Argument' }).click();
+      await workbench.editor.getByRole('textbox', { name: /Argument/ }).fill(argument);
+    }
     await workbench.endPassed();
     await expect(main.locator('figcaption')).toContainText([`Yours, ${name}, `, `, ${name}, `]);
     await takeScreenshots(page, `${language}-${kata}-solutions`);
