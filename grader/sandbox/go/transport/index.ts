@@ -8,6 +8,8 @@ import { Reader, Writer } from './slots.ts';
 /** As many frames as runtime/dojo_lines.go reads. */
 Error.stackTraceLimit = 48;
 
+const closed = { thrown: new Error('This life has ended') };
+
 const openTransport: OpenCompiled = ({ bytes, limits }) => {
   const writer = new Writer();
   let collapse: Collapse | undefined;
@@ -64,7 +66,7 @@ const openTransport: OpenCompiled = ({ bytes, limits }) => {
       },
       close() {
         if (!open.delete(channel)) return;
-        end ??= { thrown: new Error('This life has ended') };
+        end ??= closed;
         instances.giveBack(instance);
       },
     };
