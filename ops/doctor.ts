@@ -11,8 +11,9 @@ import { accessSync, constants } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { suiteFiles } from '../content/kata-files/suite-files.ts';
 import { commandLine } from '../contract/command/command-line.ts';
-import { createJudge, type Wall } from '../grader/judge.ts';
+import { createJudge, type Judge, type Wall } from '../grader/judge.ts';
 import { chooseStep } from '../grader/sandbox/confine/choose-step.ts';
+import { tryGo } from '../grader/sandbox/trials/try-go.ts';
 import { tryPython } from '../grader/sandbox/trials/try-python.ts';
 import { whyNoJudge } from '../grader/sandbox/why-no-judge.ts';
 import { diagnose, exitCodeOf, inWords } from './doctor/diagnosis.ts';
@@ -33,7 +34,7 @@ async function main(): Promise<void> {
   const broken = whyNoJudge();
   if (broken !== undefined) throw new OperatorError(broken);
 
-  const walls = await tryWalls(isWritable(dataDir) ? dataDir : undefined);
+  const walls = await tryWalls(isWritable(dataDir) ? dataDir : undefined, go.kind === 'ready');
   const { refusal } = await chooseStep();
   const diagnosis = diagnose(walls, { platform: process.platform, root: process.getuid?.() === 0, refusal });
   console.log(json ? JSON.stringify({ ...diagnosis, go }, null, 2) : `${inWords(diagnosis)}\n\n${goStateWords(go)}`);
@@ -48,11 +49,12 @@ function readFlags(): { json?: boolean; help?: boolean } {
   }
 }
 
-async function tryWalls(folder: string | undefined): Promise<Wall[]> {
+async function tryWalls(folder: string | undefined, hasGo: boolean): Promise<Wall[]> {
   const katas = suiteFiles();
   const judge = createJudge({ katas, children: 1 });
+  const run: Judge['run'] = (request) => judge.run(request);
   try {
-    return [...(await judge.walls(folder)), ...(await tryPython(katas, (request) => judge.run(request)))];
+    return [...(await judge.walls(folder)), ...(await tryPython(katas, run)), ...(hasGo ? await tryGo(run) : [])];
   } catch (error) {
     throw new OperatorError(`the walls could not be tried: ${String(error).split('\n')[0]}`);
   } finally {

@@ -33,6 +33,8 @@ function remedyFor(name: string, { platform, root, refusal }: Machine): string {
     return `Allow ${root ? '' : 'user '}namespaces: a container’s seccomp profile, AppArmor or a systemd unit may forbid them. docs/sandbox.md, “When a wall does not hold”, says how.`;
   if (name === 'Python runs')
     return 'Fix what its line reports, or delete grader/sandbox/python/generated, which the next start builds again. Until then, only Python is not judged.';
+  if (name === 'Go runs')
+    return 'Make sure that this user can write to the temporary folder. Or delete grader/sandbox/go/generated, which the next start builds again. Until then, only Go is not judged.';
   if (name.endsWith('limit'))
     return 'Mount /proc, or install ps. Until then, an endless submission is not stopped in time.';
   return 'This wall should hold everywhere. Install Quorum Dojo afresh; if it still fails, report it, and accept no code from strangers.';

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { isFull } from '../../../contract/testing/depth.ts';
+import { judge } from '../testing/shared-judge.ts';
+import { tryGo } from './try-go.ts';
+
+// The hostile programs try the same walls.
+test.runIf(isFull)('the doctor finds Go’s walls whole @go', async () => {
+  expect(await tryGo((request) => judge.run(request))).toMatchObject(
+    ['Go runs', 'Go’s imports', 'Go’s files', 'Go’s memory'].map((name) => ({ name, holds: true })),
+  );
+});
+
+test('the doctor tries nothing further if Go does not run', async () => {
+  const failed = {
+    kind: 'internal-error',
+    id: '1',
+    kata: 'raft-election',
+    seed: 1,
+    elapsedMs: 0,
+    console: '',
+  } as const;
+  expect(await tryGo(() => Promise.resolve(failed))).toMatchObject([{ name: 'Go runs', holds: false }]);
+});
