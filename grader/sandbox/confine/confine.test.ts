@@ -67,6 +67,27 @@ describe.runIf(inEmptyRoot)('where the machine allows namespaces', () => {
     expect(await text(startNode(script, code).child.stdout)).toBe('code 0\n');
   });
 
+  test('a child that may write in one folder writes nowhere else, and no large file', async () => {
+    const [folder, code] = ['writes', 'code'].map((name) => mkdtempSync(join(tmpdir(), `${name}-`))) as [
+      string,
+      string,
+    ];
+    onTestFinished(() => [folder, code].forEach((one) => rmSync(one, { recursive: true })));
+    for (const one of [folder, code]) chmodSync(one, 0o777);
+    const files = [
+      [`${folder}/small`, 10],
+      [`${folder}/large`, 11],
+      [`${code}/file`, 1],
+      [`${folder}/../file`, 1],
+    ];
+    const script = `${JSON.stringify(files)}.map(([file, bytes]) => {
+      try { fs.writeFileSync(file, Buffer.alloc(bytes)); return 'written'; } catch (error) { return error.code; }
+    }).join()`;
+    const command = [process.execPath, '--print', script] as const;
+    const { child } = startConfined(step, { command, env: {}, reads: [code], writes: { folder, fileBytes: 10 } });
+    expect(await text(child.stdout)).toBe('written,EFBIG,EROFS,EROFS\n');
+  });
+
   test('a Node.js with its own libraries, as conda-forge builds it, sees those and nothing beside them', () => {
     const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-lib-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));

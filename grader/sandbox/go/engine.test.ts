@@ -1,0 +1,116 @@
+import { describe, expect, test } from 'vitest';
+import { suiteFiles } from '../../../content/kata-files/suite-files.ts';
+import { sample } from '../../../contract/testing/depth.ts';
+import { createJudge } from '../../judge.ts';
+import { defaultLimits } from '../limits.ts';
+import { judge } from '../testing/shared-judge.ts';
+import { createGoEngine } from './engine.ts';
+import { rightNode, withRightNode } from './testing/right-node.ts';
+
+const raft = { kata: 'raft-election', language: 'go', seed: 1 } as const;
+const kata = suiteFiles().find(({ slug }) => slug === raft.kata)!;
+
+test('a toolchain that is missing or outdated is our failure', async () => {
+  const logged: string[] = [];
+  const katas = [{ ...kata, go: { ...kata.go!, name: 'unbuilt', driverFolder: import.meta.dirname } }];
+  const own = createJudge({ children: 1, katas, log: (line) => logged.push(line) });
+  expect(await own.grade({ ...raft, source: rightNode }).finally(() => own.close())).toMatchObject({
+    kind: 'internal-error',
+  });
+  expect(logged.join()).toContain('add-language go');
+});
+
+describe('the Go engine @go', () => {
+  test('builds the same bytes from one source, however its lines end', async () => {
+    const engine = createGoEngine(defaultLimits, 2);
+    const [plain, saved] = await Promise.all(
+      [rightNode, `\uFEFF${rightNode.replaceAll('\n', '\r\n')}`].map(async (source) => {
+        const admission = await engine.admit({ kata, language: 'go', source, exports: { Node: 'class' } });
+        return admission.kind === 'admitted' && admission.program;
+      }),
+    );
+    expect(plain).toMatchObject({ kind: 'compiled' });
+    expect(JSON.stringify(saved) === JSON.stringify(plain)).toBe(true);
+  });
+
+  test('reports every type error with gofmt’s text', async () => {
+    const source = 'package solution\nimport "fmt"\nfunc f( ) int {\nreturn "é" }';
+    expect(await judge.inspect({ ...raft, source })).toEqual({
+      problems: [
+        { line: 2, column: 8, message: '"fmt" imported and not used' },
+        { line: 4, column: 8, message: 'cannot use "é" (untyped string constant) as int value in return statement' },
+      ],
+      formatted: 'package solution\n\nimport "fmt"\n\nfunc f() int {\n\treturn "é"\n}\n',
+    });
+  });
+
+  test('finds no problem in a right source, and checks the size before it compiles', async () => {
+    expect(await judge.inspect({ ...raft, source: rightNode })).toEqual({ problems: [], formatted: rightNode });
+    expect(await judge.inspect({ ...raft, source: rightNode + ' '.repeat(65_536) })).toMatchObject({
+      problems: [{ message: expect.stringContaining('the limit is 65,536') as unknown }],
+    });
+  });
+
+  const mistakes = [
+    ['an empty file', '', 'Your code is empty.'],
+    ['a code fence', `\`\`\`go\n${rightNode}\`\`\`\n`, 'Markdown code fence'],
+    ['no package clause', 'func Start() {\n}\n', 'Begin your file with “package solution”.'],
+    ['Python', 'class Node:\n    pass\n', 'This looks like Python, but it was submitted as Go.'],
+    ['curly quotation marks', 'package solution\nvar é = “x”\n', 'Replace curly quotation marks'],
+    ['a special space', 'package solution\nvar\u00A0x = 1\n', 'This is a special space'],
+  ] as const;
+  test.each(mistakes)('says what to do about %s', async (_, source, advice) => {
+    expect(await judge.grade({ ...raft, source })).toMatchObject({
+      kind: 'rejected',
+      message: expect.stringContaining(advice) as unknown,
+    });
+  });
+
+  test('gives each node its own clock, random numbers and order of maps and selects, the same in every run', async () => {
+    const source = withRightNode(`package solution
+import ("dojo/raft"; "fmt"; "math/rand"; "time")
+var born = time.Now().UnixNano()
+func Start(env raft.Env) raft.Node {
+	keys, chosen := "", ""
+	table, closed := map[int]bool{}, make(chan int)
+	close(closed)
+	for key := range 20 { table[key] = true }
+	for key := range table { keys += fmt.Sprint(key, ",") }
+	for range 40 { select { case <-closed: chosen += "a"; case <-closed: chosen += "b" } }
+	fmt.Print("own ", born, " ", rand.Int63(), " ", keys, " ", chosen)
+	return honest(env)
+}`);
+    const [first, second] = [await judge.run({ ...raft, source }), await judge.run({ ...raft, source })];
+    const rows = Array.from(first.console.matchAll(/own (.+)/g), ([, row]) => row!.split(' '));
+    expect(rows.length).toBeGreaterThan(2);
+    for (const column of [0, 1, 2, 3]) expect(new Set(rows.map((row) => row[column])).size).toBe(rows.length);
+    expect(second.console).toBe(first.console);
+  });
+
+  // An awaiting kata runs on the main thread, whose stack may end before Go's.
+  const recursions = {
+    'small frames': '',
+    'large frames': 'var room [64]int; room[n&63] = n; defer fmt.Sprint(room[1]);',
+  };
+  test.each(sample(Object.keys(recursions), ['small frames']))(
+    'blames an endless recursion with %s on its first function',
+    async (name) => {
+      const source = `package solution
+import ("dojo/payments"; "fmt")
+func ping(n int) { ${recursions[name as keyof typeof recursions]} pong(n + 1) }
+func pong(n int) { ping(n + 1) }
+func HandlePayment(env payments.Env, _ payments.Request) payments.Response { env.Store.Get("key"); ping(0); panic(fmt.Sprint()) }
+const Schema = ""
+var FailureModes []payments.FailureMode`;
+      const verdict = await judge.grade({ kata: 'idempotent-payments', language: 'go', source, seed: 1, schedules: 1 });
+      expect(verdict).toMatchObject({
+        violations: expect.arrayContaining([
+          expect.objectContaining({
+            line: 3,
+            message: expect.stringContaining('fatal error: stack overflow') as unknown,
+          }),
+        ]) as unknown,
+      });
+    },
+  );
+});

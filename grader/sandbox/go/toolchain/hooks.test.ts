@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { hooked, requireVersion, UnfitGo } from './hooks.ts';
+
+test.each(['go1.26', 'go1.26.3', 'go1.26rc1', 'go1.26.3 (Red Hat 1.26.3-1)'])('the judge takes %s', (release) => {
+  expect(() => requireVersion(release)).not.toThrow();
+});
+
+test.each(['go1.25.9', 'go1.27.0', 'go1.260', 'go1.2'])('the judge refuses %s in a sentence', (release) => {
+  expect(() => requireVersion(release)).toThrow(
+    new UnfitGo(`This is ${release}, but the judge fits only the runtime of Go 1.26.`),
+  );
+});
+
+test('a hook keeps the runtime’s line numbers', () => {
+  expect(hooked('go1.26.3', 'proc.go', 'func doInit1(t *initTask) {\n}\n')).toBe(
+    'func doInit1(t *initTask) { if dojoDefer(t) { return };\n}\n',
+  );
+});
+
+test.each([0, 2])('the judge refuses a runtime that has a hook’s place %i times', (times) => {
+  expect(() => hooked('go1.26.9', 'select.go', 'j := cheaprandn(1)\n'.repeat(times))).toThrow(
+    'The judge’s hooks do not fit the runtime of this go1.26.9: select.go does not have “j := cheaprandn(” exactly once.',
+  );
+});
