@@ -5,6 +5,7 @@ export const guides = {
   learning: 'Learning',
   editor: 'The editor',
   python: 'Python',
+  go: 'Go',
   protocol: 'Any language',
   executions: 'Executions',
   judge: 'The judge',
