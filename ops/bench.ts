@@ -2,7 +2,7 @@
  * `npm run bench`: measures the judge on this machine, and prints each figure beside its target.
  *
  *     npm run --silent bench -- [--json] [--thorough] [--each] [--shortest] [--against COMMIT] [--kata SLUG]
- *                               [--only languages|python|go|variants]
+ *                               [--only languages|python|go|exec|variants]
  *
  * - `--against` measures only what a verdict costs: here, at that commit, and in a fresh `node` process. It takes about
  *   a quarter of an hour.
@@ -10,6 +10,7 @@
  * - `--only languages` measures only what Python and Go cost beside JavaScript, in a few minutes per kata.
  *   `--only python` or `--only go` measures one of them and its mutants, and with `--shortest` searches only those.
  *   `--only variants` measures only what a variant costs beside its kata, in about a minute each.
+ *   `--only exec` measures only `grade --exec`, which `--only languages` includes, in about a minute.
  * - `--shortest` measures nothing. It searches for shorter counterexamples for about twenty minutes, and keeps them in
  *   each kata's mutants folder.
  * - `--thorough` judges every correct solution over a million schedules, 200,000 with each of five seeds, which takes
@@ -23,6 +24,7 @@ import { isGuest } from '../content/testing/solutions.ts';
 import { languages } from '../contract/languages.ts';
 import { measureAgainst } from './bench/against.ts';
 import { checkOut } from './bench/check-out.ts';
+import { measureExec } from './bench/exec.ts';
 import { type Figure, table } from './bench/figures.ts';
 import { type MeasuredKata, measuredKatas } from './bench/katas.ts';
 import { measureLanguage } from './bench/languages.ts';
@@ -44,13 +46,13 @@ const print = (figures: readonly Figure[]) =>
   console.log(values.json ? JSON.stringify(figures, null, 2) : table(figures));
 
 const guests = languages.filter(isGuest);
-const parts = ['languages', ...guests, 'variants'];
+const parts = ['languages', ...guests, 'exec', 'variants'];
 if (values.only !== undefined && !parts.includes(values.only)) {
   say(`There is no part "${values.only}". Use --only with one of these: ${parts.join(', ')}.`);
   process.exit(2);
 }
 const onlyGuest = guests.find((language) => language === values.only);
-const measuresGuests = values.only !== 'variants' && values.against === undefined;
+const measuresGuests = values.only !== 'variants' && values.only !== 'exec' && values.against === undefined;
 const wanted = onlyGuest ? [onlyGuest] : measuresGuests ? guests : [];
 const whyNoGo = wanted.includes('go') ? await tryBuildGo(say) : undefined;
 if (whyNoGo !== undefined) say(`Cannot measure Go: ${whyNoGo}`);
@@ -92,6 +94,8 @@ const ofKata = async (kata: MeasuredKata) => {
 };
 for (const kata of katas)
   for (const guest of kata.guests) await take(`${kata.slug} in ${guest.language}`, measureLanguage(kata, guest, say));
+if ([undefined, 'languages', 'exec'].includes(values.only) && katas.some(({ slug }) => slug === 'raft-election'))
+  await take('grade --exec', measureExec(say));
 if (values.only === undefined || values.only === 'variants')
   for (const kata of katas) await take(`${kata.slug}, as a variant`, measureVariant(kata, say));
 if (values.only === undefined) {
