@@ -58,6 +58,10 @@ export function addLanguage(language: Language, supportFor: SupportFor): void {
   }
 }
 
+/** Monaco would otherwise guess from the text, and show tabs narrower than the workbench does. */
+export const indentAs = (language: Language, model: monaco.editor.ITextModel): void =>
+  model.updateOptions({ ...supportOf(language).indentation, indentSize: 'tabSize' });
+
 /** Throws unless `loadEditor` has loaded this language. */
 export function supportOf(language: Language): LanguageSupport {
   const support = supports.get(language);

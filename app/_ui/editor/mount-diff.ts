@@ -2,6 +2,7 @@
 import 'monaco-editor/features/diffEditor/register.js';
 import type { Language } from '../../../contract/languages.ts';
 import { appearance, followTheme } from './appearance.ts';
+import { indentAs } from './language-support.ts';
 import { editedAs, monaco, readAs } from './monaco.ts';
 import { refusePaste } from './no-paste.ts';
 import { keepTypedLines } from './typed-lines.ts';
@@ -49,6 +50,10 @@ export function mountDiff(container: HTMLElement, options: DiffOptions): DiffHan
     renderOverviewRuler: false,
     wordWrap: options.language === 'markdown' ? 'on' : 'off',
   });
+  if (options.language !== 'markdown') {
+    indentAs(options.leftLanguage ?? options.language, original);
+    indentAs(options.language, modified);
+  }
   editor.setModel({ original, modified });
   const right = editor.getModifiedEditor();
   keepTypedLines(right);

@@ -5,7 +5,7 @@
 import type { Language } from '../../../contract/languages.ts';
 import type { Work } from '../../../contract/newest-draft.ts';
 import type { FormatReport } from './format-report.ts';
-import { supportOf } from './language-support.ts';
+import { indentAs, supportOf } from './language-support.ts';
 import { compareLines } from './line-difference.ts';
 import { monaco } from './monaco.ts';
 import { appearance, chosenAppearance, followTheme } from './appearance.ts';
@@ -127,6 +127,8 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
     model: current.model,
     ...(options.pasteOff && typedOnly),
   });
+  // A page's first editor resets the options of every model.
+  indentAs(shown, current.model);
   keepTypedLines(editor);
   editor.onDidPaste(() => supportOf(shown).afterPaste?.(editor));
   const allowPaste = options.pasteOff ? refusePaste(container, editor, options.onPasteRefused) : () => {};

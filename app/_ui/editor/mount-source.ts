@@ -4,6 +4,7 @@
  */
 import type { Language } from '../../../contract/languages.ts';
 import { appearance, followTheme } from './appearance.ts';
+import { indentAs } from './language-support.ts';
 import { monaco, readAs } from './monaco.ts';
 import { revealLine } from './reveal-line.ts';
 
@@ -41,6 +42,7 @@ export function mountSource(container: HTMLElement, { source, language, label }:
     tabFocusMode: true,
     scrollbar: { ...appearance().scrollbar, alwaysConsumeMouseWheel: false },
   });
+  if (language !== null) indentAs(language, model);
   return {
     reveal: (line, column) => revealLine(editor, model, line, column),
     dispose() {

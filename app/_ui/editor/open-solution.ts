@@ -3,7 +3,7 @@ import { openFormatter } from './ask-formatter.ts';
 import { solutionPath } from './contract.ts';
 import type { FormatOutcome, FormatReport } from './format-report.ts';
 import { provideFormatter } from './formatter.ts';
-import { supportOf, type CheckerTask } from './language-support.ts';
+import { indentAs, supportOf, type CheckerTask } from './language-support.ts';
 import { editedAs, monaco } from './monaco.ts';
 
 export interface OpenSolution {
@@ -28,7 +28,7 @@ export function openSolution(task: SolutionTask): OpenSolution {
   const uri = monaco.Uri.parse(solutionPath(language));
   monaco.editor.getModel(uri)?.dispose();
   const model = monaco.editor.createModel(sources[language] ?? '', editedAs(language), uri);
-  model.updateOptions({ ...support.indentation, indentSize: 'tabSize' });
+  indentAs(language, model);
   return {
     model,
     examine: () => checker.examine(model),

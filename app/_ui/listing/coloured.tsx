@@ -1,6 +1,6 @@
 'use client';
 /** Source lines whose text comes with the page, and whose colours follow. */
-import { useEffect, useState } from 'react';
+import { useEffect, useState, type CSSProperties } from 'react';
 import type { Language } from '../../../contract/languages.ts';
 import type { Token } from './colour-lines.ts';
 
@@ -22,6 +22,13 @@ export function useColours(lines: readonly string[] | null, language: Language):
   }, [text, language]);
   return coloured !== null && coloured.text === text ? coloured.tokens : null;
 }
+
+/**
+ * Tells the styles how far a line is indented, so that it wraps below that. A tab counts two columns, as they draw it:
+ * an odd count would shift the line's tab stops.
+ */
+export const hangingIndent = (line: string): CSSProperties =>
+  ({ '--indent': Math.min(/^\s*/.exec(line)![0].replaceAll('\t', '  ').length, 12) }) as CSSProperties;
 
 export const Coloured = ({ text, tokens }: { text: string; tokens: readonly Token[] | undefined }) =>
   tokens?.map(({ text: part, className }, index) => (

@@ -9,6 +9,7 @@ import type { Work } from '../../../../contract/newest-draft.ts';
 import type { DraftContent, ServerDraft } from '../../../_ui/draft/draft-sync.ts';
 import type { CopyOwner } from '../../../_ui/draft/local-copy.ts';
 import { useDraft } from '../../../_ui/draft/use-draft.ts';
+import { filesOf } from '../../../_ui/editor/editor-files.ts';
 import type { FormatReport } from '../../../_ui/editor/format-report.ts';
 import { knowsLanguage } from '../../../_ui/editor/load-editor.ts';
 import type { EditorHandle, EditorOptions, Materials } from '../../../_ui/editor/mount-editor.ts';
@@ -44,7 +45,7 @@ export function useSolution({ owner, kata, server, work, materials, pasteOff, on
   const [prose, setProse] = useState(work.prose);
   const [cursor, setCursor] = useState<Cursor>({ line: 1, column: 1 });
   const [tab, setTab] = useState<TabState>('indents');
-  const [types, setTypes] = useState<TypeState>({ kind: 'starting' });
+  const [types, setTypes] = useState<TypeState>(filesOf[first].script ? startingIn(first) : { kind: 'starting' });
   const [format, setFormat] = useState<FormatReport | null>(null);
   const [pasteRefused, setPasteRefused] = useState(false);
   /** Whether the editor shows text that this browser recovered after a crash. */

@@ -1,12 +1,12 @@
 'use client';
 /** A submission's source, with each conversation under its line. A line's number opens a field there. */
 import { Plus } from 'lucide-react';
-import { type CSSProperties, type KeyboardEvent, memo, useEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, memo, useEffect, useRef, useState } from 'react';
 import type { Side } from '../../../../contract/conversation.ts';
 import type { Language } from '../../../../contract/languages.ts';
 import { smallIcon } from '../../../_ui/icon.ts';
 import type { Token } from '../../../_ui/listing/colour-lines.ts';
-import { Coloured, useColours } from '../../../_ui/listing/coloured.tsx';
+import { Coloured, hangingIndent, useColours } from '../../../_ui/listing/coloured.tsx';
 import { AtPlace, focusPlace, invitation } from './at-place.tsx';
 import { isWorthColouring } from './source-lines.ts';
 import type { Talk } from './use-discussion.ts';
@@ -114,7 +114,6 @@ interface LineProps {
 
 const Line = memo(function Line({ line, text, tokens, writes, stops }: LineProps) {
   const number = { className: 'line-number', 'data-line': line, tabIndex: stops ? 0 : -1 };
-  const indent = { '--indent': Math.min(text.length - text.trimStart().length, 12) } as CSSProperties;
   return (
     <div className="source-line">
       {writes ? (
@@ -125,7 +124,7 @@ const Line = memo(function Line({ line, text, tokens, writes, stops }: LineProps
       ) : (
         <span {...number}>{line}</span>
       )}
-      <code style={indent} translate="no">
+      <code style={hangingIndent(text)} translate="no">
         <Coloured tokens={tokens} text={text} />
         {'\n'}
       </code>

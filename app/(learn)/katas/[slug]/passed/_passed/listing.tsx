@@ -1,8 +1,7 @@
 'use client';
 /** Numbered source lines, some of them marked. The text comes with the page and the colours follow. */
-import type { CSSProperties } from 'react';
 import type { Language } from '../../../../../../contract/languages.ts';
-import { Coloured, useColours } from '../../../../../_ui/listing/coloured.tsx';
+import { Coloured, hangingIndent, useColours } from '../../../../../_ui/listing/coloured.tsx';
 import type { Excerpt } from './excerpt.ts';
 
 interface ListingProps {
@@ -21,9 +20,8 @@ export function Listing({ lines, language, marked, excerpt: { first, last } }: L
       {lines.slice(first - 1, last).map((line, offset) => {
         const number = first + offset;
         const Line = marks.has(number) ? 'mark' : 'span';
-        const indent = { '--indent': Math.min(line.length - line.trimStart().length, 12) } as CSSProperties;
         return (
-          <Line key={number} data-line={number} style={indent}>
+          <Line key={number} data-line={number} style={hangingIndent(line)}>
             <Coloured text={line} tokens={tokens?.[number - 1]} />
             {'\n'}
           </Line>
