@@ -1,0 +1,118 @@
+import type { Page } from '@playwright/test';
+import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { expect, test } from './harness/test.ts';
+import { Workbench } from './harness/workbench.ts';
+
+const route = '**/api/inspections';
+const offeredIn = (page: Page) => page.locator('.suggest-widget.visible').getByRole('option');
+
+const handler = (body: string) => `package solution
+
+import "dojo/payments"
+
+const Schema = ""
+
+var FailureModes = []payments.FailureMode{}
+
+func HandlePayment(env payments.Env, req payments.Request) payments.Response {
+${body}
+}
+`;
+
+test('the editor marks, counts, formats and completes Go, and says when it cannot @go @full', async ({
+  signedIn: page,
+  context,
+}) => {
+  test.slow();
+  const workbench = new Workbench(page);
+  const { editor, text } = workbench;
+  const { keyboard } = page;
+  const [foot, marks, offered] = [editor.locator('[data-types]'), editor.locator('.squiggly-error'), offeredIn(page)];
+  await workbench.open('/katas/idempotent-payments?language=go');
+  await workbench.untilTyped('Go ready, 0 problems');
+  await takeScreenshots(page, 'editor-go-starter');
+
+  await workbench.paste(
+    handler('if req.Body.Amont<0 {return payments.Response{Status:400}}\nreturn payments.Response{}'),
+  );
+  await workbench.untilTyped('Go ready, 1 problem');
+  await expect(marks).toHaveCount(1);
+  // gofmt spreads the condition over three lines.
+  await expect(editor).toContainText('6 of 29 lines');
+
+  await test.step('formatting keeps what was typed while it waited', async () => {
+    const held = Promise.withResolvers<void>();
+    await page.route(route, (request) => held.promise.then(() => request.continue()), { times: 1 });
+    await keyboard.insertText('// before');
+    await keyboard.press('Shift+Alt+F');
+    await expect(editor).toContainText('Formatting…');
+    await keyboard.insertText(' and after');
+    held.resolve();
+    await expect(editor).toContainText('Not formatted, because you typed');
+    await expect(text).toContainText('Status:400');
+    await keyboard.press('Shift+Alt+F');
+    await expect(text).toContainText('Status: 400');
+    await expect(text).toContainText('// before and after');
+  });
+
+  await test.step('offline, it claims nothing, and still completes', async () => {
+    await context.setOffline(true);
+    await keyboard.press('Control+End');
+    for (const [word, rest] of [
+      ['func', ' claim(env payments.Env) {'],
+      ['switch', ' {'],
+      ['case', ' true:'],
+    ] as const) {
+      const before = await text.getByText(word, { exact: true }).count();
+      await keyboard.type(`${word} `);
+      // Monaco indents and closes brackets only on lines that it has coloured.
+      await expect(text.getByText(word, { exact: true })).toHaveCount(before + 1);
+      await keyboard.type(`${rest.trimStart()}\n`);
+    }
+    // Two tabs: the case has lined up with its switch.
+    await expect(editor).toContainText(/Ln \d+, Col 3/);
+    await expect(foot).toHaveText('Go not checked: offline');
+    await expect(marks).toHaveCount(0);
+    await expect(editor).toContainText('– of 29 lines');
+    await keyboard.press('Shift+Alt+F');
+    await expect(editor).toContainText('Can’t format: the formatter runs on the server.');
+    await takeScreenshots(page, 'editor-go-offline');
+    await keyboard.type('time.Sle');
+    await offered.filter({ hasText: 'Sleep' }).click();
+    await expect(text).toContainText('import "time"');
+    await keyboard.type('(1)\n');
+    await context.setOffline(false);
+    await workbench.untilTyped('Go ready, 1 problem');
+  });
+
+  await keyboard.type('env.Store.');
+  await expect(offered.filter({ hasText: 'CompareAndSwap' })).toBeVisible();
+  await expect(foot).toHaveText(/^Go ready/);
+  await takeScreenshots(page, 'editor-go');
+  await keyboard.type('Delete(');
+  await expect(page.locator('.parameter-hints-widget.visible')).toContainText('key string');
+  await keyboard.press('Escape');
+  await text.getByText('Delete', { exact: true }).hover();
+  await expect(page.locator('.monaco-hover:not(.hidden)').first()).toContainText('Delete removes key, if it exists.');
+  await keyboard.press('Escape');
+  await workbench.prompt.getByRole('tab', { name: 'Contract' }).click();
+  await expect(workbench.prompt.locator('.contract .hljs-keyword').first()).toHaveText('package');
+  await takeScreenshots(page, 'editor-go-contract');
+  await expectAccessible(page, false);
+});
+
+test('from memory, neither marks nor completions reveal Go’s contract @go @full', async ({ signedIn: page }) => {
+  const workbench = new Workbench(page);
+  const answers: Promise<string>[] = [];
+  page.on(
+    'response',
+    (response) => void (response.url().endsWith('/api/inspections') && answers.push(response.text())),
+  );
+  await workbench.open('/katas/idempotent-payments?language=go', 'from-memory');
+  await workbench.type(handler('\tunused := 1\n\tenv.Store.Insert()\n\treturn payments.Response{status: 1}'));
+  await expect(workbench.editor.locator('[data-types]')).toHaveText('Go syntax only, 1 problem');
+  expect((await Promise.all(answers)).join()).not.toMatch(/Record|Status/);
+  await page.keyboard.insertText('var _ = payments.');
+  await page.keyboard.press('Control+Space');
+  await expect(page.locator('.suggest-widget.visible')).toContainText('No suggestions');
+});
