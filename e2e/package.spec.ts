@@ -53,7 +53,9 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
     expect(await succeed('npx quorum-dojo example')).toContain('public class Raft');
     writeFileSync(join(folder, 'my-node.sh'), 'read -r hello; echo "$hello"; exit 3');
     const { stdout } = await operator.run(`npx quorum-dojo grade raft-election --exec 'sh my-node.sh'`);
-    expect(stdout).toMatch(/exited with code 3 [^]*: npx quorum-dojo grade raft-election --exec 'sh my-node.sh' --seed/);
+    expect(stdout).toMatch(
+      /exited with code 3 [^]*: npx quorum-dojo grade raft-election --exec 'sh my-node.sh' --seed/,
+    );
     const copies = readdirSync(join(home, 'programs'));
     expect(copies).toEqual([expect.stringMatching(/^judge-/)]);
     expect(existsSync(join(home, 'programs', copies[0]!, 'node_modules/next'))).toBe(false);

@@ -25,7 +25,7 @@ export const draftLimit = { ...usualLimit, bytes: 4 * mebibyte } as const satisf
 export const workLimit = { ...usualLimit, bytes: 2 * mebibyte } as const satisfies BodyLimit;
 
 /** One source of 64 KiB. */
-const sourceLimit = { ...usualLimit, bytes: 400 * kibibyte } as const satisfies BodyLimit;
+export const sourceLimit = { ...usualLimit, bytes: 400 * kibibyte } as const satisfies BodyLimit;
 
 /** A list of 1 MB, or 2,000 rows of seven values and the invitations that they replace. */
 export const rosterLimit = { ...workLimit, values: 20_000 } as const satisfies BodyLimit;

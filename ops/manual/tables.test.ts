@@ -8,7 +8,14 @@ import { standard } from '../../content/standing/standard.ts';
 import { stuckRules } from '../../content/trouble/stuck-words.ts';
 import { exitCodes } from '../grade/exit-code.ts';
 import { graceMs } from '../../contract/attempt.ts';
-import { draftLimit, reportLimit, rosterLimit, usualLimit, workLimit } from '../../contract/access/body-limits.ts';
+import {
+  draftLimit,
+  reportLimit,
+  rosterLimit,
+  sourceLimit,
+  usualLimit,
+  workLimit,
+} from '../../contract/access/body-limits.ts';
 import { draftLimitBytes } from '../../contract/draft.ts';
 import { sourceLimitBytes } from '../../contract/request.ts';
 import { budgetMs } from '../../contract/turns.ts';
@@ -71,7 +78,7 @@ test('the quotas and the grace period are those that the site enforces', () => {
 });
 
 test('the table of request sizes has the limits that the server enforces', () => {
-  const limits = [usualLimit, workLimit, rosterLimit, draftLimit, reportLimit];
+  const limits = [usualLimit, workLimit, sourceLimit, rosterLimit, draftLimit, reportLimit];
   expect(tableOf('docs/capacity.md', 'Request sizes').map((row) => row.slice(1))).toEqual(
     limits.map((limit) => [
       limit.bytes < 2 ** 20 ? kib(limit.bytes) : mib(limit.bytes / 2 ** 20),
