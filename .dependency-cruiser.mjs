@@ -13,6 +13,7 @@ const kit = '^grader/kit/';
 const guest = '^grader/guest/';
 const sandbox = '^grader/sandbox/';
 const judge = '^grader/[^/]+$';
+const exec = '^grader/exec/';
 const suite = `${kata}suite/`;
 /** What a kata's programs run in. It holds no secret, so it knows no rule and only the schedule that Run shows. */
 const world = `${kata}world/`;
@@ -92,7 +93,8 @@ export default {
     may(sandbox, contract),
     packages(sandbox, 'isolated-vm', 'esbuild', 'es-module-lexer', 'acorn', 'acorn-walk', 'zod'),
     may(judge, contract, sandbox),
-    core(sandbox, judge),
+    may(exec, contract, guest, sandbox, judge),
+    core(sandbox, judge, exec),
 
     may(world, contract, sim, check, kit, '^content/words/', `${kata}[^/]+[.]d[.]ts$`),
     may(suite, contract, sim, check, kit, world, '^content/words/', `${kata}[^/]+[.]d[.]ts$`),

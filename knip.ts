@@ -22,6 +22,7 @@ export default {
     'ops/web/testing/toy-page.ts',
     'ops/testing/{judge-processes,skip-needy}.ts',
     'grader/sandbox/python/{image/build-images,transport/index}.ts',
+    'grader/sandbox/go/transport/index.ts',
     'content/katas/*/facade/index.ts',
     'grader/sandbox/realm/{main,own-realm}.ts',
     'content/{katas,examples}/*/suite/{index,parts/*,static/index,static/rules}.ts',
@@ -55,5 +56,5 @@ export default {
     '@prisma/client', // Imported by what is generated.
   ],
   // System tools, used if the machine has them.
-  ignoreBinaries: ['useradd', 'adduser', 'apt-get', 'mkfifo', 'soffice'],
+  ignoreBinaries: ['useradd', 'adduser', 'apt-get', 'mkfifo', 'soffice', 'java', 'javac'],
 } satisfies KnipConfig;
