@@ -2,11 +2,23 @@
 import { createHash } from 'node:crypto';
 import { dirname, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build, type BuildOptions, type OutputFile } from 'esbuild';
+import { build as startBuild, type BuildOptions, type OutputFile, stop } from 'esbuild';
 import { memoise } from './memoise.ts';
 
+const building = new Set<Promise<unknown>>();
+
+function build(options: BuildOptions & { write: false }): Promise<{ outputFiles: OutputFile[] }> {
+  const result = startBuild(options);
+  building.add(result);
+  return result.finally(() => building.delete(result));
+}
+
 /** Ends the process that esbuild keeps for further bundles, and with it everything that it inherited from ours. */
-export { stop as stopBundling } from 'esbuild';
+export async function stopBundling(): Promise<void> {
+  // A build that esbuild's end interrupts never settles, and every later job would wait for it.
+  while (building.size > 0) await Promise.allSettled(building);
+  await stop();
+}
 
 export interface JudgeScript {
   /** An expression: the realm's entry function. */
