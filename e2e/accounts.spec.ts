@@ -3,7 +3,8 @@ import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';
 
-test('a visitor who is signed out comes back, after signing in, to the page they asked for', async ({
+// In reviews.spec.ts, too, a learner signs in and comes back to a link.
+test('a visitor who is signed out comes back, after signing in, to the page they asked for @full', async ({
   page,
   account,
 }) => {

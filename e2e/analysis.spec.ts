@@ -161,7 +161,8 @@ test('the page counts words as the server does, so that what is saved comes back
   expect(broken).toEqual([]);
 });
 
-test('two tabs that write the same analysis lose nothing: what is kept is chosen text by text', async ({
+// review-drafts.spec.ts also chooses text by text, and draft-tabs.spec.ts lets two tabs of an attempt diverge.
+test('two tabs that write the same analysis lose nothing: what is kept is chosen text by text @full', async ({
   signedIn: page,
   context,
 }) => {

@@ -173,7 +173,8 @@ test('what is saved elsewhere while the editor opens follows, though its news co
   await expect(workbench.text).toContainText('// overtook the answer');
 });
 
-test('Back shows the sentence that was saved last, and once it was handed in, that it was', async ({
+// The tests above go back to code, whose draft opens in the same way.
+test('Back shows the sentence that was saved last, and once it was handed in, that it was @full', async ({
   signedIn: page,
 }) => {
   const sentence = 'A leader needs a majority, majorities share a node, and no node votes twice in a term.';

@@ -10,7 +10,8 @@ import { Workbench } from './harness/workbench.ts';
 test.use({ operator: true });
 test.afterEach(({ database }) => removeCohorts(database));
 
-test('an instructor sees who is at work and gives them minutes, which they see at once', async ({
+// The next test also grants minutes, and the database tests archive a cohort.
+test('an instructor sees who is at work and gives them minutes, which they see at once @full', async ({
   signedIn: page,
   anotherBrowser,
   installation,

@@ -1,11 +1,13 @@
 import type { Page } from '@playwright/test';
 import { signIn } from './harness/account.ts';
 import { firstLines, newestOf } from './harness/attempts.ts';
+import { holdLanguageService } from './harness/language-service.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';
 
-test('a draft is there again after a crash: from the server in another browser, and from this one where the server never got it', async ({
+// The next test kills the whole browser, and back-button.spec.ts finds a draft in another one.
+test('a draft is there again after a crash: from the server in another browser, and from this one where the server never got it @full', async ({
   signedIn,
   context,
   anotherBrowser,
@@ -62,6 +64,7 @@ test('what only a browser has outlasts that browser being killed', async ({
   const launch = async () => {
     const options = { ...launchOptions, baseURL: installation.url };
     const context = await playwright.chromium.launchPersistentContext(profile, options);
+    await holdLanguageService(context);
     await signIn(context, installation, account);
     return { context, workbench: new Workbench(context.pages()[0]!) };
   };
@@ -82,6 +85,7 @@ test('what only a browser has outlasts that browser being killed', async ({
   await again.workbench.open();
   await expect(again.workbench.text).toContainText('// this browser');
   await expect(again.workbench.text).toContainText('// never left');
+  await expect(again.workbench.editor).toContainText('Restored unsaved changes from this browser');
   await again.workbench.expectSaved('saved');
   await again.context.close();
 });

@@ -32,7 +32,7 @@ test('an operator who starts an installation makes the first account, solves kat
   });
 
   await test.step('a stranger cannot be first', async () => {
-    const stranger = await browser.newPage({ baseURL: url });
+    const stranger = await context.newPage();
     await stranger.goto('/');
     await expect(stranger).toHaveURL('/sign-in');
     await expect(stranger.getByRole('main')).toContainText('There are no accounts yet.');

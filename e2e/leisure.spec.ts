@@ -74,7 +74,7 @@ test('what fell short is handed in again, and what is refused stays in the field
   expect(await page.title()).not.toBe('1');
 });
 
-// The last test also follows a draft from one page to another, and reviews.spec.ts hands a text in again.
+// review-drafts.spec.ts also follows a draft to another browser, and reviews.spec.ts hands a text in again.
 test('a returned analysis is revised in one browser, gone on with in another, and handed in @full', async ({
   signedIn: page,
   anotherBrowser,
@@ -151,7 +151,8 @@ test('a returned analysis is revised in one browser, gone on with in another, an
   await elsewhere.close();
 });
 
-test('an explanation begun offline is kept, saved once online, and followed by the next tab', async ({
+// review-drafts.spec.ts also takes a leisure draft offline and to another browser, and draft-tabs.spec.ts follows a tab.
+test('an explanation begun offline is kept, saved once online, and followed by the next tab @full', async ({
   signedIn: page,
   context,
   anotherBrowser,

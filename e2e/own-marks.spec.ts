@@ -5,7 +5,8 @@ import { sentence } from './harness/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 
-test('marks of one’s own text are found again in another browser, and what two browsers mark is chosen mark by mark', async ({
+// review-drafts.spec.ts takes the same steps with an instructor’s marks, and analysis.spec.ts marks one’s own text.
+test('marks of one’s own text are found again in another browser, and what two browsers mark is chosen mark by mark @full', async ({
   signedIn: page,
   anotherBrowser,
   browser,

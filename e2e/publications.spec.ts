@@ -1,4 +1,5 @@
 import { goodGithubAnalysis } from '../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { byDepth } from '../contract/testing/depth.ts';
 import { handInAnalysis, quotationOf, savedOf, startAnalysis, writeAnalysis } from './harness/analysis-desk.ts';
 import { signIn } from './harness/account.ts';
 import { makeCohort, removeCohorts } from './harness/cohort.ts';
@@ -34,7 +35,7 @@ test.describe('an operator', () => {
     await expect(row).toContainText('by Ada Learner');
 
     // Larger than a server action may be.
-    const image = `<img src="data:image/png;base64,${'A'.repeat(11e6)}">`;
+    const image = `<img src="data:image/png;base64,${'A'.repeat(byDepth(2.2e6, 11e6))}">`;
     await upload(`<title>Welcome</title><nav>${'Our products '.repeat(30)}</nav>${image}`);
     await expect(page.getByRole('dialog')).toContainText('only menus or a cookie banner');
     await takeScreenshots(page, 'publications-doubt');

@@ -1,4 +1,5 @@
 import { mkdirSync } from 'node:fs';
+import { isFull } from '../contract/testing/depth.ts';
 import { signIn } from './harness/account.ts';
 import { cohortName, makeCohort, removeCohorts, sentence } from './harness/cohort.ts';
 import { meetAllButOnePass } from './harness/completion.ts';
@@ -71,7 +72,8 @@ test('a learner meets the last requirement, makes the record, shows it to somebo
     await database.writing.update({ where: { id }, data: { text } });
   });
 
-  await test.step('a cohort waits for its instructor, whose return leaves the standing and the record alone', async () => {
+  await test.step('a cohort waits for its instructor, whose return leaves the standing and the record alone', async (step) => {
+    step.skip(!isFull, 'self-assessed.database.test.ts checks these rules, and reviews.spec.ts returns a text.');
     // A running attempt would be the home page's next step.
     const running = { accountId: account.id, endedAt: null };
     await database.attempt.updateMany({ where: running, data: { endedAt: new Date(), end: 'handed_in' } });

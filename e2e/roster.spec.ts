@@ -127,7 +127,8 @@ test('somebody who has an account joins with it, after reading whose link it is'
   await takeScreenshots(page, 'roster-joined', expectAccessible);
 });
 
-test('a list that comes again corrects an address and marks who has left it, and a link that was replaced says so', async ({
+// The first test imports a list too, and rosters.database.test.ts checks each of these rules.
+test('a list that comes again corrects an address and marks who has left it, and a link that was replaced says so @full', async ({
   signedIn: page,
   context,
   anotherBrowser,
