@@ -33,17 +33,17 @@ function someHistory(seed: number): StandingRecord[] {
   );
 }
 
-/** Fluent as it was defined before variants: every required kata twice, and its code in Python and in JavaScript. */
+/** Fluent without variants: every required kata twice, and its code in two of JavaScript, Python and Go. */
 const isFluentByLanguage = (records: readonly StandingRecord[]): boolean =>
   requiredKatas.every((kata) => {
     const counted = [...attemptsOf(records, kata), ...analysesOf(records, kata)].filter(
       (one) => one.counting.kind === 'counts' && isWhole(one),
     );
-    const inPython = records
+    const families = records
       .flatMap((record) => attemptsOf([record], kata))
       .filter(({ counting }) => counting.kind === 'counts')
-      .map(({ submission }) => submission.language === 'python');
-    return counted.length >= 2 && (kata === 'outage-postmortem' || new Set(inPython).size === 2);
+      .map(({ submission }) => (submission.language === 'typescript' ? 'javascript' : submission.language));
+    return counted.length >= 2 && (kata === 'outage-postmortem' || new Set(families).size >= 2);
   });
 
 const isFluent = (records: readonly StandingRecord[]): boolean =>

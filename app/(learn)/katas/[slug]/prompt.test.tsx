@@ -63,7 +63,8 @@ test('a page carries the texts of only the families that it wants', async () => 
   const carried = (...languages: unknown[]) =>
     renderTexts(kata, { kind: 'shown', ...texts }, { languages, fromMemory: false });
   expect(Object.keys(carried('javascript', 'no language'))).toEqual(['typescript', 'javascript']);
-  expect(Object.keys(carried('typescript', 'python'))).toEqual(kata.languages);
+  expect(Object.keys(carried('typescript', 'python'))).toEqual(['typescript', 'javascript', 'python']);
+  expect(Object.keys(carried('typescript', 'python', 'go'))).toEqual(kata.languages);
   const { contracts, starters } = texts;
   expect(carried('python', undefined)).toEqual({
     python: { rendered: expect.anything(), contract: contracts.python, starters: { python: starters.python } },

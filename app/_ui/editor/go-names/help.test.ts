@@ -163,7 +163,7 @@ test('a hover shows the declaration and its comment', () => {
     doc: "a node's id, or None",
   });
   expect(hover('_ = raft.E‸ntry{}')?.text).toBe('type Entry struct {\n\tTerm int\n}');
-  expect(hover('_ = r‸aft.None')?.doc).toBe('Package raft is the contract of kata 2, Raft leader election.');
+  expect(hover('_ = r‸aft.None')?.doc).toMatch(/^Package raft is the contract of Raft leader election: /);
   expect(hover('n.p‸ersist()')?.doc).toBe('persist saves the term and the vote.');
   expect(hover('log := n.Log\n_ = l‸og')?.text).toBe('var log []raft.Entry');
   expect(hover('‸m := 1')).toBeUndefined();
