@@ -11,6 +11,7 @@ import { selectStartTerms } from '../assignment/start-terms.ts';
 import { selectPracticeWork } from '../attempt/queries.ts';
 import { startByForm } from '../attempt/start-form.ts';
 import { database } from '../database.ts';
+import { selectSolutions } from '../solution/queries.ts';
 import { selectProgress } from '../standing/progress.ts';
 import { handInFrom } from '../submission/hand-in.ts';
 import { kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
@@ -83,6 +84,26 @@ it('a learner still saves and opens their Go draft, and nobody else finds Go in 
   expect(languageChoice(await pageOf(other), 'typescript').languages).not.toContain('go');
 });
 
+async function pass(learner: Actor, language: string): Promise<void> {
+  const { id } = await submitted(await afresh(learner), startedAt, { ...inGo, language });
+  const verdict = { ...internalErrorVerdict({ id, kata }), kind: 'passed' };
+  await database().submission.update({ where: { id }, data: { state: 'done', verdict } });
+}
+
+it('once Go has gone, only a learner who passed in it still reads its solutions', async () => {
+  const [author, other] = [await someActor(), await someActor()];
+  const readsGo = async (learner: Actor) => {
+    const seen = await selectSolutions(await afresh(learner), findKata(kata)!);
+    return seen.kind === 'shown' ? seen.solutions.some(({ language }) => language === 'go') : seen.kind;
+  };
+  await addGo();
+  await pass(author, 'go');
+  await pass(other, 'typescript');
+  expect([await readsGo(author), await readsGo(other)]).toEqual([true, true]);
+  await removeGo();
+  expect([await readsGo(author), await readsGo(other)]).toEqual([true, false]);
+});
+
 async function someCourse(languages: string[]) {
   const [instructor, learner] = [await someActor(), await someActor()];
   const create = [
@@ -124,9 +145,7 @@ it('a course in Go keeps its choice when Go goes, and its learners read why noth
 it('an instructor who unticks another language takes no points from passes in Go', async () => {
   const { learner, save, listsGo } = await someCourse([]);
   await addGo();
-  const { id } = await submitted(await afresh(learner), startedAt, inGo);
-  const verdict = { ...internalErrorVerdict({ id, kata }), kind: 'passed' };
-  await database().submission.update({ where: { id }, data: { state: 'done', verdict } });
+  await pass(learner, 'go');
   await removeGo();
   expect([await listsGo(), await save({ 'language:python': 'off' })]).toEqual([
     true,

@@ -1,6 +1,7 @@
 /** The only way from a kata's solutions and its mistakes in the wild to a page. */
 import type { Kata } from '../../../content/kata.ts';
 import type { Actor } from '../account/actor.ts';
+import { isOffered } from '../account/offered-languages.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { selectRecords } from '../standing/queries.ts';
 import { accessToSolutions, type SolutionAccess } from './policy.ts';
@@ -20,6 +21,7 @@ export async function selectSolutions(actor: Actor, kata: Kata): Promise<SeenSol
   const [records, places] = await Promise.all([selectRecords(actor), listOwnMemberships(actor.id)]);
   const access = accessToSolutions(kata.slug, records, places);
   if (access.kind !== 'shown') return access;
-  const [solutions, wild] = await Promise.all([readSolutions(kata), listWild(actor.id, kata.slug)]);
+  const [all, wild] = await Promise.all([readSolutions(kata), listWild(actor.id, kata.slug)]);
+  const solutions = all.filter(({ language }) => isOffered(actor, language) || language === access.pass?.language);
   return { ...access, solutions, wild };
 }
