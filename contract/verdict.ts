@@ -48,7 +48,7 @@ export const violationSchema = z.object({
    * verdicts.
    */
   line: z.number().int().positive().optional(),
-  /** The learner's function that broke the rule, if the judge knows that but not the line. */
+  /** The function that broke the rule, if the judge does not know the statement. A `line` is then the function's first. */
   within: z.string().optional(),
   /** Set if the rule's breach is damage that a user would see, such as two leaders. Readers get it first. */
   harm: z.literal(true).optional(),

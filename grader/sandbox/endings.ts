@@ -75,12 +75,12 @@ function remarksIn(remarks: readonly LocatedRemark[] | undefined, positions: Sou
   return { remarks: remarks.map((remark) => ({ message: remark.message, ...lineOf(remark, positions) })) };
 }
 
-/** Gives a violation the learner's line if its statement is known, or else the learner's name for its function. */
+/** Gives a violation the learner's line if its statement is known, or else what is known of its function. */
 function inOwnLines({ line, column = 1, within, ...located }: LocatedViolation, positions: SourcePositions): Violation {
   const violation = { ...located, counterexample: inOwnWords(located.counterexample, positions) };
   if (within === undefined || line === undefined) return { ...violation, ...lineOf({ line, column }, positions) };
-  const name = positions.nameOf(within, line, column);
-  return name === undefined ? violation : { ...violation, within: name };
+  const [name, start] = [positions.nameOf(within, line, column), positions.startOf?.(within, line)];
+  return { ...violation, ...(start !== undefined && { line: start }), ...(name !== undefined && { within: name }) };
 }
 
 /** The submission's console output may name lines too. */

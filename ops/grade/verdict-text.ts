@@ -129,7 +129,7 @@ function violationLines(violation: Violation, title: string | undefined, paint: 
   const { invariant, bonus, message, line, within, counterexample } = violation;
   const id = `${invariant}${bonus ? ', bonus' : ''}`;
   const name = title === undefined ? paint('bold', id) : `${paint('bold', title)} (${id})`;
-  const place = line ? ` at line ${line}` : within ? ` in \`${shown(within)}\`` : '';
+  const place = (within ? ` in \`${shown(within)}\`` : '') + (line ? ` at line ${line}` : '');
   // A static rule has no schedule, and so no events to show.
   const table = counterexample.schedule.length === 0 ? [] : ['', ...tableOf(counterexample, paint)];
   return [name + place, `  ${markedSentence(message, counterexample)}`, ...table];

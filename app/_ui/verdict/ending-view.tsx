@@ -34,23 +34,22 @@ export function EndingView({ ending, lineNow, onReveal }: { ending: Ending } & L
 interface PlaceProps extends LineLinks {
   line?: number;
   column?: number;
-  /** The learner's function, if the judge knows no line. */
+  /** The learner's function, if the judge knows no statement. A line is then the function's first. */
   within?: string;
 }
 
-/** A link that reveals the line in the source, or else the function's name. Nothing if neither is known. */
+/** The function's name, and a link that reveals the line in the source. Nothing if neither is known. */
 export function Place({ line, column, within, lineNow, onReveal }: PlaceProps) {
-  if (line === undefined)
-    return within ? (
-      <p className="mt-2 text-13 wrap-anywhere text-ink-2">
-        In <code translate="no">{visibleText(within)}</code>.
-      </p>
-    ) : null;
-  const now = lineNow(line);
-  if (now === null) return <p className="mt-2 text-13 text-ink-2">On line {line}, which has been edited since.</p>;
+  const className = 'mt-2 text-13 wrap-anywhere text-ink-2';
+  const name = within ? <code translate="no">{visibleText(within)}</code> : null;
+  const now = line === undefined ? null : lineNow(line);
+  if (now === null) {
+    if (name) return <p className={className}>In {name}.</p>;
+    return line === undefined ? null : <p className={className}>On line {line}, which has been edited since.</p>;
+  }
   return (
-    <p className="mt-2 text-13 text-ink-2">
-      On{' '}
+    <p className={className}>
+      {name ? <>In {name}, which starts on</> : 'On'}{' '}
       <button type="button" className="line-link" onClick={() => onReveal(now, column)}>
         line {now}
         {column !== undefined && `, column ${column}`}

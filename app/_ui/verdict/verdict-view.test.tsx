@@ -58,6 +58,11 @@ it('names the function, and no line, if the judge knows only the function', () =
   expect(text).not.toContain('line');
 });
 
+it('says that a line beside a function is only where it starts', () => {
+  const text = textOf(viewOf(failed({ invariant: 'a', within: 'Receive', line: 7 })));
+  expect(text).toContain('In Receive, which starts on line 7.');
+});
+
 it('gives an older verdict today’s title, or words made from the id of a rule that is gone', () => {
   const verdict = { ...failed({ invariant: 'kept' }, { invariant: 'since-removed' }), rules: undefined };
   const text = textOf(viewOf(verdict, { kept: { title: 'Today’s title', why: 'Because.' } }));

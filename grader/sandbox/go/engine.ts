@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import type { GoKata, JudgedKata } from '../../../contract/judged-kata.ts';
 import { bundleExpression } from '../bundle.ts';
-import type { Engine, SourcePositions, Submitted } from '../engine.ts';
+import type { Engine, Submitted } from '../engine.ts';
 import type { Limits } from '../limits.ts';
 import { createLanes } from '../processes/lanes.ts';
 import { exportsOf, mainOf } from './binding.ts';
@@ -10,7 +10,8 @@ import { capModule } from './cap-module.ts';
 import { explainObjection } from './explain-objection.ts';
 import { importable } from './importable.ts';
 import { asProblem, type Objection, objectionsTo, tooLarge } from './objections.ts';
-import { type Answer, runBuilder } from './run-builder.ts';
+import { positionsIn } from './positions.ts';
+import { runBuilder } from './run-builder.ts';
 import { findToolchain, type Toolchain } from './toolchain/find-toolchain.ts';
 import { goVersion } from './toolchain/hooks.ts';
 import { commonHash, contractPathOf, kataHash } from './toolchain/sources.ts';
@@ -59,7 +60,7 @@ export function createGoEngine(limits: Limits, lanes: number): Engine {
       return {
         kind: 'admitted',
         program,
-        positions: positionsIn(source, answer),
+        positions: positionsIn(source, answer.declared),
         formatted: answer.formatted ?? undefined,
       };
     },
@@ -82,17 +83,3 @@ const tableOf = ({ folder, archives }: Toolchain, paths: readonly string[]): str
 
 const tooManyVariables = ({ lifeMib }: Limits): Objection =>
   tooLarge(`Your package’s variables do not fit into the ${lifeMib} MiB that a process has. Make them smaller.`);
-
-/** The module's lines are the learner's own, but hostile. */
-function positionsIn(source: string, { declared }: Answer): SourcePositions {
-  const lines = source.split('\n').length;
-  return {
-    original: (line, column) => ({ line: Math.min(line, lines), column }),
-    rewrite: (text) => text,
-    nameOf(name) {
-      // A facade names the contract's functions as JavaScript does.
-      const exported = name.charAt(0).toUpperCase() + name.slice(1);
-      return [`New${exported}`, exported].find((one) => declared.some(({ text }) => text === one));
-    },
-  };
-}

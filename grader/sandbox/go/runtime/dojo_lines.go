@@ -15,14 +15,16 @@ func DojoLineOf(goroutine DojoGoroutine) (line int32) {
 	return line
 }
 
-// dojoLineOf must run on the system stack. A goroutine such as `go env.Send(…)` has only the line that started it.
-func dojoLineOf(gp *g) int32 {
+func dojoLineOf(gp *g) int32 { return dojoLineAt(dojoInnermost(gp)) }
+
+// dojoInnermost must run on the system stack. A goroutine such as `go env.Send(…)` has only the place that started it.
+func dojoInnermost(gp *g) (pc uintptr) {
 	for _, pc := range dojoFrames[:gcallers(gp, 0, dojoFrames[:])] {
-		if line := dojoLineAt(pc - 1); line > 0 {
-			return line
+		if dojoLineAt(pc-1) > 0 {
+			return pc - 1
 		}
 	}
-	return dojoLineAt(gp.gopc - 1)
+	return gp.gopc - 1
 }
 
 func dojoLineAt(pc uintptr) int32 {

@@ -33,14 +33,20 @@ func DojoSettle() {
 
 // DojoNextTimer returns when the program's next timer is due, or -1.
 func DojoNextTimer() int64 {
-	next := int64(0)
+	if next := dojoNextTimer(); next != nil {
+		return next.when - 1
+	}
+	return -1
+}
+
+func dojoNextTimer() (next *timer) {
 	for _, entry := range getg().m.p.ptr().timers.heap {
 		t := entry.timer
-		if t.state&timerZombie == 0 && t.when > 0 && t != scavenger.timer && (next == 0 || t.when < next) {
-			next = t.when
+		if t.state&timerZombie == 0 && t.when > 0 && t != scavenger.timer && (next == nil || t.when < next.when) {
+			next = t
 		}
 	}
-	return next - 1
+	return next
 }
 
 // dojoIdle runs when no goroutine can, and wakes the one that waits for that.

@@ -33,6 +33,10 @@ export const hooks: Readonly<Record<string, readonly Hook[]>> = {
   'select.go': [{ find: 'j := cheaprandn(', replace: 'j := dojoChoose(' }],
   'stack.go': [after('if newsize > maxstacksize || newsize > maxstackceiling {', 'dojoOverflow(gp)')],
   'time.go': [
+    after('type timer struct {', 'dojoHastyLine int32'),
+    { find: 'gp.sleepWhen = when', replace: 'gp.sleepWhen = when; dojoNoteTimer(t, when)' },
+    { find: 't.trace("new")', replace: 't.trace("new"); dojoNoteTimer(&t.timer, when)' },
+    after('func resetTimer(t *timeTimer, when, period int64) bool {', 'dojoNoteTimer(&t.timer, when)'),
     after(
       'func (ts *timers) check(now int64, bubble *synctestBubble) (rnow, pollUntil int64, ran bool) {',
       'if dojoTimersHeld { return now, 0, false }',

@@ -1,6 +1,7 @@
 /** Go's transport: every life has an instance of its own. Bundled into a script that runs in the isolate. */
 import type { Channel, Collapse, Frame, Listener } from '../../../../contract/guest-protocol.ts';
 import type { OpenCompiled } from '../../program.ts';
+import { ownName } from '../own-name.ts';
 import type { Instance } from './instance.ts';
 import { type Instances, startInstances } from './instances.ts';
 import { Reader, Writer } from './slots.ts';
@@ -91,13 +92,3 @@ const openTransport: OpenCompiled = ({ bytes, limits }) => {
   };
 };
 export default openTransport;
-
-/** `solution.(*node).run` is `run`. A function literal has no name. */
-function ownName(symbol: string): string {
-  const last = symbol
-    .replaceAll('[...]', '')
-    .split('.')
-    .at(-1)!
-    .replace(/-range\d+/g, '');
-  return /^(?:func|gowrap|deferwrap)?\d+$/.test(last) ? '' : last;
-}

@@ -31,11 +31,7 @@ var (
 var (
 	watched bool
 	now     int64
-	// All of Go's timers share one of the judge's, which is due at this time.
-	alarm int64 = never
 )
-
-const never, alarmID = -1, 1
 
 //go:wasmexport turn
 func turn(slots int32) {
@@ -67,29 +63,6 @@ func turn(slots int32) {
 
 func nanos(milliseconds float64) int64 { return int64(milliseconds*1e6 + 0.5) }
 
-func moveAlarm(due int64) {
-	if due == alarm {
-		return
-	}
-	if alarm != never {
-		Begin(clearTimer)
-		PutInt(alarmID)
-		End()
-	}
-	if alarm = due; due != never {
-		if Awaited != nil {
-			tellLine(Awaited)
-		}
-		Begin(setTimer)
-		PutInt(alarmID)
-		PutFloat(float64(max(0, due-now)) / 1e6)
-		End()
-	}
-}
-
-// IsAlarmSet says whether a timer will wake the program.
-func IsAlarmSet() bool { return runtime.DojoNextTimer() != never }
-
 // Doing names the learner's function that the driver is about to call, for a deadlock's message.
 func Doing(name string) { runtime.DojoDoing = name }
 
@@ -103,12 +76,16 @@ func OnPlaceholder(report func()) {
 }
 
 // Here tells a watching judge which of the learner's lines makes the next call.
-func Here() { tellLine(runtime.DojoSelf()) }
-
-func tellLine(goroutine runtime.DojoGoroutine) {
+func Here() {
 	if watched {
+		tellLine(runtime.DojoLine())
+	}
+}
+
+func tellLine(number int32) {
+	if number > 0 {
 		Begin(line)
-		PutInt(int(runtime.DojoLineOf(goroutine)))
+		PutInt(int(number))
 		End()
 	}
 }

@@ -1,6 +1,7 @@
-/** Mistakes that crash a node in Go, through the real judge. */
+/** The line that the real judge blames for a mistake in Go. */
 import { expect, test } from 'vitest';
-import { isFull, sample } from '../../../contract/testing/depth.ts';
+import { sample } from '../../../contract/testing/depth.ts';
+import { violationsOf } from '../../../contract/verdict.ts';
 import { judge } from '../../../grader/sandbox/testing/shared-judge.ts';
 import { applied, type Edit } from '../../testing/mutants.ts';
 import { solutionsOf } from '../../testing/solutions.ts';
@@ -13,6 +14,7 @@ function requestFor(of: string, edit: Edit) {
   return { kata, language: 'go', source: applied([edit], source), seed: 1, schedules: 200 } as const;
 }
 const timeout = { timeout: 120_000 };
+const flood = /too often.*nanoseconds/;
 
 /** `blamed` is part of the line that the judge must name. */
 const mistakes: [mistake: string, of: string, edit: Edit, error: RegExp, blamed: string][] = [
@@ -25,6 +27,22 @@ const mistakes: [mistake: string, of: string, edit: Edit, error: RegExp, blamed:
   ['never makes its channels', selects, ['Node{inbox, status}', 'Node{}'], /deadlock: Status.*nil chan/, '<-n.status'],
   ['takes indexes for ids', timers, ['_, peer := range', 'peer := range'], /^Send was called with/, 'Send(peer'],
   ['sends nil', timers, ['Send(peer, m)', 'Send(peer, nil)'], /Send takes a RequestVote/, 'Send(peer'],
+  [
+    'sends a message of its own',
+    timers,
+    ['Send(peer, m)', 'Send(peer, struct{ raft.Message }{m})'],
+    /Send takes a/,
+    'Send(peer',
+  ],
+  ['sleeps without a unit', sleeps, ['time.Sleep(tick)', 'time.Sleep(10)'], flood, 'time.Sleep(10)'],
+  ['sets a timer without a unit', sleeps, ['time.Sleep(tick)', '<-time.After(10)'], flood, 'After(10)'],
+  [
+    'resets a timer without a unit',
+    sleeps,
+    ['time.Sleep(tick)', 't := time.NewTimer(tick)\nt.Reset(10)\n<-t.C'],
+    flood,
+    'Reset(10)',
+  ],
   [
     'sends a negative term',
     timers,
@@ -46,7 +64,41 @@ test.each(sample(mistakes, ['forgets `go` before its loop'], ([mistake]) => mist
   },
 );
 
-test.runIf(isFull)('a node that sleeps without a unit is told to check it @go', timeout, async () => {
-  const report = await judge.run(requestFor(sleeps, ['time.Sleep(tick)', 'time.Sleep(10)']));
-  expect(report).toMatchObject({ kind: 'crashed', error: expect.stringMatching(/too often.*nanoseconds/) });
-});
+/** Makes a node lead after 5 ms, with no call that could take the blame. */
+const usurps = (how: string): Edit => [
+  'return n\n}',
+  `const soon = 5 * time.Millisecond
+	${how}
+	return n
+}
+func (n *Node) usurp() { n.state = raft.Leader }
+func (n *Node) doze(d time.Duration) {
+	time.Sleep(d)
+	n.usurp()
+}
+func await(n *Node, due <-chan time.Time) {
+	<-due
+	n.usurp()
+}`,
+];
+
+const culprits: [culprit: string, edit: Edit, within: string | undefined, first: string][] = [
+  ['a method that a timer calls', usurps('time.AfterFunc(soon, n.usurp)'), 'usurp', ') usurp() {'],
+  ['a literal that a timer calls', usurps('time.AfterFunc(soon, func() { n.usurp() })'), undefined, 'soon, func()'],
+  ['a method that sleeps', usurps('go n.doze(soon)'), 'doze', ') doze(d'],
+  ['a function that waits for a timer', usurps('go await(n, time.After(soon))'), 'await', 'func await('],
+  ['Receive', ['n.adopt(m.GetTerm())', 'n.adopt(m.GetTerm()); n.state = raft.Leader; return'], 'Receive', ') Receive('],
+];
+
+test.each(sample(culprits, ['a method that a timer calls'], ([culprit]) => culprit))(
+  'a verdict names the first line of %s, if no call broke the rule @go',
+  timeout,
+  async (_culprit, edit, within, first) => {
+    const request = { ...requestFor(timers, edit), schedules: 20 };
+    const broken = violationsOf(await judge.grade(request)).find(
+      (one) => one.invariant === 'leader-stood-for-election',
+    );
+    expect(request.source.split('\n')[broken!.line! - 1]).toContain(first);
+    expect(broken!.within).toBe(within);
+  },
+);
