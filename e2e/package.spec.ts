@@ -61,11 +61,11 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
     expect(existsSync(join(home, 'programs', copies[0]!, 'node_modules/next'))).toBe(false);
   });
 
+  const go = isLeftOut('go') ? undefined : await tryFindGo(console.log);
+  const lent = go && !(go instanceof NoGo) ? `PATH="${dirname(go.executable)}:$PATH" ` : '';
   await test.step('grade builds Go’s toolchain once, or says what to install', async () => {
     copyFileSync(join(root, 'content/katas/raft-election/solutions/after-func.go'), join(folder, 'node.go'));
     const line = 'npx quorum-dojo grade raft-election node.go --schedules 20';
-    const go = isLeftOut('go') ? undefined : await tryFindGo(console.log);
-    const lent = go && !(go instanceof NoGo) ? `PATH="${dirname(go.executable)}:$PATH" ` : '';
     const { code, stderr } = await operator.run(lent + line);
     if (lent === '' && code === 2) return expect(stderr).toMatch(/^Cannot grade Go: .*\n$/);
     expect([code, stderr]).toEqual([0, expect.stringContaining('Building Go’s toolchain')]);
@@ -85,6 +85,14 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
 
   const page = await browser.newPage({ baseURL: `http://localhost:${port}` });
   const workbench = new Workbench(page);
+  const passInGo = async () => {
+    await expect(async () => {
+      await page.goto('/installation');
+      await expect(page.getByRole('main')).toContainText(/Go\s*Every worker/, { timeout: 1_000 });
+    }).toPass();
+    await workbench.open('/katas/raft-election?language=go');
+    await workbench.judge(solutionsOf('raft-election', 'go')[0]!.source, 'passed');
+  };
   await test.step('start runs the site that the package brought', async () => {
     operator.lendLibraries(root);
     const site = operator.start('--port', port);
@@ -98,6 +106,10 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
     await page.getByRole('link', { name: 'Lamport and vector clocks', exact: true }).click();
     await workbench.begin('practice');
     await workbench.judge(correct, 'passed');
+    if (lent) {
+      await succeed(`${lent}npx quorum-dojo operator add-language go`);
+      await passInGo();
+    }
     await succeed('npx quorum-dojo backup class.dojo.gz');
     await page.goto('about:blank');
     site.signal('SIGTERM');
@@ -116,6 +128,8 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
     await page.goto('/attempts');
     await expect(page.getByRole('button', { name: 'account menu for Barbara Operator' })).toBeVisible();
     await expect(page.getByRole('main')).toContainText('Practice, TypeScript, passed');
+    // This start has no Go on its PATH, and builds the toolchain with the one that the operator added.
+    if (lent) await passInGo();
   });
   await page.close();
 
