@@ -202,6 +202,23 @@ const habits: [habit: string, of: string, edits: Edit[]][] = [
     ],
   ],
   [
+    'never stops its ticker, and reads it only while it leads',
+    selects,
+    [
+      declaring(
+        'func (s *server) beats() <-chan time.Time { if s.State == raft.Leader { return s.heartbeat.C }; return nil }',
+      ),
+      [['s.heartbeat.Stop()', 'inbox,'], 'inbox,'],
+      [['if s.State == raft.Leader {', '\ts.heartbeat.Stop()'], 'if s.State == raft.Leader {'],
+      ['case <-s.heartbeat.C:', 'case <-s.beats():'],
+    ],
+  ],
+  [
+    'glances at its timer before each select',
+    selects,
+    [['select {', ['select { case <-s.election.C: s.campaign(); default: }', 'select {']]],
+  ],
+  [
     'ranges over time.Tick every 10 ms, with an RWMutex and the wall clock',
     sleeps,
     [

@@ -87,6 +87,32 @@ func Start(env raft.Env) raft.Node {
     expect(second.console).toBe(first.console);
   });
 
+  const glances = `
+var after, timer, ticker = time.After(time.Microsecond), time.NewTimer(time.Microsecond), time.Tick(time.Microsecond)
+func fired(due <-chan time.Time) bool { select { case <-due: return true; default: return false } }
+var glance = sync.OnceFunc(func() { println("fired", fired(after), fired(timer.C), fired(ticker), fired(time.After(1))) })`;
+  test.each([
+    [
+      'raft-election',
+      withRightNode(`package solution
+import ("dojo/raft"; "sync"; "time")${glances}
+type glancing struct{ raft.Node }
+func (g glancing) Receive(from int, m raft.Message) { glance(); g.Node.Receive(from, m) }
+func Start(env raft.Env) raft.Node { return glancing{honest(env)} }`),
+    ],
+    [
+      'idempotent-payments',
+      `package solution
+import ("dojo/payments"; "sync"; "time")${glances}
+func HandlePayment(env payments.Env, _ payments.Request) payments.Response { env.Store.Get("key"); glance(); return payments.Response{Status: 503} }
+const Schema = ""
+var FailureModes []payments.FailureMode`,
+    ],
+  ])('fires an overdue timer that nobody waited for when %s reads its channel', async (slug, source) => {
+    const { console } = await judge.run({ ...raft, kata: slug, source });
+    expect(new Set(console.match(/fired .*/g))).toEqual(new Set(['fired true true true false']));
+  });
+
   // An awaiting kata runs on the main thread, whose stack may end before Go's.
   const recursions = {
     'small frames': '',

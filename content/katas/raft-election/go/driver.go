@@ -31,7 +31,8 @@ func Start[N raft.Node](given func(raft.Env) N) {
 }
 
 func init() {
-	wire.Handle, wire.Observe, wire.Report, wire.HasTimers = handle, observe, report, true
+	wire.Handle, wire.Observe, wire.Report = handle, observe, report
+	wire.HasTimers, wire.HasPauses = true, true
 }
 
 func handle(event wire.Word) {

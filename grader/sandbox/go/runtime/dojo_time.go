@@ -9,6 +9,9 @@ var (
 	dojoTimersHeld          = true
 	dojoCaller     guintptr // the goroutine that handles the judge's event
 	dojoSettling   bool
+	// A timer's channel that no goroutine waits on has no event. Go fires it when it is next read, and so does any event
+	// here, if it fell due by this time.
+	dojoReadable int64 = maxWhen
 )
 
 // DojoBegin sets the clock for an event.
@@ -16,6 +19,9 @@ func DojoBegin(nanos int64, timersFire bool) {
 	dojoNanos, dojoTimersHeld = nanos+1, !timersFire
 	dojoCaller.set(getg())
 }
+
+// DojoHoldChannels keeps the channels of timers that are due from this time on silent, except in a timer's event.
+func DojoHoldChannels(nanos int64) { dojoReadable = nanos }
 
 func dojoWall() (sec int64, nsec int32) {
 	wall := dojoEpoch + dojoNanos - 1

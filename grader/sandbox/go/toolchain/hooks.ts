@@ -41,7 +41,7 @@ export const hooks: Readonly<Record<string, readonly Hook[]>> = {
       'func (ts *timers) check(now int64, bubble *synctestBubble) (rnow, pollUntil int64, ran bool) {',
       'if dojoTimersHeld { return now, 0, false }',
     ),
-    after('func (t *timer) maybeRunChan(c *hchan) {', 'if dojoTimersHeld { return }'),
+    after('func (t *timer) maybeRunChan(c *hchan) {', 'if dojoTimersHeld && t.when > dojoReadable { return }'),
   ],
 };
 

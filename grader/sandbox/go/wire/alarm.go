@@ -10,6 +10,14 @@ var alarm int64 = never
 // IsAlarmSet says whether a timer will wake the program.
 func IsAlarmSet() bool { return runtime.DojoNextTimer() != never }
 
+// firstOwed returns the earliest time for which a timer's event may still come.
+func firstOwed() int64 {
+	if alarm == never {
+		return now
+	}
+	return min(now, alarm)
+}
+
 func moveAlarm(due int64) {
 	if due == alarm {
 		return

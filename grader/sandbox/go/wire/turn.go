@@ -24,6 +24,8 @@ var (
 	Report = func() {}
 	// HasTimers is set by a kata in which time passes.
 	HasTimers bool
+	// HasPauses is set by a kata in which a message can overtake a timer. Its rules judge the two apart.
+	HasPauses bool
 	// Awaited is the goroutine that owes the judge an answer in a later event, if there is one.
 	Awaited runtime.DojoGoroutine
 )
@@ -42,6 +44,9 @@ func turn(slots int32) {
 		now, alarm = max(now, alarm), never
 	}
 	runtime.DojoBegin(now, event == timer)
+	if HasPauses {
+		runtime.DojoHoldChannels(firstOwed())
+	}
 	if event == start {
 		seed, epoch := ReadInt(), ReadFloat()
 		watched = ReadBool()

@@ -243,4 +243,14 @@ export const oddHabits: Readonly<Record<string, Habit>> = {
       declared('func init() {', '\tgo func() {', '\t\tfor range time.Tick(time.Minute) {', '\t\t}', '\t}()', '}'),
     ],
   },
+  'only glances at its deadline’s channel': {
+    of: waits,
+    edits: [
+      ['defer cancel()', ['cancel()', 'deadline := time.After(patience)', '_ = ctx']],
+      [
+        tick,
+        ['select {', 'case <-deadline:', '\treturn failure(context.DeadlineExceeded)', 'default:', '}', '<-ticker.C'],
+      ],
+    ],
+  },
 };
