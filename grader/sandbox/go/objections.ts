@@ -56,8 +56,11 @@ function unpolished({ offences, unparsed, declared, stopped }: Answer, submitted
     return [
       tooLarge(`Your program compiles to more than ${fileMib} MiB. Make its largest types and variables smaller.`),
     ];
-  const unfit = new Set(errors.flatMap(({ line }) => exportOnLine(submitted.exports, line) ?? []));
-  if (step === 'bind' && unfit.size > 0 && !isOurs) return [...unfit].map((one) => misdeclared(one, declared));
+  const unfit = submitted.exports.flatMap((one) => {
+    const error = errors.find(({ line }) => exportOnLine(submitted.exports, line) === one);
+    return error ? misdeclared(one, error.text, declared) : [];
+  });
+  if (step === 'bind' && unfit.length > 0 && !isOurs) return unfit;
   throw new Error(`Go’s ${step} step failed: ${output.slice(0, 2_000)}`);
 }
 
@@ -91,9 +94,16 @@ function forbidden({ kind, text, line, column }: Finding, contract: string): Obj
   };
 }
 
-function misdeclared({ name, declaration }: Export, declared: readonly Finding[]): Objection {
+function misdeclared({ name, declaration }: Export, error: string, declared: readonly Finding[]): Objection {
   const found = declared.find(({ kind, text }) => kind === 'name' && text === name);
   const reason = 'missing-export';
   if (!found) return { reason, message: `Your package does not declare ${name}. Add: ${declaration}` };
-  return { reason, message: `${name} must be declared as: ${declaration}`, line: found.line, column: found.column };
+  // A function may return a type of the learner's own, and then one of that type's methods is at fault.
+  const lack = /\(type (\*?solution\.\w+)\)( does not satisfy .*)/
+    .exec(error)
+    ?.slice(1)
+    .join('')
+    .replaceAll('solution.', '');
+  const message = lack ? `${name} returns the wrong type: ${lack}` : `${name} must be declared as: ${declaration}`;
+  return { reason, message, line: found.line, column: found.column };
 }
