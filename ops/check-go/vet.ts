@@ -63,7 +63,7 @@ async function runtimeFilesOf(module: GoModule, folder: string): Promise<string[
   const listed = await module.go('guest', 'list', '-e', '-json=Dir,GoFiles', 'runtime');
   const { Dir, GoFiles } = JSON.parse(listed) as { Dir: string; GoFiles: string[] };
   return GoFiles.filter((file) => !file.startsWith('dojo_')).map((file) => {
-    const overlaid = join(folder, '_runtime', file);
+    const overlaid = join(folder, '_overlay/runtime', file);
     return existsSync(overlaid) ? overlaid : join(Dir, file);
   });
 }

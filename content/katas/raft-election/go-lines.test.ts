@@ -23,7 +23,6 @@ const mistakes: [mistake: string, of: string, edit: Edit, error: RegExp, blamed:
   ['reads the end of an empty log', timers, ['len(n.Log) == 0', 'len(n.Log) < 0'], /index out of range/, 'n.Log[len'],
   ['locks its mutex twice', timers, ['n.adopt(m.GetTerm())', 'n.mu.Lock() // again'], /deadlock: Receive/, '// again'],
   ['forgets `go` before its loop', sleeps, ['go n.ticker()', 'n.ticker()'], /deadlock: Start/, 'time.Sleep(tick)'],
-  ['sleeps with the lock held', sleeps, ['n.startElection()', 'time.Sleep(tick)'], /deadlock: Status/, 'n.mu.Lock()'],
   ['never makes its channels', selects, ['Node{inbox, status}', 'Node{}'], /deadlock: Status.*nil chan/, '<-n.status'],
   ['takes indexes for ids', timers, ['_, peer := range', 'peer := range'], /^Send was called with/, 'Send(peer'],
   ['sends nil', timers, ['Send(peer, m)', 'Send(peer, nil)'], /Send takes a RequestVote/, 'Send(peer'],
@@ -61,6 +60,56 @@ test.each(sample(mistakes, ['forgets `go` before its loop'], ([mistake]) => mist
       expect(result).toMatchObject({ kind: 'crashed', error: expect.stringMatching(error) });
       expect('line' in result && request.source.split('\n')[result.line! - 1]).toContain(blamed);
     }
+  },
+);
+
+/** Comments mark the lines that the verdict must name. `Status` is blocked in each, and is only a victim. */
+const deadlocks: [mistake: string, of: string, edit: Edit, words: string][] = [
+  [
+    'sleeps with the lock held',
+    sleeps,
+    [
+      ['time.Sleep(tick)', 'n.mu.Lock()'],
+      ['n.mu.Lock() // LOCKS', 'time.Sleep(tick) // WAITS'],
+    ],
+    'The mutex has been locked since line LOCKS. Other goroutines wait on line WAITS (sleep).',
+  ],
+  [
+    'locks twice in a timer',
+    timers,
+    [
+      ['func() {', '\tn.mu.Lock()'],
+      ['func() {', 'n.mu.Lock() // LOCKS', 'n.mu.Lock() // WAITS'],
+    ],
+    'The mutex has been locked since line LOCKS. Other goroutines wait on line WAITS (sync.Mutex.Lock).',
+  ],
+  [
+    'forgets to unlock',
+    timers,
+    [
+      ['n.mu.Lock()', 'defer n.mu.Unlock()', 'if m.'],
+      ['n.mu.Lock() // LOCKS', 'if m.'],
+    ],
+    'The mutex has been locked since line LOCKS.',
+  ],
+  [
+    'drains a timer that has fired',
+    selects,
+    ['s.campaign()', 'if !s.election.Stop() { <-s.election.C } // WAITS'],
+    'Other goroutines wait on line WAITS (chan receive).',
+  ],
+];
+
+test.each(sample(deadlocks, ['sleeps with the lock held'], ([mistake]) => mistake))(
+  'a node that %s is shown where its deadlock began @go',
+  timeout,
+  async (_mistake, of, edit, words) => {
+    const request = requestFor(of, edit);
+    const lineOf = (mark: string) => request.source.split('\n').findIndex((line) => line.includes(mark)) + 1;
+    expect(await judge.grade(request)).toMatchObject({
+      error: expect.stringContaining(words.replace(/LOCKS|WAITS/g, (mark) => String(lineOf(mark)))),
+      line: lineOf('LOCKS') || lineOf('<-n.status'),
+    });
   },
 );
 

@@ -3,8 +3,6 @@
 
 package runtime
 
-import "unsafe"
-
 // What is printed after dojoDying is the cause. dojoDied and dojoStarved do not return.
 
 //go:wasmimport dojo dying
@@ -57,30 +55,4 @@ func dojoOverflow(gp *g) {
 	dojoDying()
 	print("fatal error: stack overflow")
 	dojoDied(first)
-}
-
-// A DojoGoroutine identifies a goroutine that has not ended.
-type DojoGoroutine unsafe.Pointer
-
-// DojoSelf returns the goroutine that calls it.
-func DojoSelf() DojoGoroutine { return DojoGoroutine(getg()) }
-
-// DojoDeadlock ends the life, because nothing can wake another goroutine that the judge waits for.
-func DojoDeadlock(blocked DojoGoroutine) { systemstack(func() { dojoDeadlock((*g)(blocked)) }) }
-
-func dojoDeadlock(gp *g) {
-	dojoDying()
-	if gp == nil {
-		dojoDied(0)
-	}
-	print("deadlock: ", DojoDoing, " is blocked (", gp.waitreason.String(), ")")
-	switch {
-	case gp.waitreason == waitReasonSleep:
-		print(". No time passes until it has returned.")
-	case DojoNextTimer() >= 0:
-		print(", and so is every other goroutine. No timer fires until it has returned.")
-	default:
-		print(", and so is every other goroutine.")
-	}
-	dojoDied(dojoLineOf(gp))
 }

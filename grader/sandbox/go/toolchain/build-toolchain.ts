@@ -71,7 +71,7 @@ async function compileLibrary(module: GoModule): Promise<[string, string][]> {
   const listed = await module
     .go('guest', 'list', '-export', '-deps', format, ...importable, './drivers/...')
     .catch((error: Error) => {
-      const complaint = /^# runtime\n(.+)/m.exec(error.message)?.[1];
+      const complaint = /^# (?:runtime|sync)\n(.+)/m.exec(error.message)?.[1];
       throw complaint === undefined ? error : unfitRuntime(module.release, complaint);
     });
   return Array.from(listed.matchAll(/^(\S+) (.+)$/gm), ([, path, file]) => [path!, file!]);

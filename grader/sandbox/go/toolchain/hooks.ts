@@ -12,36 +12,47 @@ interface Hook {
 }
 
 const after = (find: string, statement: string): Hook => ({ find, replace: `${find} ${statement};` });
+const followed = (find: string, statement: string): Hook => ({ find, replace: `${find}; ${statement}` });
 
+/** By their files' paths in Go's `src`. */
 export const hooks: Readonly<Record<string, readonly Hook[]>> = {
-  'lock_wasip1.go': [after('func beforeIdle(int64, int64) (*g, bool) {', 'if true { return dojoIdle() }')],
-  'mem_wasm.go': [
+  'runtime/lock_wasip1.go': [after('func beforeIdle(int64, int64) (*g, bool) {', 'if true { return dojoIdle() }')],
+  'runtime/mem_wasm.go': [
     after('func sbrk(n uintptr) unsafe.Pointer {', 'dojoReuse(bloc + memRound(n))'),
     after('if size < 0 {', 'dojoStarved()'),
   ],
-  'os_wasip1.go': [
+  'runtime/os_wasip1.go': [
     after('func nanotime1() int64 {', 'if true { return dojoNanos }'),
     after('func walltime1() (sec int64, nsec int32) {', 'if true { return dojoWall() }'),
   ],
-  'panic.go': [
+  'runtime/panic.go': [
     after('func throw(s string) {', 'dojoFatal(s)'),
     after('func fatal(s string) {', 'dojoFatal(s)'),
     { find: '\tfatalpanic(&p)', replace: '\tdojoPanic(&p)' },
   ],
-  'proc.go': [after('func doInit1(t *initTask) {', 'if dojoDefer(t) { return }')],
-  'runtime.go': [after('func syscall_Exit(code int) {', 'dojoFatal("the program exited, as log.Fatal makes it do")')],
-  'select.go': [{ find: 'j := cheaprandn(', replace: 'j := dojoChoose(' }],
-  'stack.go': [after('if newsize > maxstacksize || newsize > maxstackceiling {', 'dojoOverflow(gp)')],
-  'time.go': [
+  'runtime/proc.go': [after('func doInit1(t *initTask) {', 'if dojoDefer(t) { return }')],
+  'runtime/runtime.go': [
+    after('func syscall_Exit(code int) {', 'dojoFatal("the program exited, as log.Fatal makes it do")'),
+  ],
+  'runtime/select.go': [{ find: 'j := cheaprandn(', replace: 'j := dojoChoose(' }],
+  'runtime/stack.go': [after('if newsize > maxstacksize || newsize > maxstackceiling {', 'dojoOverflow(gp)')],
+  'runtime/time.go': [
     after('type timer struct {', 'dojoHastyLine int32'),
-    { find: 'gp.sleepWhen = when', replace: 'gp.sleepWhen = when; dojoNoteTimer(t, when)' },
-    { find: 't.trace("new")', replace: 't.trace("new"); dojoNoteTimer(&t.timer, when)' },
+    followed('gp.sleepWhen = when', 'dojoNoteTimer(t, when)'),
+    followed('t.trace("new")', 'dojoNoteTimer(&t.timer, when)'),
     after('func resetTimer(t *timeTimer, when, period int64) bool {', 'dojoNoteTimer(&t.timer, when)'),
     after(
       'func (ts *timers) check(now int64, bubble *synctestBubble) (rnow, pollUntil int64, ran bool) {',
       'if dojoTimersHeld { return now, 0, false }',
     ),
     after('func (t *timer) maybeRunChan(c *hchan) {', 'if dojoTimersHeld && t.when > dojoReadable { return }'),
+  ],
+  // A mutex remembers where it was locked, for ../runtime/dojo_deadlock.go.
+  'sync/mutex.go': [
+    after('import (', '"internal/runtime/sys"'),
+    followed('mu isync.Mutex', 'dojoLockedAt uintptr'),
+    followed('m.mu.Lock()', 'm.dojoLockedAt = sys.GetCallerPC()'),
+    after('func (m *Mutex) Unlock() {', 'm.dojoLockedAt = 0'),
   ],
 };
 

@@ -1,7 +1,7 @@
 /** Lays out our Go code as a module, for the `go` command. That command never sees a learner's code. */
 import { execFile } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { GoKata } from '../../../../contract/judged-kata.ts';
 import { goVersion, hooked, hooks, requireVersion, UnfitGo, unfitRuntime } from './hooks.ts';
@@ -42,19 +42,19 @@ export async function layOutModule(
   const [release = '', root = '', toolFolder = '', cache = ''] = told.split('\n');
   requireVersion(release);
 
-  const runtime = join(root, 'src', 'runtime');
-  const overlay: Record<string, string> = {};
+  const overlay: Record<string, string> = { ...ownSources('runtime') };
   for (const file of Object.keys(hooks)) {
-    const text = await readFile(join(runtime, file), 'utf8').catch(() => undefined);
-    if (text === undefined) throw unfitRuntime(release, `${join(runtime, file)} is missing`);
-    overlay[`_runtime/${file}`] = hooked(release, file, text);
+    const text = await readFile(join(root, 'src', file), 'utf8').catch(() => undefined);
+    if (text === undefined) throw unfitRuntime(release, `${join(root, 'src', file)} is missing`);
+    overlay[file] = hooked(release, file, text);
   }
-  for (const [path, text] of Object.entries(ownSources('runtime'))) overlay[`_${path}`] = text;
-  const replaced = Object.keys(overlay).map((path) => [join(runtime, basename(path)), join(folder, path)] as const);
+  // The `go` command ignores a folder whose name starts with an underscore.
+  const kept = join(folder, '_overlay');
+  const replaced = Object.keys(overlay).map((path) => [join(root, 'src', path), join(kept, path)] as const);
+  await writeAll(kept, overlay);
   await writeAll(folder, {
     'go.mod': `module dojo\n\ngo ${goVersion}\n`,
     'overlay.json': JSON.stringify({ Replace: Object.fromEntries(replaced) }),
-    ...overlay,
     ...ownSources('wire'),
     ...ownSources('builder'),
     ...Object.fromEntries(katas.flatMap((kata) => Object.entries(kataSources(kata)))),
