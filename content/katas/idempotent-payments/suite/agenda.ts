@@ -59,7 +59,11 @@ export function nextArrival(
   if (invocations.some(({ run }) => run.endedIn < 0)) return null;
   if (plan.arrives.kind === 'forgotten')
     return Math.max(previous.run.arrivedAt + dayMs, forgottenAt()) + (plan.arrives.ms ?? 60_000);
-  return Math.max(...invocations.map(({ run }) => run.endedAt)) + plan.arrives.ms;
+  const endedAt = Math.max(...invocations.map(({ run }) => run.endedAt));
+  // Slow handlers must not push a retry past its key's expiry, where a second charge is right.
+  const lastMinute = invocations[0]!.run.arrivedAt + dayMs - 60_000;
+  const isWithinTheDay = endedAt < lastMinute && plan.arrives.ms < dayMs;
+  return Math.min(endedAt + plan.arrives.ms, isWithinTheDay ? lastMinute : Infinity);
 }
 
 /**

@@ -8,10 +8,10 @@ import { subjectOf } from '../../../../grader/kit/subject.ts';
 import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
 import { catalogue } from './catalogue.ts';
 import { callsMax } from './environment.ts';
-import { schedule } from './directed-parts.ts';
+import { nearlyADay, schedule, stale } from './directed-parts.ts';
 import { changingHands } from './directed-waits.ts';
 import { creates, hasClaimed, isBefore } from './facts.ts';
-import { everyRequestAnswered } from './rules/failures.ts';
+import { callsAsAgreed, everyRequestAnswered } from './rules/failures.ts';
 import { after, at0, request } from './schedule.ts';
 import { brokenBy } from './testing/judge-in-process.ts';
 import { guardedWaiter, longWaiters, oddHabits } from './testing/odd-habits.ts';
@@ -32,6 +32,35 @@ test.each(sample(Object.keys(oddHabits), typical))(
     expect(await brokenBy(oddHabits[habit]!, { schedules: 600 })).toEqual([]);
   },
 );
+
+/** Claims its key, charges, and answers after `pauseMs`. */
+const plain = (createdAt: string, pauseMs: number) =>
+  subjectOf(
+    inProcessGuest(`export async function handlePayment({ body }, { store, charges, now, sleep }) {
+      const record = { requestHash: 'hash', status: 'in_progress', response: null, createdAt: ${createdAt} };
+      if (await store.insert('key', record, { ttlMs: 86_400_000 }))
+        await charges.create({ amount: body.amount, currency: body.currency, cardToken: body.card_token });
+      await sleep(${pauseMs});
+      return { status: 409, body: null };
+    }`),
+  );
+
+test.each([
+  ['now() + 0.0003', true],
+  ['now() + 0.02', true],
+  ['now() + 1', false],
+  ['now() - 1', false],
+])('a createdAt of %s counts as the clock’s: %s', async (createdAt, counts) => {
+  const history = await inTime(playSchedule(schedule([request(at0)]), plain(createdAt, 0), silent));
+  expect(callsAsAgreed.check(history) === null).toBe(counts);
+});
+
+test.each([2, 9, 11])('a late retry finds its key alive although each answer takes %i minutes', async (minutes) => {
+  const retries = schedule([request(at0), request(stale), request(nearlyADay)]);
+  const { runs } = await inTime(playSchedule(retries, plain('now()', minutes * 60_000), silent));
+  expect(runs.map((run) => creates(run).length)).toEqual([1, 0, 0]);
+  expect(runs[2]!.arrivedAt).toBe(86_340_000);
+});
 
 test('a timer that outlasts the response does not keep its request in flight', async () => {
   const retries = schedule([request(at0), request(after(1_000)), request(after(1_000))]);

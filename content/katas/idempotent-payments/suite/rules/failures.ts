@@ -205,6 +205,9 @@ const contractOf: Record<Call['name'], string> = {
   sleep: 'sleep(milliseconds)',
 };
 
+/** A program that counts nanoseconds, as Go does, rounds otherwise than the judge, and may be microseconds ahead. */
+const aheadMsMax = 0.1;
+
 export const callsAsAgreed = invariant<History>({
   id: 'calls-as-agreed',
   title: 'Store and processor calls follow the contract',
@@ -219,7 +222,8 @@ export const callsAsAgreed = invariant<History>({
       const createdAt = createdAtOf(call);
       if (createdAt === null) continue;
       // The clock may be between two milliseconds, and a handler may round it either way, as a database would.
-      if (createdAt >= Math.floor(epochMs + run.arrivedAt) && createdAt <= Math.ceil(epochMs + call.issuedAt)) continue;
+      const latest = Math.ceil(epochMs + call.issuedAt) + aheadMsMax;
+      if (createdAt >= Math.floor(epochMs + run.arrivedAt) && createdAt <= latest) continue;
       const kept = calls.some(
         (other) => other.id < call.id && other.storeKey === call.storeKey && createdAtOf(other) === createdAt,
       );
