@@ -34,6 +34,18 @@ test('a table names nodes by id, and shows what each event sent, with terms and 
   ]);
 });
 
+test('a table uses the names of the submission’s language', () => {
+  const spelling = { votedFor: 'VotedFor', null: 'None', create: 'Charge', '`message`': '`MessageID`' };
+  const state = { votedFor: null, disk: { votedFor: 'null' }, unreadable: '`message` is -1' };
+  const sent = [{ id: 0, from: 0, to: 1, type: 'create' }];
+  expect(table({ nodes: 2, spelling, events: [{ at: 0, node: 0, kind: 'timer', sent, state }] }, [0]).slice(1)).toEqual(
+    [
+      expect.stringContaining('VotedFor None, disk {"VotedFor":"null"}, unreadable "`MessageID` is -1"'),
+      expect.stringContaining('send Charge to 1'),
+    ],
+  );
+});
+
 test('a long table keeps every cited event, and says where it leaves others out', () => {
   const events = Array.from({ length: 100 }, (_, at): TraceEvent => ({ at, node: 0, kind: 'local', state: {} }));
   const lines = table({ nodes: 1, lanes: ['Request A'], events }, [3, 99]);

@@ -1,6 +1,7 @@
 /** A counterexample in a terminal: its sentence with numbered marks, and a table of its events. */
 import { member } from '../../content/words/reading.ts';
 import { spanInWords } from '../../content/words/spans.ts';
+import { sentenceIn, spelt, typeInLine } from '../../content/words/spelling.ts';
 import { counted } from '../../contract/text/counted.ts';
 import type { Trace, TraceEvent, TraceMessage } from '../../contract/trace.ts';
 import type { Counterexample } from '../../contract/verdict.ts';
@@ -31,7 +32,7 @@ export function tableOf({ trace, causes, violatedAt }: Counterexample, paint: Pa
     const number = numberOf(causes, index);
     if (number === 0 && (index < from || index >= from + rowsMax)) return [];
     const cells = [String(number || ''), String(event.at), laneOf(trace, event.node), eventText(trace, event)];
-    return [{ index, cells: [...cells, stateText(event)], sent: sentLines(trace, event.sent ?? []) }];
+    return [{ index, cells: [...cells, stateText(trace, event)], sent: sentLines(trace, event.sent ?? []) }];
   });
   const header = ['', 'at', 'node', 'event', 'state'];
   const widths = header.map((title, column) =>
@@ -65,43 +66,53 @@ function eventText(trace: Trace, { kind, message, state, ledger = {} }: TraceEve
   // A trace has no kind for a handler's answer.
   if (!message) return kind === 'local' && 'answer' in state ? 'answer' : kind;
   return kind === 'send'
-    ? `send ${messageText(message)} to ${laneOf(trace, message.to)}`
-    : `${kind} ${messageText(message)} from ${laneOf(trace, message.from)}`;
+    ? `send ${messageText(trace, message)} to ${laneOf(trace, message.to)}`
+    : `${kind} ${messageText(trace, message)} from ${laneOf(trace, message.from)}`;
 }
 
 /** A broadcast takes one line. */
 const sentLines = (trace: Trace, sent: readonly TraceMessage[]): string[] =>
-  [...Map.groupBy(sent, messageText)].map(([text, alike]) => {
+  [...Map.groupBy(sent, (message) => messageText(trace, message))].map(([text, alike]) => {
     const receivers = alike.map(({ to, arrives }) => `${laneOf(trace, to)}${arrives?.length === 0 ? ' (lost)' : ''}`);
     return cut(`send ${text} to ${receivers.join(', ')}`, stateUnitsMax);
   });
 
 /** Its type, with the fields that decide what its receiver does: the term, and every yes or no. `refuses` is for diagrams. */
-function messageText({ id, type, body }: TraceMessage): string {
+function messageText(trace: Trace, { id, type, body }: TraceMessage): string {
   const fields = typeof body === 'object' && body !== null ? Object.entries(body) : [];
   const deciding = fields.filter(([key, value]) => key === 'term' || (typeof value === 'boolean' && key !== 'refuses'));
-  const name = type ? shown(type) : `m${id}`;
-  return deciding.length === 0 ? name : `${name} (${factsText(deciding, stateUnitsMax)})`;
+  const name = type ? shown(typeInLine(trace, type, stateUnitsMax)) : `m${id}`;
+  return deciding.length === 0 ? name : `${name} (${factsText(trace, deciding, stateUnitsMax)})`;
 }
 
-function stateText({ state, ledger = {} }: TraceEvent): string {
-  if ('cause' in ledger) return deedsText(state, ledger['deeds']);
+function stateText(trace: Trace, { state, ledger = {} }: TraceEvent): string {
+  if ('cause' in ledger) return deedsText(trace, state, ledger['deeds']);
   const judges = Object.entries(ledger).map(([key, value]) => [`judge's ${key}`, value] as const);
-  return [factsText(Object.entries(state), stateUnitsMax), factsText(judges, ledgerUnitsMax)]
+  return [factsText(trace, Object.entries(state), stateUnitsMax), factsText(trace, judges, ledgerUnitsMax)]
     .filter(Boolean)
     .join(', ');
 }
 
 /** In an election: what the event did, and then its lane's role or token. The deeds tell how the service's list changed. */
-function deedsText(state: TraceEvent['state'], deeds: unknown): string {
+function deedsText(trace: Trace, state: TraceEvent['state'], deeds: unknown): string {
   const done = (Array.isArray(deeds) ? deeds : []).map((deed) =>
     [member(deed, 'kind'), member(deed, 'what')].join(' ').trim(),
   );
   const facts = Object.entries(state).filter(([, value]) => !Array.isArray(value));
-  return [cut(shown(done.join(', ')), ledgerUnitsMax), factsText(facts, stateUnitsMax)].filter(Boolean).join('; ');
+  return [cut(shown(done.join(', ')), ledgerUnitsMax), factsText(trace, facts, stateUnitsMax)]
+    .filter(Boolean)
+    .join('; ');
 }
 
-const factsText = (facts: readonly (readonly [string, unknown])[], units: number): string =>
-  cut(shown(facts.map(([key, value]) => `${key} ${JSON.stringify(value)}`).join(', ')), units);
+const factsText = (trace: Trace, facts: readonly (readonly [string, unknown])[], units: number): string =>
+  cut(shown(facts.map(([key, value]) => `${spelt(trace, key)} ${valueText(trace, key, value)}`).join(', ')), units);
+
+/** JSON, with the names and constants of the submission's language. A text that only looks like a constant stays. */
+const valueText = (trace: Trace, key: string, value: unknown): string =>
+  key === 'unreadable' && typeof value === 'string'
+    ? JSON.stringify(sentenceIn(trace, value))
+    : `${JSON.stringify(value)}`.replace(/"((?:[^"\\]|\\.)*)"|null|true|false/g, (token, text?: string) =>
+        text === undefined ? spelt(trace, token) : /^(null|true|false)$/.test(text) ? token : `"${spelt(trace, text)}"`,
+      );
 
 const cut = (text: string, units: number): string => (text.length > units ? `${text.slice(0, units - 1)}…` : text);
