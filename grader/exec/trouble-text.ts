@@ -7,6 +7,13 @@ const quoteUnitsMax = 160;
 const quote = (line: string | undefined): string =>
   line === undefined ? 'nothing' : `\`${printable(line.trim(), quoteUnitsMax)}\``;
 
+/** Starts shortly before the first difference from `other`, if a quotation would end too soon to show it. */
+function contrast(line: string | undefined, other = ''): string {
+  let same = 0;
+  while (same < other.length && line?.[same] === other[same]) same++;
+  return quote(same < quoteUnitsMax - 20 ? line : `…${line!.slice(same - 60)}`);
+}
+
 const isHello = (event: string): boolean => event.startsWith('["hello"');
 
 export function troubleText({ trouble, remains }: Found, patience: Patience): string {
@@ -23,17 +30,17 @@ export function troubleText({ trouble, remains }: Found, patience: Patience): st
     case 'object':
       return `Your program answered ${event} with ${quote(trouble.line)}, but no frame holds a JSON object. List the values in the protocol’s order, and put a body’s JSON inside a string.`;
     case 'unknown-call':
-      return `Your program answered ${event} with ${quote(trouble.line)}, which is no call that it can make there. Check the name and the values against the protocol.`;
+      return `Your program answered ${event} with ${quote(trouble.line)}, which is no call that it can make there. Check the name, the values and any JSON inside a string against the protocol.`;
     case 'huge':
       return `Your program answered ${event} with a line of over ${lineUnitsMax.toLocaleString('en')} characters: ${quote(trouble.line)}. End each frame with a line break.`;
     case 'endless':
       return `Your program answered ${event} with over ${linesMax.toLocaleString('en')} lines and no \`done\`. The last was ${quote(trouble.line)}. Check for an infinite loop.`;
     case 'extra':
-      return `Your program wrote ${quote(trouble.line)} after it had finished ${event}. Write nothing between \`done\` or \`failed\` and the next event, and do not answer \`end\`.`;
+      return `Your program wrote ${quote(trouble.line)} after it had finished ${event}. Write nothing between \`done\` or \`failed\` and the next event, and do not treat \`end\` or \`answer\` as an event.`;
     case 'unsteady':
-      return `Your program is not deterministic. Given the same events twice, a life answered ${event} once with ${quote(trouble.line)} and once with ${quote(trouble.other)}. Take time and random numbers only from the judge, use no threads, and do not rely on the order of a hash table.`;
+      return `Your program is not deterministic. Given the same events twice, a life answered ${event} once with ${contrast(trouble.line, trouble.other)} and once with ${contrast(trouble.other, trouble.line)}. Take time and random numbers only from the judge, use no threads, and do not rely on the order of a hash table.`;
     case 'sharing':
-      return `Your program seems to share state between lives. A life answered ${event} with ${quote(trouble.line)}, but with ${quote(trouble.other)} when it ran alone on the same events. Keep nothing in global or static variables, and begin afresh at each \`start\`. If you do that already, look for a rare use of the real clock or of unseeded randomness.`;
+      return `Your program seems to share state between lives. A life answered ${event} with ${contrast(trouble.line, trouble.other)}, but with ${contrast(trouble.other, trouble.line)} when it ran alone on the same events. Keep nothing in global or static variables, not even a counter for ids, and begin afresh at each \`start\`. If you do that already, look for a rare use of the real clock or of unseeded randomness.`;
   }
 }
 
@@ -55,5 +62,5 @@ function silenceText({ event, last, partial }: Stop & { event: string }, late: s
     return `${what} It wrote ${quote(buffered)} only when the judge closed its input. Read one line at a time, and flush standard output before you read the next.`;
   if (last)
     return `${what} Its last line was ${quote(last)}. End each event with \`done\`, then flush, and check for an infinite loop.`;
-  return `${what} It wrote nothing. Flush standard output before each read, and check for an infinite loop.`;
+  return `${what} It wrote nothing. Flush standard output before each read, and check for an infinite loop or a return that skips the answer.`;
 }

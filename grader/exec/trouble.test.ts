@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { except } from '../../contract/testing/depth.ts';
 import { violationsOf } from '../../contract/verdict.ts';
+import { kataFile, wrapping } from './testing/commands.ts';
 import { grade, isAlive, scratchFile, withChild } from './testing/grading.ts';
 
 const kata = 'raft-election';
@@ -57,6 +58,11 @@ const troubles: [name: string, command: string, error: RegExp][] = [
     /not deterministic.*"boot".*once with `\["done",\d+\]` and once with `\["done",\d+\]`/,
   ],
   [
+    'varies only at the end of a long line',
+    serving(`echo "[\\"done\\",${'0,'.repeat(200)}$$]"`),
+    /once with `…[0,]+([1-9]\d*)\]` and once with `…[0,]+(?!\1\])\d+\]`/,
+  ],
+  [
     'counts across its lives',
     serving(`echo "[\\"done\\",$((count += 1))]"`),
     /share state between lives.*but with `\["done",1\]` when it ran alone/,
@@ -75,6 +81,19 @@ const repetitive = [
 
 test.each(except(troubles, repetitive, ([name]) => name))('a program that %s is told so', async (_, command, error) => {
   expect(await errorOf(command)).toMatch(error);
+});
+
+const rightClocks = wrapping('logical-clocks', kataFile('logical-clocks', 'solutions/draw-again.js'));
+test.each([
+  ['idempotent-payments', serving(done), 'answered `describe` without `described`'],
+  [
+    'logical-clocks',
+    `${rightClocks} | while read -r line; do case $line in '["done",[['*) echo '["done",[]]' ;; *) echo "$line" ;; esac; done`,
+    'answered `reread` with 0 of the',
+  ],
+])('a program for %s that leaves out an answer is told which', async (slug, command, words) => {
+  const { verdict } = await grade({ kata: slug, command, schedules: 3 });
+  expect(JSON.stringify(verdict)).toContain(words);
 });
 
 test('a program that exits is shown the end of its standard error', async () => {

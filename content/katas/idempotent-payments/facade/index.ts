@@ -8,7 +8,7 @@
  */
 import type { Frame, Value } from '../../../../contract/guest-protocol.ts';
 import { defineFacade } from '../../../../grader/guest/facade.ts';
-import { type Host, type Life, unknownCall } from '../../../../grader/guest/life.ts';
+import { Fault, type Host, type Life, unknownCall } from '../../../../grader/guest/life.ts';
 import type { Environment, Request } from '../api.d.ts';
 import { carryOut, jsonIn, responseIn } from './calls.ts';
 import { type Timer, timersOf } from './timers.ts';
@@ -109,6 +109,7 @@ function describe(launch: Launch): { schema: unknown; failureModes: unknown } {
   });
   life.turn(['describe', 0]);
   life.end();
+  if (described.length === 0) throw new Fault('Your program answered `describe` without `described`.');
   const [, schema, rows] = described;
   return { schema, failureModes: Array.isArray(rows) ? rows.map(rowIn) : rows };
 }

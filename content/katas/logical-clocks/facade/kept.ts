@@ -3,6 +3,7 @@
  * too, so the rules about sharing apply. The program rereads them only when the suite looks at one again.
  */
 import type { Frame, Value } from '../../../../contract/guest-protocol.ts';
+import { Fault } from '../../../../grader/guest/life.ts';
 import type { Message } from '../api.d.ts';
 import type { Instance } from './instance.ts';
 
@@ -46,7 +47,12 @@ export class Kept {
 
   #reread(): void {
     const rows = this.#instance.ask(['reread', 0])[1];
-    for (let index = 0; index < this.#rows.length; index++) this.#rows[index] = isList(rows) ? rows[index] : undefined;
+    const [given, due] = [isList(rows) ? rows : [], this.#rows.length];
+    if (given.length < due)
+      throw new Fault(
+        `Your program answered \`reread\` with ${given.length} of the ${due} stamps and messages so far.`,
+      );
+    for (let index = 0; index < due; index++) this.#rows[index] = given[index];
     this.#readAt.fill(this.#instance.events);
   }
 }
