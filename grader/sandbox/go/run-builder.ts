@@ -1,5 +1,5 @@
 /** Runs builder/ behind the walls, in a folder of its own. Everything that comes back is hostile. */
-import { chown, mkdtemp, realpath, rm } from 'node:fs/promises';
+import { chmod, chown, mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -53,7 +53,7 @@ export async function runBuilder(order: Order, limits: Limits): Promise<Answer> 
   const folder = await realpath(await mkdtemp(join(tmpdir(), 'dojo-go-')));
   let confined: Confined | undefined;
   try {
-    if (step.drops === 'user') await chown(folder, childId, childId);
+    if (step.drops === 'user') await lendToChild(folder);
     confined = startConfined(step, {
       command: [join(order.toolchain, 'builder')],
       env: { GOMAXPROCS: '1' },
@@ -71,6 +71,16 @@ export async function runBuilder(order: Order, limits: Limits): Promise<Answer> 
     await rm(folder, { recursive: true, force: true });
   }
 }
+
+/**
+ * The folder stays ours, because a container's root may have no right to empty another user's. If it may not even change
+ * the group, as in compose.yaml, the child enters as anyone.
+ */
+const lendToChild = (folder: string): Promise<void> =>
+  chown(folder, -1, childId).then(
+    () => chmod(folder, 0o770),
+    () => chmod(folder, 0o703),
+  );
 
 /** The module, and a line of JSON that holds gofmt's text. */
 const answerBytesMax = 3 * fileBytes;
