@@ -16,6 +16,7 @@ x-dojo: &dojo
 x-settings: &settings
   DATABASE_URL: postgresql://dojo:${POSTGRES_PASSWORD:?set it in .env}@database/dojo
   LOG_LEVEL: ${LOG_LEVEL:-}
+  ADDED_LANGUAGES: ${ADDED_LANGUAGES:-go}
   BACKUP_DIR: /data/backups
 
 services:
@@ -41,7 +42,6 @@ services:
     environment:
       <<: *settings
       JUDGE_CHILDREN: ${JUDGE_CHILDREN:-}
-      ADDED_LANGUAGES: ${ADDED_LANGUAGES:-go}
     # Docker allows no namespaces inside a container. As root with just these rights, the worker can at least run the judge's
     # children as another user, and end them.
     user: root

@@ -12,6 +12,12 @@ export const isDatabaseBuiltIn = (): boolean => process.env['DATABASE_BUILT_IN']
 /** The directory of the built-in database and its secrets. */
 export const dataDirectory = (): string => process.env['DATA_DIR'] ?? '.data';
 
+/** Where the operator's choice of languages stands. */
+export const choicePlace = () => ({
+  dataDir: dataDirectory(),
+  addedLanguages: process.env['ADDED_LANGUAGES'] || undefined,
+});
+
 /** BACKUP_DIR, or else `backups` in the data directory. */
 export const backupDirectory = (): string => process.env['BACKUP_DIR'] || `${dataDirectory()}/backups`;
 

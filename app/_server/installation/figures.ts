@@ -5,10 +5,12 @@
 import { readFile } from 'node:fs/promises';
 import { availableParallelism, loadavg } from 'node:os';
 import { join } from 'node:path';
+import { readAddedLanguages } from '../../../contract/command/added-languages.ts';
+import type { Language } from '../../../contract/languages.ts';
 import { withPatience } from '../../../prisma/patience.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
-import { isDatabaseBuiltIn, siteUpSeconds } from '../settings.ts';
+import { isDatabaseBuiltIn, choicePlace, siteUpSeconds } from '../settings.ts';
 import { readBackup, type Backup } from './backup.ts';
 import { databaseBytes, readDisk, type Disk } from './disk.ts';
 import { messageOf, patienceMs, selectHealth } from './health.ts';
@@ -25,6 +27,8 @@ export interface Figures {
   migrations: MigrationGap & { applied: number };
   /** The live workers, longest running first. `languages` are their optional ones. */
   workers: { id: string; warm: boolean; walls: Wall[]; languages: readonly string[] }[];
+  /** The optional languages that the operator has added on the responding site's machine. */
+  chosenLanguages: readonly Language[];
   /** How many workers went silent in the last hour without shutting down cleanly. */
   lostWorkers: number;
   queue: Queue;
@@ -63,6 +67,7 @@ async function gather(): Promise<Figures | null> {
     database: { version: status.database.version, builtIn: isDatabaseBuiltIn(), bytes, writable: health === 'ok' },
     migrations: { ...gap, applied: status.database.migrations },
     workers: status.workers.map(({ id, warm, walls, languages }) => ({ id, warm, walls, languages })),
+    chosenLanguages: readAddedLanguages(choicePlace()),
     lostWorkers: Math.max(0, counts.workers - status.workers.length),
     queue,
     recent,

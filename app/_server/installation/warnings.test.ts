@@ -34,6 +34,12 @@ test('a missing backup is a warning once there is more than a day to lose, unles
   expect(kindsOf(backup({ last: null, unreadable: true }))).toEqual(['backup-unreadable']);
 });
 
+test('a language that was added raises a warning if no worker has it', () => {
+  const workers = [{ ...well.workers[0]!, languages: ['go'] }];
+  expect(kindsOf({ chosenLanguages: ['go'] })).toEqual(['no-worker-for']);
+  expect(kindsOf({ chosenLanguages: ['go'], workers })).toEqual([]);
+});
+
 test('jobs that wait for a language raise a warning, but leave the site ready', () => {
   const queue = { ...well.queue, lacking: [{ language: 'go' as const, jobs: 2 }] };
   expect([kindsOf({ queue }), kindsOf({ queue, workers: [] })]).toEqual([['no-worker-for'], ['no-worker']]);

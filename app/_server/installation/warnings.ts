@@ -82,9 +82,12 @@ function ofJudging(figures: Figures): Warning | null {
   return { kind: seconds < stuckSeconds ? 'queue-slow' : 'queue-stuck', seconds, cause: whySlow(figures) };
 }
 
-/** Without any worker, `no-worker` says enough. */
-const ofLanguages = ({ workers, queue: { lacking } }: Figures): Warning | null =>
-  lacking[0] && workers.length > 0 ? { kind: 'no-worker-for', ...lacking[0] } : null;
+/** A language whose toolchain is damaged is withdrawn, so no job need be waiting. Without workers, `no-worker` says enough. */
+function ofLanguages({ workers, chosenLanguages, queue }: Figures): Warning | null {
+  const lost = chosenLanguages.find((language) => !workers.some(({ languages }) => languages.includes(language)));
+  const lacking = queue.lacking[0] ?? (lost && { language: lost, jobs: 0 });
+  return lacking && workers.length > 0 ? { kind: 'no-worker-for', ...lacking } : null;
+}
 
 /** The last backup's age, or null if there is no backup. */
 export const backupAgeSeconds = ({ backup, atMs }: Figures): number | null =>

@@ -45,8 +45,11 @@ export function warningWords(warning: Warning): WarningWords {
     case 'no-worker-for':
       return {
         title: `No running worker has ${languageRecords[warning.language].name}`,
-        detail: `${counted(warning.jobs, 'job is', 'jobs are')} waiting for one. Other languages are judged as usual.`,
-        fix: 'Start the worker that had it, or run this on another worker’s machine:',
+        detail:
+          warning.jobs === 0
+            ? 'It was added on this machine, but learners can’t use it.'
+            : `${counted(warning.jobs, 'job is', 'jobs are')} waiting for one. Other languages are judged as usual.`,
+        fix: 'Start the worker that had it, or run this on a worker’s machine:',
         command: commandLine('operator', `add-language ${warning.language}`),
       };
     case 'queue-stuck':
