@@ -1,10 +1,14 @@
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';
 
 const route = '**/api/inspections';
 const offeredIn = (page: Page) => page.locator('.suggest-widget.visible').getByRole('option');
+
+/** As it is drawn, with four spaces for a tab. */
+const lineWith = async (text: Locator, word: string) =>
+  (await text.locator('.view-line', { hasText: word }).innerText()).replaceAll(/\s/g, ' ');
 
 const handler = (body: string) => `package solution
 
@@ -19,7 +23,7 @@ ${body}
 }
 `;
 
-test('the editor marks, counts, formats and completes Go, and says when it cannot @go @full', async ({
+test('the editor marks, counts, formats and completes Go, and says when it cannot @go', async ({
   signedIn: page,
   context,
 }) => {
@@ -58,18 +62,18 @@ test('the editor marks, counts, formats and completes Go, and says when it canno
   await test.step('offline, it claims nothing, and still completes', async () => {
     await context.setOffline(true);
     await keyboard.press('Control+End');
-    for (const [word, rest] of [
-      ['func', ' claim(env payments.Env) {'],
-      ['switch', ' {'],
-      ['case', ' true:'],
+    for (const [word, next, rest] of [
+      ['func', 'claim', '(env payments.Env) {'],
+      ['switch', '1', ' {'],
+      ['case', '1', ':'],
     ] as const) {
       const before = await text.getByText(word, { exact: true }).count();
-      await keyboard.type(`${word} `);
-      // Monaco indents and closes brackets only on lines that it has coloured.
+      await keyboard.type(`${word} ${next}`);
+      // Monaco indents and closes brackets only on lines that it has coloured, which parts the two words.
       await expect(text.getByText(word, { exact: true })).toHaveCount(before + 1);
-      await keyboard.type(`${rest.trimStart()}\n`);
+      await keyboard.type(`${rest}\n`);
     }
-    // Two tabs: the case has lined up with its switch.
+    await expect.poll(() => lineWith(text, 'case')).toBe('    case 1:');
     await expect(editor).toContainText(/Ln \d+, Col 3/);
     await expect(foot).toHaveText('Go not checked: offline');
     await expect(marks).toHaveCount(0);
@@ -83,6 +87,13 @@ test('the editor marks, counts, formats and completes Go, and says when it canno
     await keyboard.type('(1)\n');
     await context.setOffline(false);
     await workbench.untilTyped('Go ready, 1 problem');
+  });
+
+  await test.step('Enter breaks the line after a name that is typed out', async () => {
+    await keyboard.type('_ = env.Processor');
+    await expect(offered).toHaveText([/Processor/]);
+    await keyboard.press('Enter');
+    await workbench.expectCaret(23, 3);
   });
 
   await keyboard.type('env.Store.');

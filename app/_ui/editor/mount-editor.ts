@@ -125,6 +125,10 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
     ...chosenAppearance(options.settings),
     ariaLabel: 'Your solution',
     model: current.model,
+    // Lines of Go and Python often end in a name. If that is typed out, Enter must break the line.
+    acceptSuggestionOnEnter: 'smart',
+    // Monaco otherwise ignores a language's rules for indentation.
+    autoIndent: 'full',
     ...(options.pasteOff && typedOnly),
   });
   // A page's first editor resets the options of every model.

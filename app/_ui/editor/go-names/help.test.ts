@@ -107,6 +107,11 @@ describe('after a dot', () => {
   test('a value of an unknown type gets every member, and an unknown package none', () => {
     expect(offered(inNode('mystery().‸'))).toEqual(expect.arrayContaining(['VoteGranted', 'Send', 'persist']));
     expect(offered('package solution\nimport "strings"\nvar x = strings.‸')).toEqual([]);
+    expect(offered(inNode('strings.‸'))).toEqual([]);
+  });
+
+  test('a value from a hidden contract gets none of the learner’s own members', () => {
+    expect(offered(inNode('saved := n.env.Load()\nsaved.‸'), libraryWith(null))).toEqual([]);
   });
 
   test.each([
@@ -182,15 +187,7 @@ test('a call shows its signature, and which argument is next', () => {
 test('a hidden contract reveals nothing, but the learner’s own names and the library still complete', () => {
   const hidden = libraryWith(null);
   for (const body of ['raft.‸', 'n.env.‸', 'm.‸']) expect(offered(inNode(body), hidden)).toEqual([]);
-  expect(offered(inNode('n.env.Load().‸'), hidden)).toEqual([
-    'mu',
-    'env',
-    'Persistent',
-    'inbox',
-    'acks',
-    'Receive',
-    'persist',
-  ]);
+  expect(offered(inNode('n.‸'), hidden)).toEqual(expect.arrayContaining(['mu', 'inbox', 'persist']));
   expect(offered(inNode('n.mu.‸'), hidden)).toContain('Lock');
   expect(hoverAt(...at(inNode('_ = raft.N‸one')), hidden)).toBeUndefined();
 });
