@@ -31,7 +31,7 @@ const rejected = {
   },
   'as many exclamation marks as are read have nothing after them': {
     source: '!'.repeat(65_536),
-    says: /Nothing was judged\.On line 1\b/,
+    says: /[^.]\. Nothing was judged\.On line 1\b/,
   },
   'a picture is no source': {
     source: readFileSync(join(import.meta.dirname, '../public/apple-touch-icon.png'), 'latin1'),

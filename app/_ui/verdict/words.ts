@@ -50,7 +50,8 @@ export function explainEnding(ended: Ending): string {
     case 'exhausted':
       return ended.endless ? explainEndless(ended.endless, ended.limit) : explainExhausted(ended.resource, ended.limit);
     case 'rejected':
-      return `${visibleText(ended.message)} Nothing was judged.`;
+      // A compiler's message has no full stop.
+      return `${visibleText(ended.message).replace(/(?<![.?!…])$/, '.')} Nothing was judged.`;
     case 'internal-error':
       return 'The judge failed, not your code. This doesn’t count against you. Try again, and tell the operator if it keeps happening.';
   }
