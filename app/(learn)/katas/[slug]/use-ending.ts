@@ -11,7 +11,7 @@ import type { BenchState } from './use-bench.ts';
 /** The open dialog. `finish` opens only if something stands in the way of finishing. */
 type Asking = 'end' | 'give-up' | 'finish' | 'start' | null;
 
-export function useEnding(kata: Kata, { controls, jobs, solution: { draft }, passed, finished }: BenchState) {
+export function useEnding(kata: Kata, { controls, jobs, solution: { draft, language }, passed, finished }: BenchState) {
   const router = useRouter();
   const [asking, ask] = useState<Asking>(null);
   /** The step that is waiting for the last save. The page shows it at once, because saving can be slow. */
@@ -50,7 +50,7 @@ export function useEnding(kata: Kata, { controls, jobs, solution: { draft }, pas
     // Starting ends the open practice attempt, which must keep all its work too.
     const unsaved = await saveFor(mode);
     if (unsaved !== null && draft.keeper?.current().sync.kind !== 'ended') return controls.refuse(unsaved);
-    if (await controls.start(mode)) ask(null);
+    if (await controls.start(mode, undefined, language)) ask(null);
   };
   const close = () => {
     controls.clearRefusal();
