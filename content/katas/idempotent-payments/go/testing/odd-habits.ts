@@ -219,6 +219,8 @@ export const oddHabits: Readonly<Record<string, Habit>> = {
         'charge, err := processor.Charge(p, "charge/"+l.key)',
         ['stop := l.keepAlive()', 'charge, err := processor.Charge(p, "charge/"+l.key)', 'stop()'],
       ],
+      // Renewals that fail take time, so the lease may end before a Delete arrives.
+      ['_ = l.store.Delete(l.key)', 'if time.Since(l.token) < leaseTerm-30*time.Second { _ = l.store.Delete(l.key) }'],
       declared(
         'func (l *lease) keepAlive() (stop func()) {',
         '\tdone, ticker := make(chan struct{}), time.NewTicker(10*time.Second)',
