@@ -7,6 +7,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { writeAddedLanguages } from '../../contract/command/added-languages.ts';
+import { goStateOf } from '../../ops/go/added-go.ts';
 import { startInstallation } from '../../ops/installation.ts';
 import { readSettings } from '../../ops/settings.ts';
 import { isLeftOut } from '../../ops/test-needs.ts';
@@ -27,9 +28,10 @@ const url = `http://127.0.0.1:${port}`;
 const settings = readSettings({ PORT: String(port), PUBLIC_URL: url, DATA_DIR: join(folder, 'data') });
 const workerPidFile = join(folder, 'worker.pid');
 
-// The worker has Go only if its toolchain is built, too.
+// Adding Go without its toolchain would raise a warning.
+const hasGo = !isLeftOut('go') && goStateOf({ ...settings, addedLanguages: 'go' }).kind === 'ready';
 mkdirSync(settings.dataDir, { mode: 0o700 });
-writeAddedLanguages(settings.dataDir, isLeftOut('go') ? [] : ['go']);
+writeAddedLanguages(settings.dataDir, hasGo ? ['go'] : []);
 
 if (process.argv.includes('--steady-nonce'))
   process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=${import.meta.resolve('./steady-nonce.ts')}`;
