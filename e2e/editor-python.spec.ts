@@ -62,6 +62,8 @@ test('the editor checks, completes, indents, counts and formats Python, and find
 
   await keyboard.press('Control+End');
   await keyboard.insertText('async def claim(environment: Environment):');
+  // Monaco indents only after a line that it has coloured, which gives the name an element of its own.
+  await expect(text.getByText('claim', { exact: true })).toBeVisible();
   await keyboard.press('Enter');
   await expect(editor).toContainText(/Ln \d+, Col 5/);
   await keyboard.insertText('return await environment.store');
