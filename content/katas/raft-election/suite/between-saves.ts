@@ -4,7 +4,7 @@
  */
 import type { Step } from '../../../../grader/sim/world/schedule.ts';
 import type { Flaw, NodeBook, Tear, Turn } from './book-entries.ts';
-import type { RaftDisk, RaftMessage } from './protocol.ts';
+import type { RaftDisk, RaftMessage } from '../world/protocol.ts';
 
 /** A node that crashed between two saves restarts this much later, in virtual milliseconds. */
 export const downMs = 1;

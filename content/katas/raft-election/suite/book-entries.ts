@@ -1,6 +1,6 @@
 /** What the books record about a node and about one event. */
 import type { Flight, StepKind } from '../../../../grader/sim/world/schedule.ts';
-import type { RaftDisk, RaftMessage } from './protocol.ts';
+import type { RaftDisk, RaftMessage } from '../world/protocol.ts';
 
 export type Role = 'Follower' | 'Candidate' | 'Leader';
 

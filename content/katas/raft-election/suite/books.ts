@@ -6,7 +6,7 @@ import type { Flight } from '../../../../grader/sim/world/schedule.ts';
 import { size, type Entry, type NodeBook, type Turn, type Vote, type Leadership } from './book-entries.ts';
 import { forgetRounds, recordTimers, resetTimer } from './election-timers.ts';
 import { nodeBook, recordFault } from './node-book.ts';
-import type { RaftDisk, RaftMessage } from './protocol.ts';
+import type { RaftDisk, RaftMessage } from '../world/protocol.ts';
 
 /** The books of one execution. Nodes are given by index unless a method says id. */
 export class Books {

@@ -2,7 +2,7 @@
 import { lasting, type WorldFault } from '../../../../grader/sim/world/faults.ts';
 import { range } from './seeded.ts';
 import type { RaftSchedule, Trigger } from './schedule.ts';
-import type { RaftDisk } from './protocol.ts';
+import type { RaftDisk } from '../world/protocol.ts';
 
 /** A network that only delays messages, and not by much. */
 export const gentle = { delayMinMs: 2, delayMaxMs: 8, loss: 0, duplication: 0, spike: 0, spikeMs: 0 };

@@ -2,7 +2,7 @@
 import { lasting, type WorldFault } from '../../../../grader/sim/world/faults.ts';
 import type { Network } from '../../../../grader/sim/world/schedule.ts';
 import { gentle } from './directed-clusters.ts';
-import type { RaftDisk } from './protocol.ts';
+import type { RaftDisk } from '../world/protocol.ts';
 import type { LogEnd, Manners, Move, RaftSchedule } from './schedule.ts';
 import { range } from './seeded.ts';
 

@@ -3,7 +3,7 @@
  * milliseconds.
  */
 import type { NodeBook, Turn } from './book-entries.ts';
-import { grantsVote } from './protocol.ts';
+import { grantsVote } from '../world/protocol.ts';
 
 export const electionMinMs = 150;
 /** 300, and 20 more for nodes that look at the clock every 10 or 20 ms. */

@@ -13,7 +13,7 @@ import type { WorldFault } from '../../../../grader/sim/world/faults.ts';
 import type { Fate } from '../../../../grader/sim/world/schedule.ts';
 import { asData } from './as-data.ts';
 import { cutsOf } from './links.ts';
-import type { RaftDisk } from './protocol.ts';
+import type { RaftDisk } from '../world/protocol.ts';
 import { timeoutDrawnAnew } from './rules/elections.ts';
 import { leaderElected, leaderStays, partitionMajorityElects } from './rules/live.ts';
 import { type RaftSchedule, type ScriptedMessage, withWorld } from './schedule.ts';

@@ -2,7 +2,7 @@
 import { faults, type NodeFaultKind } from '../../../../contract/faults.ts';
 import type { Entry, NodeBook, Turn } from './book-entries.ts';
 import { catchUpMs } from './election-timers.ts';
-import type { RaftDisk } from './protocol.ts';
+import type { RaftDisk } from '../world/protocol.ts';
 
 const beginning: Entry = { event: 0, at: 0 };
 

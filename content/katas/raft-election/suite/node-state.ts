@@ -3,7 +3,7 @@ import type { Subject } from '../../../../grader/kit/subject.ts';
 import { described } from '../../../../grader/sim/described.ts';
 import { isStart, Misuse } from '../../../../grader/sim/world/schedule.ts';
 import type { Role, Turn } from './book-entries.ts';
-import { count, readLog, readVote } from './protocol.ts';
+import { count, readLog, readVote } from '../world/protocol.ts';
 import { logEnd } from './rules/rule.ts';
 
 /**

@@ -5,7 +5,7 @@
 import type { Random } from '../../../../grader/sim/random.ts';
 import { lasting, type WorldFault } from '../../../../grader/sim/world/faults.ts';
 import type { Network } from '../../../../grader/sim/world/schedule.ts';
-import type { RaftDisk } from './protocol.ts';
+import type { RaftDisk } from '../world/protocol.ts';
 import type { Move, RaftSchedule, Trigger } from './schedule.ts';
 
 const sizes = [1, 2, 3, 3, 3, 4, 4, 5, 5, 7];

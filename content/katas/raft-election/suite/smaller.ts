@@ -5,7 +5,7 @@ import type { Turn } from './book-entries.ts';
 import type { Broken } from './broken.ts';
 import { oneNodesView } from './one-nodes-view.ts';
 import { beatMaxMs, electionMaxMs } from './election-timers.ts';
-import type { RaftMessage } from './protocol.ts';
+import type { RaftMessage } from '../world/protocol.ts';
 import { type RaftSchedule, type ScriptedMessage, withWorld } from './schedule.ts';
 import { laterStarts } from './shorter.ts';
 

@@ -3,7 +3,7 @@ import type { Trace, TraceEvent, TraceMessage } from '../../../../contract/trace
 import { partOf, withEvents } from '../../../../grader/kit/with-events.ts';
 import type { Flight } from '../../../../grader/sim/world/schedule.ts';
 import type { Turn, Details } from './book-entries.ts';
-import { type RaftDisk, type RaftMessage, toGuest } from './protocol.ts';
+import { type RaftDisk, type RaftMessage, toGuest } from '../world/protocol.ts';
 import { arrivalsOf, cutsOf, shownMs } from './links.ts';
 import type { RaftSchedule } from './schedule.ts';
 import { type Votes, votesAfter } from './votes-cast.ts';

@@ -3,7 +3,7 @@ import type { Subject } from '../../../../grader/kit/subject.ts';
 import { isStart, type Step } from '../../../../grader/sim/world/schedule.ts';
 import type { NodeBook, Turn } from './book-entries.ts';
 import { readState } from './node-state.ts';
-import type { RaftDisk, RaftMessage } from './protocol.ts';
+import type { RaftDisk, RaftMessage } from '../world/protocol.ts';
 
 /** The step as a turn in which the node's state did not change. `event` is its index in the trace. */
 export function unchangedTurn(

@@ -5,7 +5,7 @@
 import { bringsBack, takesDown } from '../../../../contract/faults.ts';
 import type { Turn } from './book-entries.ts';
 import { asksAsCandidate } from './books.ts';
-import type { RaftDisk } from './protocol.ts';
+import type { RaftDisk } from '../world/protocol.ts';
 
 /** Ids of nodes. */
 export interface Votes {

@@ -4,7 +4,7 @@ import type { Finding } from '../../../../../grader/check/finding.ts';
 import type { Flight } from '../../../../../grader/sim/world/schedule.ts';
 import type { Entry, NodeBook, Turn } from '../book-entries.ts';
 import type { Books } from '../books.ts';
-import type { MessageType, RaftDisk, RaftMessage } from '../protocol.ts';
+import type { MessageType, RaftDisk, RaftMessage } from '../../world/protocol.ts';
 
 /**
  * A property of a turn that makes a rule worth checking. Most turns have few of them, and checking only the matching

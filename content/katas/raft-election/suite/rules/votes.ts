@@ -3,7 +3,7 @@ import { finding } from '../../../../../grader/check/finding.ts';
 import { isStart } from '../../../../../grader/sim/world/schedule.ts';
 import { size, type NodeBook, type Turn } from '../book-entries.ts';
 import { asksAsCandidate, type Books } from '../books.ts';
-import { grantsVote } from '../protocol.ts';
+import { grantsVote } from '../../world/protocol.ts';
 import { halfSaved } from './half-saved.ts';
 import { lastOf, presentLife } from './looking-back.ts';
 import { anySent, type LogEnd, logEnd, milliseconds, Name, name, receives, type Rule, when } from './rule.ts';
