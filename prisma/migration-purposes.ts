@@ -23,4 +23,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
     'Adds points, locks, student IDs, excuses, comments, notices, saved remarks and a cohort’s own incidents, and rewrites every submission to index its result.',
   '20261227135500_added_languages': 'Notes which workers have Go, and whether the site offers it.',
   '20261227140500_inspections': 'Adds a table through which editors have Go checked and formatted.',
+  '20261228062944_wins': 'Adds a table for wins in Break it.',
 };

@@ -32,6 +32,7 @@ export async function removeDemo(database: PrismaClient): Promise<number> {
       await transaction.grant.deleteMany({ where: { OR: [{ grantedBy: demo }, ofAttempts] } });
       await transaction.attempt.deleteMany(owned);
       await transaction.spotting.deleteMany(owned);
+      await transaction.win.deleteMany(owned);
       await transaction.completionRecord.deleteMany(owned);
       await transaction.membership.deleteMany({ where: { OR: [{ account: demo }, { cohort: demo }] } });
       await transaction.cohort.deleteMany({ where: demo });

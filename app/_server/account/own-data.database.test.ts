@@ -56,6 +56,7 @@ it('gives a learner all their work exactly as they wrote it, and nothing of anyb
     savedRemarks: [],
     conversations: [],
     spottingAnswers: [],
+    wins: [],
   });
   expect(text).not.toMatch(/somebody else|passwordHash/);
 });

@@ -57,6 +57,12 @@ export const ownRecords: Readonly<Record<string, (accountId: string) => Rows>> =
       orderBy: { answeredAt: 'asc' },
       select: { vignette: true, picked: true, right: true, answeredAt: true },
     }),
+  wins: (accountId) =>
+    database().win.findMany({
+      where: { accountId },
+      orderBy: { firstWonAt: 'asc' },
+      select: { kata: true, level: true, moves: true, moveCount: true, wonAt: true, firstWonAt: true },
+    }),
   // Without their tokens: passing the file on must not share the links.
   recordsOfCompletion: (accountId) =>
     database().completionRecord.findMany({
