@@ -1,17 +1,31 @@
 /** What a kata implements so that a person can steer its executions. */
 import type { Guest } from '../../contract/judge-session.ts';
-import type { Game, Steered } from '../../contract/steering.ts';
+import type { Game, Opening, Steered } from '../../contract/steering.ts';
 import type { Steps } from '../check/steps.ts';
 import { type Subject, subjectOf } from './subject.ts';
 
-/** The default export of a kata's `world/steering/index.ts`. A program's errors are results, so it throws only ours. */
+/**
+ * The default export of a kata's `world/steering/index.ts`. A program's errors are results, so it throws only ours. If
+ * the program throws during the opening, it returns that position and ignores the moves.
+ */
 export type Steer = (subject: Subject, game: Game) => Steps<Steered>;
 
-/** Plays a game from its start, with the `Math.random` of its counterexample if it has one. */
-export function steered(steer: Steer, guest: Guest, game: Game): Steps<Steered> {
-  guest.reseed(game.opening.kind === 'counterexample' ? game.opening.counterexample.seed : 0);
-  return steer(subjectOf(guest), game);
+/** Plays a game from its start. Nothing can follow a step in which the code threw, so it opens before such a step. */
+export function* steered(steer: Steer, guest: Guest, { opening, moves }: Game): Steps<Steered> {
+  const from = (start: Opening): Steps<Steered> => {
+    guest.reseed(start.kind === 'counterexample' ? start.counterexample.seed : 0);
+    return steer(subjectOf(guest), { opening: start, moves });
+  };
+  const result = yield* from(opening);
+  if (opening.kind === 'level' || opening.step === 0 || !threwAtOnce(result)) return result;
+  const earlier = yield* from({ ...opening, step: opening.step - 1 });
+  if (earlier.kind !== 'position' || threwAtOnce(earlier)) return earlier;
+  const note = 'Your code ended the execution at that step, so you start just before it.';
+  return { kind: 'position', position: { note, ...earlier.position } };
 }
+
+const threwAtOnce = (result: Steered): boolean =>
+  result.kind === 'position' && result.position.threw !== undefined && result.position.told.length === 0;
 
 /** The letters that are no other key on the page. */
 const letters = 'ABCDEGIJMOPQTVYZ';

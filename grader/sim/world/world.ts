@@ -149,6 +149,22 @@ export class World<M, D> implements Host<M, D> {
     slot.disk = state;
   }
 
+  /** Runs an event out of turn, once the observer has stopped `executing`. */
+  protected *taking(item: Item<M, D>): Generator<void, Ending | null> {
+    const ending = this.#take(item);
+    if (!this.#returned) return ending;
+    yield;
+    this.#returned = false;
+    return this.#settle();
+  }
+
+  /** Removes and returns everything in the queue. */
+  protected drain(): Item<M, D>[] {
+    const items: Item<M, D>[] = [];
+    while (this.#queue.nextAt() !== Infinity) items.push(this.#queue.pop() as Item<M, D>);
+    return items;
+  }
+
   /** Runs the next event. Returns null if the execution continues. */
   #next(): Ending | null {
     // On a tie, the schedule's own events come first, because they were decided before everything in the queue.
