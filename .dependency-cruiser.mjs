@@ -20,11 +20,13 @@ const world = `${kata}world/`;
 const facade = `${kata}facade/`;
 /** What a page may know of the katas. */
 const publicContent =
-  '^content/(?!testing/|spotting/|(generated|katas/[^/]+)/wild[.]ts$|solution-files/|[^/]+/[^/]+-key[.]|(katas|families|examples)/[^/]+/((suite|world|facade|solutions|mutants|keys|samples|testing)/|[^/]*-key[.]))';
+  '^content/(?!testing/|spotting/|levels/(?!counts)|(generated|katas/[^/]+)/wild[.]ts$|solution-files/|[^/]+/[^/]+-key[.]|(katas|families|examples)/[^/]+/((suite|world|levels|facade|solutions|mutants|keys|samples|testing)/|[^/]*-key[.]))';
 /** What prose and stories are judged by. Only the server reads them, and its policy says who sees them and when. */
 const keys =
   '^content/(spotting/|(generated|katas/[^/]+)/wild[.]ts$|[^/]+/[^/]+-key[.]ts$|(katas|examples)/[^/]+/(keys/|[^/]+-key[.]ts$))';
 const solutionFiles = '^content/solution-files/';
+/** Break it. A level's program is nearly a solution. */
+const levels = `(^content/levels/(?!counts)|${kata}levels/)`;
 const samples = `${kata}samples/`;
 const records = '^records/';
 const worker = '^worker/';
@@ -106,6 +108,9 @@ export default {
     may(publicContent, contract),
     may(keys, contract, publicContent),
     may(solutionFiles, contract, publicContent),
+    may(levels, contract, kit, world),
+    packages(levels, 'diff'),
+    core(levels),
     packages(`${publicContent}|${keys}|${solutionFiles}`, 'zod'),
     packages('^content/source/', 'prettier', '@astral-sh/ruff-wasm-web'),
     packages('^content/kata-files/prompt-outline', 'mdast', 'unified', 'remark-parse', 'remark-gfm'),
@@ -123,7 +128,8 @@ export default {
     core(worker),
 
     may(server, contract, prisma, publicContent, keys, records),
-    // Solutions are read behind their policy.
+    // Solutions and levels are read behind their policy.
+    may('^app/_server/level/', levels),
     may('^app/_server/solution/', solutionFiles),
     packages(server, 'zod', 'next', 'next-auth', 'react', 'pg', 'pg-boss', 'rate-limiter-flexible', 'papaparse'),
     packages('^app/_server/account/', 'bowser'),
@@ -154,8 +160,8 @@ export default {
     { from: { path: '^ops/web/' }, to: { path: `${hotRoutes}find-route[.]ts$` } },
     // A live run checks arguments, hashes and charges with the judge's own code.
     may('^ops/live/payments/', world),
-    may(trials, keys, samples, '^content/testing/'),
-    may(e2e, contract, prisma, publicContent, keys, samples, records, ops, '/testing/'),
+    may(trials, keys, samples, levels, '^content/testing/'),
+    may(e2e, contract, prisma, publicContent, keys, samples, levels, records, ops, '/testing/'),
     may(configs, ops, e2e),
     { from: { path: [prisma, ops, e2e, configs] }, to: { dependencyTypes: ['npm', 'npm-dev', 'core'] } },
 

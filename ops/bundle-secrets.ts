@@ -13,7 +13,7 @@ export interface Leak {
 
 /** Suites, shared ones too, solutions, mutants, the keys for work that people review, and what a pass unlocks. */
 const secretPath =
-  /^content\/((katas|families)\/[^/]+\/((suite|solutions|mutants|keys|samples)\/.*|solutions|wild|[^/]+-key)|spotting\/.*)\.(ts|js|json|py|go)$/;
+  /^content\/((katas|families)\/[^/]+\/((suite|solutions|mutants|levels|keys|samples)\/.*|solutions|wild|[^/]+-key)|spotting\/.*)\.(ts|js|json|py|go)$/;
 /** A sentence that also appears here is no secret. */
 const publicPath = /^(app|contract|records|content(?!\/(examples|generated|testing)\/))\//;
 const leastLength = 24;

@@ -181,3 +181,8 @@ function truth(raw: unknown, what: string): boolean {
   if (typeof raw !== 'boolean') throw new Misuse(`${what} is ${described(raw)}, not a boolean.`);
   return raw;
 }
+
+export function readRole(raw: unknown): 'Follower' | 'Candidate' | 'Leader' {
+  if (raw === 'Follower' || raw === 'Candidate' || raw === 'Leader') return raw;
+  throw new Misuse(`state is ${described(raw)}, not "Follower", "Candidate" or "Leader".`);
+}

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { byDepth, sample } from '../../../../contract/testing/depth.ts';
+import { judge } from '../../../../grader/sandbox/testing/shared-judge.ts';
+import { offeredIn, playerOf } from '../../../levels/testing/games.ts';
+import { wrongProgram } from '../../../levels/texts.ts';
+import set from './index.ts';
+
+const verdictOn = async (source: string) =>
+  (await judge.grade({ kata: set.kata, language: 'javascript', source, seed: 1 })).kind;
+
+test('the judge passes the fixed program', async () => {
+  expect(await verdictOn(set.program)).toBe('passed');
+});
+
+test.each(sample(set.levels, ['vote-not-saved'], ({ id }) => id))('the judge fails $id', async (level) => {
+  expect(await verdictOn(wrongProgram(set, level))).toBe('failed');
+});
+
+/** Moves at different nodes commute, so their order does not tell games apart. */
+const keyOf = (moves: string[]): string => moves.toSorted((a, b) => nodeOf(a) - nodeOf(b)).join();
+const nodeOf = (move: string): number => Number(/[ >](\d)(?: |$)/.exec(move)![1]);
+
+test.each(set.levels.filter(({ shortest }) => shortest.length <= byDepth(4, Infinity)))(
+  'no game wins $id under par',
+  { timeout: 900_000 },
+  async (level) => {
+    const play = playerOf(set.steer, wrongProgram(set, level));
+    let games: string[][] = [[]];
+    for (let length = 0; length < level.shortest.length; length++) {
+      const longer = new Map<string, string[]>();
+      for (const moves of games) {
+        const position = await play({ opening: { kind: 'level', setup: level.setup }, moves });
+        if (position.breaches.some(({ check }) => check === level.goal)) expect.fail(`${moves.join(', ')} wins`);
+        if (length + 1 === level.shortest.length) continue;
+        // Leaving a message in flight does all that dropping it does, and one copy is as good as another.
+        for (const move of offeredIn(position).filter((name) => !/^drop|#/.test(name)))
+          longer.set(keyOf([...moves, move]), [...moves, move]);
+      }
+      expect(games.length).toBeGreaterThan(length);
+      games = [...longer.values()];
+    }
+  },
+);

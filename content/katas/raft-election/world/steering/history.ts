@@ -1,0 +1,62 @@
+/** The record of a steered execution. Each happening becomes one mark of the diagram, under the same index. */
+import type { Flight, StepKind } from '../../../../../grader/sim/world/schedule.ts';
+import type { RaftDisk, RaftMessage } from '../protocol.ts';
+
+export type Sent = Flight<RaftMessage, RaftDisk>;
+
+export interface Memory {
+  term: number;
+  /** An id, or -1 for null. */
+  vote: number;
+  role: 'Follower' | 'Candidate' | 'Leader';
+}
+
+export interface NodeState {
+  /** Null while the node is down. */
+  memory: Memory | null;
+  disk: RaftDisk | null;
+  /** The nodes whose votes it really holds for its term, by index. The program may count otherwise. */
+  voters: readonly number[];
+}
+
+export interface NodeEvent {
+  kind: StepKind;
+  move: number;
+  node: number;
+  received: Sent | null;
+  sent: readonly Sent[];
+  before: NodeState;
+  after: NodeState;
+  /** Set if the handler did not finish. */
+  cut?: 'threw' | 'crashed';
+}
+
+export type Happening = NodeEvent | { kind: 'drop' | 'copy'; move: number; message: Sent };
+
+/** One copy of a message. */
+export interface Copy {
+  message: Sent;
+  sentIn: Happening;
+  /** Null while it is in flight. */
+  endedIn: Happening | null;
+  letter: string;
+}
+
+export interface History {
+  ids: readonly number[];
+  /** What each node found at its first start. */
+  disks: readonly (RaftDisk | null)[];
+  /** Now. */
+  nodes: NodeState[];
+  happenings: Happening[];
+  copies: Copy[];
+}
+
+export const isVote = ({ message }: Sent): boolean => message.type === 'RequestVoteReply' && message.granted;
+
+export const wins = ({ before: { memory: was }, after: { memory: is } }: NodeEvent): boolean =>
+  is?.role === 'Leader' && (was?.role !== 'Leader' || was.term !== is.term);
+
+/** Whether it is a timer that changed nothing, such as a poll of the clock. */
+export const isIdle = ({ kind, sent, before, after, cut }: NodeEvent): boolean =>
+  kind === 'timer' && sent.length === 0 && !cut && JSON.stringify(before) === JSON.stringify(after);

@@ -1,0 +1,56 @@
+import { describe, expect, test } from 'vitest';
+import { puzzleSchema } from '../../contract/level.ts';
+import { solutionsOf } from '../testing/solutions.ts';
+import { levelCounts } from './counts.ts';
+import { playLevel } from './play.ts';
+import { levelSets } from './sets.ts';
+import { offeredIn, playerOf, positionIn } from './testing/games.ts';
+import { lessonOf, puzzleOf } from './texts.ts';
+
+test('the public counts match the levels', () => {
+  const counts = levelSets.map(({ kata, levels }) => [kata, new Set(levels.map(({ id }) => id)).size]);
+  expect(Object.fromEntries(counts)).toEqual(levelCounts);
+});
+
+describe.each(levelSets)('$name', (set) => {
+  const sources = [set.program, ...solutionsOf(set.kata).map(({ source }) => source)];
+  const rightPlayers = sources.map((source) => playerOf(set.steer, source));
+
+  describe.each(set.levels)('level $id', (level) => {
+    const failedBy = async (moves: readonly string[]) =>
+      positionIn(await playLevel(set, level, moves)).breaches.map(({ check }) => check);
+
+    test('a player wins at par, with the last move', async () => {
+      expect(await failedBy(level.shortest)).toContain(level.goal);
+      expect(await failedBy(level.shortest.slice(0, -1))).not.toContain(level.goal);
+    });
+
+    test('the same moves break neither the fixed program nor any solution', async () => {
+      const opening = { kind: 'level', setup: level.setup } as const;
+      for (const play of rightPlayers) {
+        const moves: string[] = [];
+        // A right program may never make the call that a move is about.
+        for (const move of level.shortest)
+          if (offeredIn(await play({ opening, moves })).includes(move)) moves.push(move);
+        const { breaches, threw } = await play({ opening, moves });
+        expect({ breaches, threw }).toEqual({ breaches: [], threw: undefined });
+        expect(moves.length).toBeGreaterThanOrEqual(set.kata === 'raft-election' ? level.shortest.length : 2);
+      }
+    });
+
+    test('the server refuses a move that was not on offer', async () => {
+      expect(await playLevel(set, level, [level.shortest[0]!, 'fire 9'])).toEqual({ kind: 'impossible', index: 1 });
+    });
+
+    test('the excerpt holds the bug, and the fix quotes the program', () => {
+      const { source, excerpt } = puzzleSchema.parse(puzzleOf(set, level));
+      const { faulty, fix } = lessonOf(set, level);
+      const lines = source.split('\n');
+      for (const { right } of level.edits) expect(set.program.split(right)).toHaveLength(2);
+      expect(lines.filter((line) => line.length > 44)).toEqual([]);
+      expect(faulty).not.toEqual([]);
+      expect(faulty.filter((line) => line < excerpt.from || line > excerpt.to)).toEqual([]);
+      expect(fix.filter((one) => one.kind !== 'added' && lines[one.line - 1] !== one.text)).toEqual([]);
+    });
+  });
+});

@@ -1,0 +1,4 @@
+import raft from '../katas/raft-election/levels/index.ts';
+import type { LevelSet } from './level.ts';
+
+export const levelSets: readonly LevelSet[] = [raft];

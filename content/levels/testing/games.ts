@@ -1,0 +1,18 @@
+/** Plays games on any trusted source, in the test's own process. */
+import type { Game, Position, Steered } from '../../../contract/steering.ts';
+import { type Steer, steered } from '../../../grader/kit/steering.ts';
+import { inProcessGuest } from '../../../grader/kit/testing/in-process-guest.ts';
+import { inTime } from '../../../grader/kit/testing/in-time.ts';
+
+export function positionIn(result: Steered): Position {
+  if (result.kind !== 'position') throw new Error(`The game cannot be played: ${JSON.stringify(result)}`);
+  return result.position;
+}
+
+export function playerOf(steer: Steer, source: string): (game: Game) => Promise<Position> {
+  const guest = inProcessGuest(source, { inSteps: true });
+  return async (game) => positionIn(await inTime(steered(steer, guest, game)));
+}
+
+export const offeredIn = ({ flights, groups }: Position): string[] =>
+  [...flights, ...groups.flatMap(({ choices }) => choices)].flatMap(({ offers }) => offers.map(({ move }) => move));

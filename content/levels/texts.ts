@@ -1,0 +1,39 @@
+/** A level's program, and what a player reads before and after a win. */
+import { structuredPatch } from 'diff';
+import type { Lesson, Puzzle } from '../../contract/level.ts';
+import type { Level, LevelSet } from './level.ts';
+
+export const wrongProgram = ({ program }: LevelSet, { edits }: Level): string =>
+  edits.reduce((source, { right, wrong }) => source.replace(right, () => wrong), program);
+
+export function puzzleOf(set: LevelSet, level: Level): Puzzle {
+  const { goal, setup, excerpt, hints } = level;
+  const source = wrongProgram(set, level);
+  const from = source.split('\n').findIndex((line) => line.includes(excerpt.from)) + 1;
+  return {
+    goal,
+    setup,
+    source,
+    excerpt: { from, to: from + excerpt.lines - 1, note: excerpt.note },
+    hints: [...hints],
+  };
+}
+
+export function lessonOf(set: LevelSet, level: Level): Lesson {
+  const { hunks } = structuredPatch('', '', wrongProgram(set, level), set.program, '', '', { context: 2 });
+  const fix = hunks.flatMap(({ oldStart, lines }) => {
+    let line = oldStart;
+    return lines.map((signed): Lesson['fix'][number] => {
+      const text = signed.slice(1);
+      if (signed.startsWith('+')) return { kind: 'added', text };
+      return { kind: signed.startsWith('-') ? 'removed' : 'kept', line: line++, text };
+    });
+  });
+  // A missing line cannot be marked, so the one that comes too soon stands for it.
+  const followsGap = (index: number): boolean =>
+    fix[index - 1]?.kind === 'added' && fix.slice(0, index).findLast(({ kind }) => kind !== 'added')?.kind === 'kept';
+  const faulty = fix.flatMap((one, index) =>
+    one.kind === 'removed' || (one.kind === 'kept' && followsGap(index)) ? [one.line] : [],
+  );
+  return { bug: level.bug, text: level.text, faulty, fix };
+}
