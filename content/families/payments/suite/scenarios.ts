@@ -10,7 +10,7 @@ import { toldOf, traceOf } from '../world/trace.ts';
 import { visible } from '../world/visible.ts';
 import * as waiting from './directed-waits.ts';
 import * as directed from './directed.ts';
-import { fromData } from './from-data.ts';
+import { fromData } from '../world/from-data.ts';
 import type { Rule } from './rule-order.ts';
 import { seededSchedule } from './seeded.ts';
 import { smallerSchedules } from './smaller.ts';

@@ -52,6 +52,7 @@ export function newCall(store: Store, id: number, run: Run, name: string, args: 
     effectAt: null,
     outcome: null,
     faulted: false,
+    answerLost: false,
     slowed: false,
     wrote: false,
     refused: false,

@@ -139,6 +139,11 @@ export class Books {
     if (event) this.#printed.set(event, [this.#printed.get(event), text].filter(Boolean).join('\n'));
   }
 
+  /** From now on no poll is skipped, because a person makes each step and must see it. */
+  recordEveryStep(): void {
+    this.#chronicle.skipsPolls = false;
+  }
+
   close(): History {
     for (const run of this.#runs)
       for (const other of this.#runs)

@@ -3,14 +3,14 @@ import type { Happening, Unwritten } from './history.ts';
 import type { Call, Run } from './runs.ts';
 
 /** A handler's calls are all recorded up to this number. */
-const callsTold = 12;
+export const callsTold = 12;
 
-const isTold = (call: Call, run: Run): boolean => run.calls.length <= callsTold || !isPoll(call);
 export const isPoll = ({ verb }: Call): boolean => verb === 'read' || verb === 'sleep';
 
 export class Chronicle {
   readonly happenings: Happening[] = [];
   readonly unwritten = new Map<number, Unwritten>();
+  skipsPolls = true;
   /** The latest step, if it was skipped. A sleep has no effect. */
   #skipped: { call: Call; effect?: Happening } | null = null;
 
@@ -26,13 +26,13 @@ export class Chronicle {
 
   effect(effect: Happening & { kind: 'effect' }, run: Run): number {
     const { call } = effect;
-    if (isTold(call, run)) return this.happen(effect);
+    if (this.#isTold(call, run)) return this.happen(effect);
     this.#skipped = { call, effect };
     return this.#passOver(call, 1, 1);
   }
 
   settled(call: Call, run: Run, at: number): number {
-    if (isTold(call, run)) return this.happen({ kind: 'settled', at, call });
+    if (this.#isTold(call, run)) return this.happen({ kind: 'settled', at, call });
     if (this.#skipped?.call !== call) this.#skipped = { call };
     return this.#passOver(call, 1, 0);
   }
@@ -46,6 +46,10 @@ export class Chronicle {
       call.effectIn = this.happen(effect);
     }
     call.settledIn = run.lastIn = this.happen({ kind: 'settled', at, call });
+  }
+
+  #isTold(call: Call, run: Run): boolean {
+    return run.calls.length <= callsTold || !isPoll(call) || !this.skipsPolls;
   }
 
   /** Lets the previous event stand for a step. Skipped sleeps are not even counted. */

@@ -52,14 +52,17 @@ export function carryOut(deeds: Deeds, call: Call): Outcome {
   if (deed instanceof Unreadable) return { kind: 'misused', words: deed.words };
   const outcome = 'key' in deed ? askStore(deeds, call, deed) : chargeCard(deeds, call, deed);
   if (outcome.kind === 'misused') return outcome;
-  const { store, world, books } = deeds;
+  const { store, books } = deeds;
   books.effect(call, outcome.kind === 'failed' ? outcome.code : null);
   const failover = store.failover && !books.history.loss && troubleWith(deeds, call, 'failover');
-  if (failover) {
-    const { undone } = world.apply(store.failover!(failover.writes)) as StoreAnswer;
-    if (undone) books.failover(undone);
-  }
+  if (failover) failOver(deeds, failover.writes);
   return outcome;
+}
+
+/** Undoes up to that many of the latest writes, in a store that has failovers. */
+export function failOver({ store, world, books }: Deeds, writes: number): void {
+  const { undone } = world.apply(store.failover!(writes)) as StoreAnswer;
+  if (undone) books.failover(undone);
 }
 
 function askStore(deeds: Deeds, call: Call, asked: StoreCall): Outcome {
@@ -75,7 +78,7 @@ function askStore(deeds: Deeds, call: Call, asked: StoreCall): Outcome {
   call.wrote = call.after !== call.before;
   // The handler hears that a write failed, although its first attempt succeeded.
   call.faulted = refused && call.repeats?.wrote === true;
-  return code === null ? outcome : faulted(call, code);
+  return code === null ? outcome : unheard(call, code);
 }
 
 function chargeCard(deeds: Deeds, call: Call, charge: ChargeRequest): Outcome {
@@ -85,7 +88,7 @@ function chargeCard(deeds: Deeds, call: Call, charge: ChargeRequest): Outcome {
     return faulted(call, trouble.code);
   const { decision, moved } = deeds.world.apply({ charge, declines }, call.request) as ChargeAnswer;
   call.moved = moved;
-  if (trouble && !declines) return faulted(call, trouble.code);
+  if (trouble && !declines) return unheard(call, trouble.code);
   if (decision.kind === 'refused') return { kind: 'failed', code: decision.code };
   deeds.charged = true;
   return resolvesTo(decision.charge);
@@ -94,6 +97,11 @@ function chargeCard(deeds: Deeds, call: Call, charge: ChargeRequest): Outcome {
 function faulted(call: Call, code: string): Outcome {
   call.faulted = true;
   return { kind: 'failed', code };
+}
+
+function unheard(call: Call, code: string): Outcome {
+  call.answerLost = true;
+  return faulted(call, code);
 }
 
 /** Whether a trouble that ends with some request's arrival still lasts. */

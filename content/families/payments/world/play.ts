@@ -26,8 +26,21 @@ export function* playSchedule(store: Store, schedule: Schedule, subject: Subject
 /** Whether the request may have run out of time only because the store slowed down for its polls. */
 export const mayBeHeldUp = (run: Run): boolean => run.end.kind === 'unanswered' && hasPolled(run);
 
+/**
+ * Is asked before each step, and returns true if it has planned that step or ended the world, in the schedule's place.
+ * It calls `planNext` after a step in which no handler runs.
+ */
+export type Pilot = (deeds: Deeds, servers: Servers, planNext: () => void) => boolean;
+
 /** Plays a schedule once, at the given pace. */
-export function* playAt(pace: Pace, store: Store, schedule: Schedule, subject: Subject, log: Log): Steps<History> {
+export function* playAt(
+  pace: Pace,
+  store: Store,
+  schedule: Schedule,
+  subject: Subject,
+  log: Log,
+  pilot?: Pilot,
+): Steps<History> {
   const world = new World<BackEnd>({
     service: backEndOf(store),
     state: { store: store.initial(schedule), processor: newProcessor },
@@ -46,6 +59,7 @@ export function* playAt(pace: Pace, store: Store, schedule: Schedule, subject: S
 
   /** A schedule orders the calls that are pending, so the next step is known only after the last. */
   function planNext(): void {
+    if (pilot?.(deeds, servers, planNext)) return;
     const { invocations, pending } = servers;
     const { now } = world;
     const arrival = nextArrival(deeds, invocations, pending) ?? Infinity;

@@ -35,6 +35,8 @@ export interface Call {
   outcome: Outcome | null;
   /** Whether a fault made it fail. */
   faulted: boolean;
+  /** Whether that fault came only after the store or the processor had carried it out. */
+  answerLost: boolean;
   /** Whether the judge made it slow. If so, a handler that gave up on it did wait first. */
   slowed: boolean;
   /** Whether it created, changed or deleted the record under its key. */

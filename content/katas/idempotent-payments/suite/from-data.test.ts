@@ -7,7 +7,7 @@ import { expectToReplay, verdictSeed } from '../../../../grader/kit/testing/repl
 import { randomOf } from '../../../../grader/sim/random.ts';
 import { changingHands, longWaits } from '../../../families/payments/suite/directed-waits.ts';
 import * as directed from '../../../families/payments/suite/directed.ts';
-import { fromData } from '../../../families/payments/suite/from-data.ts';
+import { fromData } from '../../../families/payments/world/from-data.ts';
 import { seededSchedule } from '../../../families/payments/suite/seeded.ts';
 import { asData, type Schedule } from '../../../families/payments/world/schedule.ts';
 import { mutantOf } from '../../../testing/mutants.ts';

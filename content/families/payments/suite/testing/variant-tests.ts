@@ -12,7 +12,7 @@ import { solutionsOf } from '../../../../testing/solutions.ts';
 import { asData, type Schedule } from '../../world/schedule.ts';
 import type { Store } from '../../world/store.ts';
 import { expiryWithTolerance, laterClaims, ownFormats, unknownWrites } from '../directed-real-stores.ts';
-import { fromData } from '../from-data.ts';
+import { fromData } from '../../world/from-data.ts';
 
 export interface Tried {
   slug: string;

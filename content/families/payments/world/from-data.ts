@@ -9,8 +9,8 @@ import {
   type RequestPlan,
   type Schedule,
   type Trouble,
-} from '../world/schedule.ts';
-import type { Store } from '../world/store.ts';
+} from './schedule.ts';
+import type { Store } from './store.ts';
 
 /** Sentences call requests A to Z. */
 const requestsMax = 26;
