@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { findRule } from '../content/kata-files/read-rules.ts';
+import { levelSets } from '../content/levels/sets.ts';
 import { addresses, type Answer } from '../contract/access/addresses.ts';
 import { roles } from '../contract/access/roles.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
@@ -11,6 +12,7 @@ import type { InstallationUnderTest } from './harness/installation.ts';
 import { returnedAnalysis } from './harness/returned-analysis.ts';
 import { expect, test } from './harness/test.ts';
 
+const levels = levelSets[0]!;
 const source = Buffer.from('export class Process {}');
 
 /** Creates an example of the owner's for every bracketed parameter. If two match an address, the first wins. */
@@ -51,6 +53,7 @@ async function someWork(database: PrismaClient, owner: TestAccount, cohort: stri
     ['password/[token]', 'password/unknown'],
     ['cohorts/[id]', `cohorts/${cohort}`],
     ['rules/[kata]/[rule]', 'rules/logical-clocks/merge-takes-maximum'],
+    ['[kata]/[level]', `${levels.kata}/1`],
     ['export/[file]', 'export/submissions.csv'],
     ['incidents/[own]', 'incidents/new'],
     ['learners/[account]', `learners/${accountId}`],
@@ -75,6 +78,7 @@ const job = JSON.stringify({ kata: 'raft-election', language: 'typescript', sour
 
 function bodyFor(method: string, path: string): string | undefined {
   if (method === 'PUT') return save;
+  if (/\/(wins|positions)$/.test(path)) return JSON.stringify({ moves: levels.levels[0]!.shortest });
   if (path === '/api/inspections') return JSON.stringify({ kata: 'raft-election', language: 'go', source: '' });
   return method === 'POST' && /^\/api\/(runs|submissions)$/.test(path) ? job : undefined;
 }
@@ -105,6 +109,7 @@ const ruleTitle = (await findRule('logical-clocks', 'merge-takes-maximum'))!.tit
 /** What a parameterised page's title must name, by the start of its address. If two match, the first wins. */
 const subjects: [string, string][] = [
   ['/attempts/', `Attempt 1 · ${clocks}`],
+  ['/break-it/', levels.name],
   ['/cohorts/[id]/learners/', `${ownerName} · ${cohortName}`],
   ['/cohorts/[id]/rules/', `${ruleTitle} · ${cohortName}`],
   ['/cohorts/', cohortName],

@@ -24,6 +24,8 @@ const accountsApi = rowOf<Answer>('opens', { 'signed out': 'refused' });
 const readersPage = page(all(readers, 'opens'));
 const managersPage = page(all(managers, 'opens'));
 const operatorsPage = page({ operator: 'opens' });
+const instructors: readonly Role[] = ['instructor', 'stranger', 'unagreed'];
+const levelsApi = rowOf<Answer>('refused', all(instructors, 'opens'));
 
 export const addresses: Readonly<Record<string, Row<Answer>>> = {
   // For anybody.
@@ -45,7 +47,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
 
   // For everybody with an account, about their own work alone.
   // The root sends an instructor to their cohort: onlyTeaches (cohort/only-teaches.ts).
-  '/': page(all(['instructor', 'stranger', 'unagreed'], 'elsewhere'), 'opens'),
+  '/': page(all(instructors, 'elsewhere'), 'opens'),
   '/attempts': accountsPage,
   '/concepts': accountsPage,
   '/concepts/[id]': accountsPage,
@@ -68,6 +70,11 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'POST /api/runs': accountsApi,
   'POST /api/inspections': accountsApi,
   'GET /api/katas/[slug]/submissions': accountsApi,
+
+  // Levels open with their kata's solutions: askForLevel (level/policy.ts). These rows are for a kata that nobody passed.
+  'GET /api/levels/[kata]/[level]': levelsApi,
+  'POST /api/levels/[kata]/[level]/wins': levelsApi,
+  'POST /api/levels/[kata]/[level]/positions': levelsApi,
 
   // For the cohort's learners, about themselves: selectOptionalPlace (cohort/learner.ts).
   '/shared/[cohort]': page({ owner: 'opens', classmate: 'opens' }),

@@ -40,6 +40,8 @@ export const bodyLimits: Readonly<Record<string, BodyLimit>> = {
   'POST /api/submissions': workLimit,
   'POST /api/runs': workLimit,
   'POST /api/inspections': sourceLimit,
+  'POST /api/levels/[kata]/[level]/wins': usualLimit,
+  'POST /api/levels/[kata]/[level]/positions': usualLimit,
   'POST /api/publications/[incident]': reportLimit,
 
   '/katas/[slug]': workLimit,

@@ -57,6 +57,10 @@ export const limits = {
   conversationMarks: createLimiter('conversation-mark', 120, minute),
   /** Answers in the spotting drill. */
   spottings: createLimiter('spotting', 30, minute),
+  /** Claims to have won a level of Break it, each of which the site plays again. */
+  wins: createLimiter('win', 30, minute),
+  /** Moves that the site plays for a browser whose worker fails. */
+  positions: createLimiter('position', 240, minute),
   /** Requests to create a completion record. */
   records: createLimiter('record', 10, hour),
   /**

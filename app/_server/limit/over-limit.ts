@@ -21,6 +21,7 @@ const reasons = {
   ownPassword: tries,
   passwordLinksByAddress: tries,
   passwordRequestsByAddress: requests,
+  positions: 'You’re moving too quickly.',
   quotations: requests,
   records: requests,
   rosters: 'Too many lists.',
@@ -29,6 +30,7 @@ const reasons = {
   signUpByAddress: 'Too many accounts were created from your network.',
   spottings: 'You’re answering too quickly.',
   submissions,
+  wins: tries,
   writings: submissions,
 } satisfies Partial<Record<keyof typeof limits, string>>;
 

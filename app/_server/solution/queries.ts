@@ -2,9 +2,8 @@
 import type { Kata } from '../../../content/kata.ts';
 import type { Actor } from '../account/actor.ts';
 import { isOffered } from '../account/offered-languages.ts';
-import { listOwnMemberships } from '../cohort/own-memberships.ts';
-import { selectRecords } from '../standing/queries.ts';
-import { accessToSolutions, type SolutionAccess } from './policy.ts';
+import { selectSolutionAccess } from './access.ts';
+import type { SolutionAccess } from './policy.ts';
 import { readSolutions, type KataSolution } from '../../../content/solution-files/read-solutions.ts';
 import { listWild, type RuleInTheWild } from './wild.ts';
 
@@ -18,8 +17,8 @@ export type SeenSolutions =
 
 /** The solutions of a coding kata, or why this actor may not see them now. */
 export async function selectSolutions(actor: Actor, kata: Kata): Promise<SeenSolutions> {
-  const [records, places] = await Promise.all([selectRecords(actor), listOwnMemberships(actor.id)]);
-  const access = accessToSolutions(kata.slug, records, places);
+  const accessTo = await selectSolutionAccess(actor);
+  const access = accessTo(kata.slug);
   if (access.kind !== 'shown') return access;
   const [all, wild] = await Promise.all([readSolutions(kata), listWild(actor.id, kata.slug)]);
   const solutions = all.filter(({ language }) => isOffered(actor, language) || language === access.pass?.language);

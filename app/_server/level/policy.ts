@@ -1,0 +1,30 @@
+/** Who may play a level. A wrong program is nearly a solution, so the solutions' policy decides. */
+import { findKata } from '../../../content/catalogue.ts';
+import type { Level, LevelSet } from '../../../content/levels/level.ts';
+import { levelSets } from '../../../content/levels/sets.ts';
+import { selectSolutionAccess } from '../solution/access.ts';
+import type { SolutionAccess } from '../solution/policy.ts';
+import type { RefusedSolutions } from '../solution/queries.ts';
+
+export interface AskedLevel {
+  set: LevelSet;
+  level: Level;
+  access: SolutionAccess;
+}
+
+/** `number` is as an address gives it, from 1. Null if there is no such level. */
+export async function askForLevel(account: { id: string }, kata: string, number: string): Promise<AskedLevel | null> {
+  const set = levelSets.find((one) => one.kata === kata);
+  const level = set?.levels.find((_level, index) => String(index + 1) === number);
+  if (set === undefined || level === undefined) return null;
+  const accessTo = await selectSolutionAccess(account);
+  return { set, level, access: accessTo(kata) };
+}
+
+/** Why a kata's levels are closed, and what opens them. */
+export function whyClosed(kata: string, { kind }: RefusedSolutions): string {
+  const { title } = findKata(kata)!;
+  return kind === 'not-passed'
+    ? `These programs are nearly solutions. To open the levels, pass ${title}, in practice or against the clock.`
+    : `The levels are closed during your attempt at ${title}. End it first.`;
+}

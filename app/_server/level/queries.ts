@@ -1,0 +1,46 @@
+/** What pages know of the levels: goals, pars and wins. Programs, hints and lessons leave only through requests.ts. */
+import type { KataScores, LevelScore } from '../../../content/standing/level-scores.ts';
+import { listOwnMemberships } from '../cohort/own-memberships.ts';
+import { selectSolutionAccess } from '../solution/access.ts';
+import type { SolutionAccess } from '../solution/policy.ts';
+import { askForLevel } from './policy.ts';
+import { selectScores } from './wins.ts';
+
+export interface FoundLevel extends LevelScore, Pick<KataScores, 'kata' | 'name'> {
+  access: SolutionAccess;
+  role: string;
+  /** How many levels the kata has. */
+  count: number;
+  /** Whether the account instructs an open cohort. */
+  teaches: boolean;
+  next: Pick<LevelScore, 'number' | 'title'> | null;
+}
+
+/** `number` is as an address gives it. Null if there is no such level. */
+export async function findLevel(account: { id: string }, kata: string, number: string): Promise<FoundLevel | null> {
+  const asked = await askForLevel(account, kata, number);
+  if (asked === null) return null;
+  const [scores, places] = await Promise.all([selectScores(account), listOwnMemberships(account.id)]);
+  const { name, levels } = scores.find((one) => one.kata === kata)!;
+  const [score, next] = levels.slice(Number(number) - 1);
+  return {
+    ...score!,
+    ...{ kata, name, access: asked.access, role: asked.set.role, count: levels.length },
+    teaches: places.some(({ role, archived }) => role === 'instructor' && !archived),
+    next: next ? { number: next.number, title: next.title } : null,
+  };
+}
+
+export interface KataLevels extends KataScores {
+  access: SolutionAccess;
+}
+
+/** Each kata's levels, with the account's own wins. The goals tell the rules, so a from-memory attempt leaves none. */
+export async function listLevels(account: { id: string }): Promise<KataLevels[]> {
+  const [scores, accessTo] = await Promise.all([selectScores(account), selectSolutionAccess(account)]);
+  return scores.map(({ kata, name, levels }) => {
+    const access = accessTo(kata);
+    const hidden = access.kind === 'attempt-open' && access.attempt.mode === 'from-memory';
+    return { kata, name, access, levels: hidden ? [] : levels };
+  });
+}

@@ -1,0 +1,48 @@
+/** Stores wins and reads them back. Nothing here checks a policy. */
+import { levelSets } from '../../../content/levels/sets.ts';
+import type { KataScores } from '../../../content/standing/level-scores.ts';
+import type { Win } from '../../../prisma/generated/client.ts';
+import { now } from '../../../records/clock.ts';
+import { database } from '../database.ts';
+
+/**
+ * Keeps a confirmed win unless an earlier one is as short, and returns the fewest moves so far. It is one statement, so
+ * wins may arrive at once or twice.
+ */
+export async function keepWin(accountId: string, kata: string, level: string, moves: string[]): Promise<number> {
+  const at = now();
+  const [{ moveCount }] = await database().$queryRaw<[Pick<Win, 'moveCount'>]>`
+    insert into "Win" as kept ("accountId", kata, level, moves, "moveCount", "wonAt", "firstWonAt")
+    values (${accountId}::uuid, ${kata}, ${level}, ${moves}::text[], ${moves.length}, ${at}, ${at})
+    on conflict ("accountId", kata, level) do update set
+      moves = case when excluded."moveCount" < kept."moveCount" then excluded.moves else kept.moves end,
+      "wonAt" = case when excluded."moveCount" < kept."moveCount" then excluded."wonAt" else kept."wonAt" end,
+      "moveCount" = least(excluded."moveCount", kept."moveCount"),
+      "firstWonAt" = least(excluded."firstWonAt", kept."firstWonAt")
+    returning "moveCount"`;
+  return moveCount;
+}
+
+/** Every level of today, for each account id, from one query. */
+export async function listScores(ids: readonly string[]): Promise<Map<string, KataScores[]>> {
+  const wins = await database().win.findMany({
+    where: { accountId: { in: [...ids] } },
+    select: { accountId: true, kata: true, level: true, moveCount: true },
+  });
+  const byAccount = Map.groupBy(wins, ({ accountId }) => accountId);
+  return new Map(ids.map((id) => [id, scoresOf(byAccount.get(id) ?? [])]));
+}
+
+export const selectScores = async ({ id }: { id: string }): Promise<KataScores[]> => (await listScores([id])).get(id)!;
+
+const scoresOf = (wins: readonly Pick<Win, 'kata' | 'level' | 'moveCount'>[]): KataScores[] =>
+  levelSets.map(({ kata, name, levels }) => ({
+    kata,
+    name,
+    levels: levels.map(({ id, title, shortest }, index) => ({
+      number: index + 1,
+      title,
+      par: shortest.length,
+      best: wins.find((win) => win.kata === kata && win.level === id)?.moveCount ?? null,
+    })),
+  }));

@@ -1,0 +1,8 @@
+import { currentActor } from '../../../../_server/account/session.ts';
+import { answerPuzzle, type LevelAddress } from '../../../../_server/level/requests.ts';
+
+export const dynamic = 'force-dynamic';
+
+export async function GET(_request: Request, { params }: { params: Promise<LevelAddress> }): Promise<Response> {
+  return answerPuzzle(await currentActor(), await params);
+}

@@ -1,0 +1,8 @@
+import { currentActor } from '../../../../../_server/account/session.ts';
+import { answerWin, type LevelAddress } from '../../../../../_server/level/requests.ts';
+
+export const dynamic = 'force-dynamic';
+
+export async function POST(request: Request, { params }: { params: Promise<LevelAddress> }): Promise<Response> {
+  return answerWin(await currentActor(), await params, request);
+}
