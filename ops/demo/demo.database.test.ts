@@ -5,8 +5,10 @@ import { joinCohort } from '../../app/_server/cohort/members.ts';
 import { installationIsNew } from '../../app/_server/account/queries.ts';
 import { withClock } from '../../records/clock.ts';
 import { database } from '../../app/_server/database.ts';
+import { claim } from '../../app/_server/level/testing/player.ts';
 import { submitted } from '../../app/_server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '../../app/_server/testing/database.ts';
+import { levelSets } from '../../content/levels/sets.ts';
 import { removeDemo } from './remove.ts';
 import { seedDemo } from './seed.ts';
 import { someApproaches } from './testing/some-approaches.ts';
@@ -59,6 +61,17 @@ async function threeToFiveStuck(): Promise<void> {
   }
   await removeDemo(database());
 }
+
+it('has wins that the site accepts', async () => {
+  await seedDemo(database(), { learners: 10 }, someApproaches);
+  const wins = await database().win.findMany({ distinct: ['kata', 'level', 'moveCount'], include: { account: true } });
+  expect(wins.length).toBeGreaterThan(5);
+  for (const { account, kata, level, moves } of wins) {
+    const index = levelSets.find((set) => set.kata === kata)!.levels.findIndex(({ id }) => id === level);
+    expect((await claim(account, kata, index + 1, moves)).status).toBe(200);
+  }
+  await removeDemo(database());
+});
 
 it('goes without a trace, whatever real people did in it', async () => {
   const [learner, instructor] = [await someActor(), await someActor(true)];

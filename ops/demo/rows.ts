@@ -50,6 +50,7 @@ export interface Rows {
   writings: Prisma.WritingCreateManyInput[];
   reviews: Prisma.ReviewCreateManyInput[];
   spottings: Prisma.SpottingCreateManyInput[];
+  wins: Prisma.WinCreateManyInput[];
   conversations: Prisma.ConversationCreateManyInput[];
   comments: Prisma.CommentCreateManyInput[];
 }
@@ -67,6 +68,7 @@ export const noRows = (): Rows => ({
   writings: [],
   reviews: [],
   spottings: [],
+  wins: [],
   conversations: [],
   comments: [],
 });

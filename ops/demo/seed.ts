@@ -9,6 +9,7 @@ import { readKataTexts } from '../../content/kata-files/read-kata.ts';
 import type { PrismaClient } from '../../prisma/generated/client.ts';
 import type { Approach } from './programs.ts';
 import { termOf, type TermOptions } from './term.ts';
+import { winsOf } from './wins.ts';
 import { writeTerm } from './write.ts';
 
 export type Size = Pick<TermOptions, 'learners' | 'submissions'>;
@@ -32,6 +33,6 @@ export async function seedDemo(
     },
     joinCodes: [newJoinCode(), newJoinCode()],
   });
-  await writeTerm(database, rows);
+  await writeTerm(database, { ...rows, wins: await winsOf(rows, now()) });
   return { password, submissions: rows.submissions.length };
 }

@@ -23,6 +23,7 @@ export async function writeTerm(database: PrismaClient, rows: Rows): Promise<voi
     await inPortions(rows.writings, (data) => transaction.writing.createMany({ data }));
     await inPortions(rows.reviews, (data) => transaction.review.createMany({ data }));
     await inPortions(rows.spottings, (data) => transaction.spotting.createMany({ data }));
+    await inPortions(rows.wins, (data) => transaction.win.createMany({ data }));
     const numbers = await writePrograms(transaction, rows);
     await inPortions(rows.submissions, (some) => writeSubmissions(transaction, some, numbers));
     await inPortions(rows.drafts, (some) => writeDrafts(transaction, some, numbers));
