@@ -72,7 +72,7 @@ export interface Distinction {
   title: string;
   /** How to earn it, or the progress so far. */
   text: string;
-  /** The submission that earned it; fluency has no single one. */
+  /** The submission that earned it; fluency and wins have no single one. */
   state: { kind: 'earned'; submission: SubmissionRecord | null } | { kind: 'open' };
 }
 
@@ -94,6 +94,7 @@ export interface Standing {
   met: number;
   /** How many pieces of prose wait for a review that could make them count. */
   waiting: number;
+  /** Those that passes earn. level-scores.ts has those for wins. */
   distinctions: readonly Distinction[];
   next: NextBestStep;
 }

@@ -49,6 +49,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   // The root sends an instructor to their cohort: onlyTeaches (cohort/only-teaches.ts).
   '/': page(all(instructors, 'elsewhere'), 'opens'),
   '/attempts': accountsPage,
+  '/break-it': accountsPage,
   '/concepts': accountsPage,
   '/concepts/[id]': accountsPage,
   '/explanations/[kata]': accountsPage,
@@ -112,6 +113,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/reviews/explanations/[kata]': page(all([...managers, 'stranger'], 'opens')),
   '/cohorts': page(all([...managers, 'stranger'], 'opens')),
   '/cohorts/[id]': managersPage,
+  '/cohorts/[id]/break-it': managersPage,
   '/cohorts/[id]/concepts': managersPage,
   '/cohorts/[id]/dates': managersPage,
   '/cohorts/[id]/incidents': managersPage,

@@ -18,6 +18,8 @@ const backUp = (databaseUrl: string, file: string, signal?: AbortSignal) =>
 const addWork = (email: string) => String.raw`
   with account as (
     insert into "Account" (id, email, name, "passwordHash") values (gen_random_uuid(), '${email}', E'Åda 🥋\t\r\n\\.\n\\N', '') returning id),
+  win as (
+    insert into "Win" select id, 'raft-election', 'level', array['fire 0', 'drop "1,2"'], 2, now(), now() from account),
   attempt as (
     insert into "Attempt" (id, "accountId", kata, mode, number, "startedAt", "contentHash")
     select gen_random_uuid(), id, 'raft-election', 'from-memory', 1, '2026-02-03 04:05:06.789Z', '' from account returning *)

@@ -1,6 +1,7 @@
 import type { Metadata } from 'next';
 import { requireActor } from '../../_server/account/session.ts';
 import { selectIncidentTitles } from '../../_server/incident/titles.ts';
+import { selectScores } from '../../_server/level/wins.ts';
 import { selectAccuracy } from '../../_server/spotting/queries.ts';
 import { selectStanding } from '../../_server/standing/queries.ts';
 import { Hashes } from './_standing/hashes.tsx';
@@ -13,13 +14,14 @@ export const metadata: Metadata = { title: 'Standing' };
 
 export default async function StandingPage() {
   const actor = await requireActor();
-  const [standing, accuracy, titles] = await Promise.all([
+  const [standing, accuracy, titles, scores] = await Promise.all([
     selectStanding(actor),
     selectAccuracy(actor),
     selectIncidentTitles(actor),
+    selectScores(actor),
   ]);
   return (
-    <StandingFrame aside={<StandingSide standing={standing} />}>
+    <StandingFrame aside={<StandingSide standing={standing} scores={scores} />}>
       <ol>
         {standing.requirements.map((one) => (
           <RequirementSection key={one.requirement.number} standing={one} titles={titles} />

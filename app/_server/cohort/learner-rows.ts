@@ -64,7 +64,7 @@ export interface UnendedRow {
 
 export interface ActivityRow {
   accountId: string;
-  /** When they last started an attempt, saved a draft or answered in the spotting drill. Null if they never did. */
+  /** When they last started an attempt, saved a draft, answered a story or set a best win. Null if they never did. */
   activeMs: number | null;
   unended: UnendedRow[] | null;
 }
@@ -87,5 +87,6 @@ export const readActivity = (ids: readonly string[]): Promise<ActivityRow[]> =>
       group by 1
     )
     select learner.id as "accountId", unended,
-      ${ms('greatest(at, (select max("answeredAt") from "Spotting" where "accountId" = learner.id))')} as "activeMs"
+      ${ms(`greatest(at, (select max("answeredAt") from "Spotting" where "accountId" = learner.id),
+        (select max("wonAt") from "Win" where "accountId" = learner.id))`)} as "activeMs"
     from unnest(${uuids(ids)}) as learner (id) left join drafted on "accountId" = learner.id`;

@@ -1,6 +1,7 @@
 /** A learner's activity as their instructors see it. Takes a fixed number of queries and reads at most one trace. */
 import type { IncidentTitles } from '../../../content/katas/outage-postmortem/own-incident.ts';
 import { forCohort } from '../../../content/standing/cohort-count.ts';
+import type { KataScores } from '../../../content/standing/level-scores.ts';
 import { standingOf } from '../../../content/standing/standard.ts';
 import type { AttemptRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
 import type { Standing } from '../../../content/standing/standing.ts';
@@ -14,6 +15,7 @@ import type { Student } from '../gradebook/gradebook.ts';
 import { selectLearnerGrades, type LearnerGrades } from '../gradebook/learner-grades.ts';
 import { selectRosterEntry } from '../gradebook/students.ts';
 import { selectIncidentTitles } from '../incident/titles.ts';
+import { selectScores } from '../level/wins.ts';
 import { listRecords } from '../standing/records.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '../submission/rule-titles.ts';
 import type { LearnerPlace } from './learner.ts';
@@ -40,6 +42,8 @@ interface Work {
   /** The most urgent first. */
   stuck: readonly StuckWords[];
   trouble: Trouble | null;
+  /** In Break it. */
+  scores: readonly KataScores[];
 }
 
 export interface LearnerSheet {
@@ -87,8 +91,13 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
     .toReversed();
   const rest = { entry, titles, writings: writings.toReversed(), hidden: hidings.map(({ kata }) => kata) };
   if (!shares) return { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf), work: null };
-  const [course, stuck] = await Promise.all([selectLearnerGrades(place, records), selectStuck(place, submissions)]);
-  return { ...rest, attempts: sheet, work: { standing: standingOf(records), course, ...stuck } };
+  const [course, stuck, allScores] = await Promise.all([
+    selectLearnerGrades(place, records),
+    selectStuck(place, submissions),
+    selectScores(place),
+  ]);
+  const scores = allScores.filter(({ kata }) => isSeen(kata));
+  return { ...rest, attempts: sheet, work: { standing: standingOf(records), course, scores, ...stuck } };
 }
 
 /** Reduces an attempt to what every learner shares: that it is open, and until when. */

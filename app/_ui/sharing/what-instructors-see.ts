@@ -19,6 +19,7 @@ export const seenOfSharedWork = [
   'the questions you ask them about a submission, on which they can also comment',
   'when you last worked, and whether you seem stuck',
   'your answers in the spotting drill, counted by concept',
+  'the levels you win in Break it, and in how many moves',
 ] as const;
 
 export const neverSeen =

@@ -22,6 +22,7 @@ export const mainPages = [
   { title: 'History', href: '/attempts', key: 'H' },
   { title: 'Concepts', href: '/concepts', key: 'C' },
   { title: 'Spotting', href: '/spotting', key: 'P' },
+  { title: 'Break it', href: '/break-it', key: 'B' },
 ] as const;
 
 /** The user's teaching role. `waiting` counts reviews. */

@@ -1,5 +1,6 @@
 /** The overview: the ring, the next step and the distinctions. */
 import { Circle, CircleCheck } from 'lucide-react';
+import { distinctionForWins, type KataScores } from '../../../../content/standing/level-scores.ts';
 import type { Distinction, Standing } from '../../../../content/standing/standing.ts';
 import { buttonClass } from '../../../_ui/button.tsx';
 import { smallIcon } from '../../../_ui/icon.ts';
@@ -8,8 +9,9 @@ import { Moment } from '../../../_ui/moment.tsx';
 import { StandingRing } from '../../../_ui/standing/ring.tsx';
 import { RecordActions } from './record-actions.tsx';
 
-export function StandingSide({ standing }: { standing: Standing }) {
-  const { met, requirements, next, distinctions } = standing;
+export function StandingSide({ standing, scores }: { standing: Standing; scores: readonly KataScores[] }) {
+  const { met, requirements, next } = standing;
+  const distinctions = [...standing.distinctions, ...scores.map(distinctionForWins)];
   return (
     <div className="grid gap-6">
       <div className="relative -ml-2 mt-4 w-[236px] max-wide:mx-auto max-wide:mt-3">

@@ -56,6 +56,9 @@ export function CohortHead({ cohort, notice, waiting }: CohortHeadProps) {
           <Link href={`/cohorts/${id}/concepts`} className={buttonClass()}>
             Concepts missed
           </Link>
+          <Link href={`/cohorts/${id}/break-it`} className={buttonClass()}>
+            Levels won
+          </Link>
           <ExportMenu cohort={id} />
         </>
       )}

@@ -5,6 +5,7 @@ import { findKata } from '../../../../../content/catalogue.ts';
 import { requireActor } from '../../../../_server/account/session.ts';
 import { KeepFresh } from '../../../../_ui/attempt/keep-fresh.tsx';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
+import { BreakItOffer } from './_passed/break-it-offer.tsx';
 import { InTheWild } from './_passed/in-the-wild.tsx';
 import { loadPassed } from './_passed/load-passed.ts';
 import { MoreVariants } from './_passed/more-variants.tsx';
@@ -40,6 +41,7 @@ export default async function PassedPage({ params, searchParams }: PassedPagePro
             <PassedHead kata={kata} passed={passed} />
             <NextSteps progress={passed.progress} kata={kata.slug} />
             <MoreVariants kata={kata} progress={passed.progress} />
+            {passed.compared && <BreakItOffer kata={kata.slug} />}
             <InTheWild wild={passed.wild} pass={passed.pass} />
             {passed.compared ? (
               <OtherSolutions {...passed.compared} {...asked} />
@@ -50,6 +52,7 @@ export default async function PassedPage({ params, searchParams }: PassedPagePro
         ) : passed.kind === 'taught' ? (
           <>
             <SolutionsHead kata={kata} />
+            <BreakItOffer kata={kata.slug} />
             <OtherSolutions {...passed.compared} {...asked} />
           </>
         ) : (

@@ -21,6 +21,7 @@ import { StandingPanel } from './standing-panel.tsx';
 import { TextsPanel } from './texts-panel.tsx';
 import { TroubleView } from './trouble-view.tsx';
 import { VariantsPanel } from './variants-panel.tsx';
+import { WinsPanel } from './wins-panel.tsx';
 
 interface LearnerViewProps {
   place: LearnerPlace;
@@ -77,6 +78,7 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
           <VariantsPanel attempts={attempts} set={work.course?.grades ?? []} />
           {texts}
           <HelpPanel attempts={attempts} hintTitles={await hintTitlesOf(attempts)} />
+          <WinsPanel scores={work.scores} />
         </aside>
       )}
     </main>
