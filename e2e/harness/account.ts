@@ -58,6 +58,7 @@ async function removeRows(database: PrismaClient, id: string): Promise<void> {
   await database.attempt.deleteMany(owned);
   await database.membership.deleteMany(owned);
   await database.spotting.deleteMany(owned);
+  await database.win.deleteMany(owned);
   await database.completionRecord.deleteMany(owned);
   await database.leisureDraft.deleteMany(owned);
   await database.account.deleteMany({ where: { id } });
