@@ -5,6 +5,7 @@
  */
 import { basename, join } from 'node:path';
 import { build, context, stop, type BuildOptions, type OutputFile } from 'esbuild';
+import { runnerBuilds } from './runner-bundle.ts';
 
 const root = join(import.meta.dirname, '..');
 const source = (name: string): string => join(root, 'app/_ui/editor', name);
@@ -73,21 +74,18 @@ export async function bundleEditor(distDir: string): Promise<{ files: OutputFile
   const workerFiles = [...bundled.outputFiles, ...copied.outputFiles];
   const define = namesAre(namesOf(workerFiles));
   const { outputFiles } = await build({ ...options, entryPoints: scripts, define });
-  const files = [...workerFiles, ...outputFiles];
+  const runner = await Promise.all(runnerBuilds(options).map((one) => build({ ...one, write: false })));
+  const files = [...workerFiles, ...outputFiles, ...runner.flatMap((built) => built.outputFiles)];
   return { files, names: namesOf(files) };
 }
 
 /** For development: builds the files now and after every change. A page gets them when it is reloaded. */
 export async function watchEditor(distDir = process.env.NEXT_DIST_DIR ?? '.next'): Promise<void> {
   const entryPoints = [...scripts, ...workers];
-  await build(copyPyright(optionsFor(join(distDir, 'dev'))));
-  const bundler = await context({
-    ...optionsFor(join(distDir, 'dev')),
-    entryPoints,
-    assetNames: '[name]',
-    define: namesAre('{}'),
-  });
+  const options = optionsFor(join(distDir, 'dev'));
+  await build(copyPyright(options));
+  const editor = { ...options, entryPoints, assetNames: '[name]', define: namesAre('{}') };
   // While it watches, esbuild's own process would outlive this one.
   process.once('exit', () => void stop());
-  await bundler.watch();
+  for (const one of [editor, ...runnerBuilds(options)]) await (await context(one)).watch();
 }

@@ -3,7 +3,6 @@ import type { Crash, LocatedRemark, LocatedViolation, Position, Staged, Tally } 
 import type { RunReport } from '../../contract/run-report.ts';
 import { printable } from '../../contract/text/sanitise.ts';
 import type { Counterexample, Remark, Verdict, Violation } from '../../contract/verdict.ts';
-import { tooDeep } from './javascript/admit.ts';
 import type { Limits } from './limits.ts';
 import type { Outcome } from './outcome.ts';
 import type { SourcePositions } from './engine.ts';
@@ -16,6 +15,9 @@ type Without<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
 export type Ending = Without<Verdict | RunReport, keyof Provenance | keyof Staged | 'console'> &
   Partial<Tally> &
   Staged & { console?: string };
+
+/** The parser, the lexer and the engine each have a nesting limit, and share this message. */
+export const tooDeep = 'Your code is nested too deeply or is too complex to parse.';
 
 const errorUnitsMax = 500;
 /** The realm has already cut each event's output to half of this. */

@@ -33,3 +33,12 @@ export const bindingsKey = '$bindings$';
 
 /** Whether a module's code can create a promise. */
 export const isPromising = (code: string): boolean => /\b(?:async|Promise|queueMicrotask)\b/.test(code);
+
+/** Makes `SourcePositions.rewrite` from `original`. */
+export const rewriting =
+  (original: (line: number, column: number) => { line: number; column: number } | undefined) =>
+  (text: string): string =>
+    text.replace(/\bsolution:(\d{1,7}):(\d{1,7})/g, (whole, line, column) => {
+      const at = original(Number(line), Number(column));
+      return at ? `${guestFile}:${at.line}:${at.column}` : whole;
+    });

@@ -3,6 +3,7 @@
  */
 import type { ExportKind } from '../../contract/judge-session.ts';
 import type { Replay } from '../../contract/replay.ts';
+import type { Game, Steered } from '../../contract/steering.ts';
 import type { Outcome } from './outcome.ts';
 
 /** Sent instead of a reply if the guest's microtasks must run first. They run as the call returns. */
@@ -26,6 +27,8 @@ export type RealmCommand =
   | { kind: 'explore'; seed: number; schedules: number; replay?: Replay; count: number }
   | { kind: 'conclude' }
   | { kind: 'run'; seed: number }
+  /** Only in a browser. */
+  | { kind: 'steer'; game: Game }
   | { kind: 'console' };
 
 export interface SuiteDescription {
@@ -43,4 +46,5 @@ export type RealmReply =
   | { kind: 'opened'; texts: Record<string, string> }
   | { kind: 'advanced'; schedules: number; finished: boolean }
   | { kind: 'printed'; text: string }
+  | { kind: 'steered'; steered: Steered }
   | Outcome;

@@ -18,7 +18,7 @@ import { answerFailure, answerHot } from './answer-hot.ts';
 import { isFromThisMachine } from './from-this-machine.ts';
 import type { PageProcesses } from './page-processes.ts';
 import { passOn, passOnUpgrade } from './pass-on.ts';
-import { contentSecurityPolicy, securityHeaders, webAssemblyPolicy } from './security-headers.ts';
+import { contentSecurityPolicy, runnerPolicy, securityHeaders, webAssemblyPolicy } from './security-headers.ts';
 import { siteMetrics } from './site-metrics.ts';
 import { isDevelopment, openSiteLog, stopWhenTold } from './site-process.ts';
 import { staticFiles } from './static-files.ts';
@@ -80,12 +80,14 @@ function answerer(settings: Settings, pages: PageProcesses, registry: Registry) 
     const path = pathOf(request.url!);
     const route = path === null ? null : findRoute(path);
     if (route !== null) return answerHot((asked) => route(asked, front), exchange);
-    const forWorker = webAssemblyPolicy(path ?? '');
+    const forRunner = runnerPolicy(path ?? '');
+    const forWorker = forRunner ?? webAssemblyPolicy(path ?? '');
     if (forWorker !== null) response.setHeader('Content-Security-Policy', forWorker);
     if (path !== null && (await serveFile?.(decodeURIComponent(path), request, response))) return;
 
     const policy = contentSecurityPolicy(randomBytes(16).toString('base64'), isDevelopment);
-    response.setHeader('Content-Security-Policy', policy);
+    // In development, Next serves the runner's frame.
+    if (!isDevelopment || forRunner === null) response.setHeader('Content-Security-Policy', policy);
     prepareForPage(request, { policy, requestId: String(response.getHeader('X-Request-Id')) });
     await passOn(pages, exchange);
   };

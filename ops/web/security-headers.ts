@@ -25,6 +25,21 @@ export const webAssemblyPolicy = (path: string): string | null =>
     : null;
 
 /**
+ * The policy for the runner's frame, and so for the worker in which a learner's code runs: an opaque origin, which has
+ * no cookies or storage, and no request to anywhere. Null for any other path.
+ */
+export const runnerPolicy = (path: string): string | null =>
+  /^\/_next\/static\/editor\/frame(-\w+)?\.html$/.test(path)
+    ? [
+        `sandbox allow-scripts`,
+        `default-src 'none'`,
+        `script-src 'unsafe-inline' 'unsafe-eval'`,
+        `worker-src blob:`,
+        `frame-ancestors 'self'`,
+      ].join('; ')
+    : null;
+
+/**
  * Allows nothing from other origins, and no inline script except Next's, which carry the nonce. Monaco needs inline
  * styles and blob workers. Development also needs `eval`, for React's stacks.
  */

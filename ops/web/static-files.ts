@@ -10,6 +10,7 @@ import { compressOnce } from './compress-once.ts';
 /** Next serves any other kind of file. */
 const types: Record<string, string> = {
   '.css': 'text/css; charset=UTF-8',
+  '.html': 'text/html; charset=UTF-8',
   '.ico': 'image/x-icon',
   '.java': 'text/x-java-source; charset=UTF-8',
   '.js': 'application/javascript; charset=UTF-8',

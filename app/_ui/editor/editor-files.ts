@@ -1,9 +1,11 @@
 /** The addresses of the files that ops/editor-bundle.ts builds, and which of them each language needs. */
 import type { Language } from '../../../contract/languages.ts';
+import type { WorldFile } from '../../../contract/runner.ts';
 
 type WorkerFile = `${'editor' | 'typescript' | 'prettier' | 'ruff' | 'pyright'}.worker.js`;
 type Script = `${'bundle' | 'python' | 'go'}.js`;
-export type EditorFile = Script | 'bundle.css' | 'codicon.ttf' | 'ruff_wasm_bg.wasm' | WorkerFile;
+type RunnerFile = 'frame.html' | 'runner.js' | WorldFile;
+export type EditorFile = Script | 'bundle.css' | 'codicon.ttf' | 'ruff_wasm_bg.wasm' | WorkerFile | RunnerFile;
 
 interface LanguageFiles {
   /** Exports the language's `supportFor`, unless the bundle holds it: see language-support.ts. */

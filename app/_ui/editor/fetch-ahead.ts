@@ -12,7 +12,8 @@ export function filesAhead(language: Language, countsLines: boolean): EditorFile
 const fetched = new Set<EditorFile>();
 
 /** Only Chromium's browsers say so. */
-const savesData = (): boolean => (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true;
+export const savesData = (): boolean =>
+  (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true;
 
 /** Safari has no idle callbacks. */
 const untilIdle = (): Promise<unknown> =>

@@ -1,4 +1,4 @@
-/** The commands that judge one submission, in order. Fresh and warm isolates get the same ones. */
+/** The commands that judge one submission, in order. Fresh isolates, warm ones and browsers get the same ones. */
 import type ivm from 'isolated-vm';
 import type { ChildReply, Job, JudgeRequest } from '../processes/child-protocol.ts';
 import type { Outcome } from '../outcome.ts';
@@ -66,8 +66,9 @@ async function grade(
 }
 
 function asOutcome(reply: RealmReply): Outcome {
-  if (reply.kind === 'described' || reply.kind === 'opened' || reply.kind === 'advanced' || reply.kind === 'printed')
-    throw new Error(`The realm answered ${reply.kind} instead of concluding`);
+  const { kind } = reply;
+  if (kind === 'described' || kind === 'opened' || kind === 'advanced' || kind === 'printed' || kind === 'steered')
+    throw new Error(`The realm answered ${kind} instead of concluding`);
   return reply;
 }
 

@@ -7,6 +7,7 @@ import type { Loader } from 'esbuild';
 import { languageRecords, type EngineChoice, type Language } from '../../../contract/languages.ts';
 import type { ExportKind } from '../../../contract/judge-session.ts';
 import { absentDefines, answerTypeof } from '../absent-globals.ts';
+import { tooDeep } from '../endings.ts';
 import { sharedParser, type Parsed, type Parser } from './parser.ts';
 import type { SourcePositions } from '../engine.ts';
 import { lineStarts, sourcePositions } from './source-positions.ts';
@@ -78,9 +79,6 @@ async function admitModule(
 /** Turns `#!` into a comment and disables source map comments, without moving any position. */
 const neutralise = (source: string): string =>
   source.replace(/^(\uFEFF?)#!/, '$1//').replaceAll('sourceMappingURL=', 'sourceMappingURL:');
-
-/** The parser, the lexer and the engine each have a nesting limit, and share this message. */
-export const tooDeep = 'Your code is nested too deeply or is too complex to parse.';
 
 function misparsed(parsed: Exclude<Parsed, { kind: 'parsed' }>, source: string): Rejection {
   if (parsed.kind === 'unparsable') return { kind: 'rejected', reason: 'syntax', message: tooDeep };

@@ -1,7 +1,7 @@
 /** Maps positions in the generated code to the learner's own lines. */
 import { SourceMap } from 'node:module';
 import type { SourcePositions } from '../engine.ts';
-import { guestFile, wrapperLines } from '../guest-module.ts';
+import { rewriting, wrapperLines } from '../guest-module.ts';
 
 /**
  * Where each of the parser's lines begins in the editor, counted from 1. JavaScript ends a line at U+2028 and U+2029,
@@ -24,11 +24,6 @@ export function sourcePositions(map: string, source: string): SourcePositions {
     const start = starts[entry.originalLine];
     return start && { line: start.line, column: start.column + entry.originalColumn };
   };
-  const rewrite: SourcePositions['rewrite'] = (text) =>
-    text.replace(/\bsolution:(\d{1,7}):(\d{1,7})/g, (whole, line, column) => {
-      const at = original(Number(line), Number(column));
-      return at ? `${guestFile}:${at.line}:${at.column}` : whole;
-    });
   const nameOf: SourcePositions['nameOf'] = (name, line, column) => {
     if (name !== '') {
       // To keep names apart, esbuild appends a number, or puts an underscore before the name of a class.
@@ -45,7 +40,7 @@ export function sourcePositions(map: string, source: string): SourcePositions {
         .trimEnd();
     return before?.endsWith('=') ? before.match(identifiers)?.at(-1)?.slice(0, 100) : undefined;
   };
-  return { original, rewrite, nameOf };
+  return { original, rewrite: rewriting(original), nameOf };
 }
 
 const identifiers = /#?[\p{ID_Continue}$]+/gu;

@@ -7,6 +7,7 @@
 export interface Allocation {
   /** Whether any allocation has failed so far. Call it only while no guest code is running. */
   failed(): boolean;
+  forget(): void;
 }
 
 type Constructor = new (...parts: unknown[]) => object;
@@ -91,5 +92,5 @@ export function installAllocation(): Allocation {
   watchMethods(ArrayBuffer.prototype);
   watchMethods(Object.getPrototypeOf(Int8Array.prototype) as object);
   for (const Real of [ArrayBuffer as unknown as Constructor, ...views]) watched(Real);
-  return { failed: () => failures > 0 || pending > 0 };
+  return { failed: () => failures > 0 || pending > 0, forget: () => void (failures = pending = 0) };
 }

@@ -4,6 +4,7 @@
  */
 import type { Facade, Transport } from '../../../contract/guest-protocol.ts';
 import type { CrashSite, Guest, JudgeSession, LocatedRemark, Suite } from '../../../contract/judge-session.ts';
+import type { Game, Steered } from '../../../contract/steering.ts';
 import type { Exhausted } from '../outcome.ts';
 import { goOn, type RealmCommand, type RealmReply, rejected, waiting } from '../realm-protocol.ts';
 import { furnish } from './furnish.ts';
@@ -15,20 +16,25 @@ import type { GuestModule } from './own-realm.ts';
 /** A submission comes as a module of this realm, with a realm of its own in a warm isolate, or behind a transport. */
 type Submission = GuestModule | OwnRealm | Transport;
 
+/** A whole suite, or in a browser only its public world, which a person may be able to steer. */
+export type Playable = Pick<Suite, 'exports' | 'run'> &
+  Partial<Suite> & { steering?(guest: Guest, game: Game): Generator<void, Steered> };
+
 /** Whether the suite refused to replay a schedule: see `Suite.open`. */
 const isRefusal = (thrown: unknown): thrown is Error =>
   Error.isError(thrown) && thrown.message.startsWith('Cannot replay: ');
 
 /**
  * Hardens this realm permanently and returns the entry function. Call it once, after all of the judge's modules have
- * been evaluated.
+ * been evaluated. Only a browser, whose global object differs, passes its own `seal`.
  */
 export function openRealm(
-  suite: Suite,
+  suite: Playable,
   facade?: Facade,
+  seal = harden,
 ): (command: string, submission?: Submission, counter?: SharedArrayBuffer) => string {
   const { allocation, output, errors, platform, world } = furnish(suite.instead);
-  harden();
+  seal();
 
   let guest: Guest | undefined;
   let transport: Transport | undefined;
@@ -68,12 +74,14 @@ export function openRealm(
         return {
           kind: 'described',
           exports: suite.exports,
-          invariants: [...suite.invariants],
+          invariants: [...suite.invariants!],
           reusable: suite.reset !== undefined,
         };
       case 'open': {
         memoryMib = command.memoryMib;
         output.keep(command.consoleUnits);
+        // A browser opens one program after another in the same realm.
+        if (typeof submission === 'function') for (const noted of [platform, allocation]) noted.forget();
         suite.reset?.();
         session = undefined;
         alarm = undefined;
@@ -97,7 +105,7 @@ export function openRealm(
       case 'explore': {
         const { seed, schedules, replay, count } = command;
         try {
-          session ??= suite.open(guest!, { seed, schedules, replay });
+          session ??= suite.open!(guest!, { seed, schedules, replay });
         } catch (thrown) {
           // `open` runs none of the guest's code, so a submission cannot forge this refusal.
           if (replay && isRefusal(thrown)) return { kind: 'unplayable', message: thrown.message };
@@ -118,6 +126,8 @@ export function openRealm(
         const result = suite.running ? yield* suite.running(guest!, options) : suite.run(guest!, options);
         return { ...result, remarks: remarks() };
       }
+      case 'steer':
+        return { kind: 'steered', steered: yield* suite.steering!(guest!, command.game) };
       case 'console':
         return { kind: 'printed', text: output.text() };
     }

@@ -10,6 +10,7 @@ export interface Platform {
   askedForTime(): void;
   /** One remark per global that the submission tried to use, even if it caught the error. */
   remarks(): LocatedRemark[];
+  forget(): void;
 }
 
 /** Installs the holder of absent globals. Must run before the realm is frozen. */
@@ -43,6 +44,7 @@ export function installPlatform(errors: Errors): Platform {
       if (remarks.has('Date')) return;
       note('Date', `Date is frozen here: it always returns the same time.${advice('the time')}`, new Error());
     },
+    forget: () => remarks.clear(),
     remarks: () => [...remarks.values()],
   };
 }

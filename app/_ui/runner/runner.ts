@@ -1,0 +1,67 @@
+/** Keeps one worker ready with a kata's world, and replaces it if it ends. Client only. */
+import type { Purpose, RunnerRequest, WorldFile } from '../../../contract/runner.ts';
+import { addressOf, type EditorFile } from '../editor/editor-files.ts';
+import { type Reply, startWalledWorker, type WalledWorker } from './walled-worker.ts';
+
+/** For a download, and again for the worker's start. */
+const startMsMax = 20_000;
+
+export interface Runner {
+  /** Whether the worker has started. After a failure it tries again, unless the browser has proved unfit. */
+  ready(): Promise<boolean>;
+  /** Requests wait their turn. Never rejects. */
+  ask(request: RunnerRequest, patienceMs: number): Promise<Reply>;
+  close(): void;
+}
+
+export function openRunner(file: WorldFile, purpose: Purpose): Runner {
+  let scripts: [runner: string, world: string] | undefined;
+  let worker: WalledWorker | undefined;
+  let starting: Promise<boolean> | undefined;
+  let last: Promise<unknown> = Promise.resolve();
+  let isClosed = false;
+
+  async function start(): Promise<boolean> {
+    scripts ??= await Promise.all([download('runner.js'), download(file)]);
+    if (isClosed) return false;
+    worker = startWalledWorker(scripts[0]);
+    const reply = await worker.ask({ kind: 'open', purpose, world: scripts[1] } satisfies RunnerRequest, startMsMax);
+    if (reply.kind !== 'answered') throw new Error('The runner did not start.');
+    if (reply.value !== true) worker.end();
+    return reply.value === true;
+  }
+  const ready = () =>
+    (starting ??= start().catch(() => {
+      starting = undefined;
+      return false;
+    }));
+  async function ask(request: RunnerRequest, patienceMs: number): Promise<Reply> {
+    if (!(await ready())) return { kind: 'failed' };
+    const reply = await worker!.ask(request, patienceMs);
+    if (reply.kind !== 'answered') {
+      starting = undefined;
+      void ready();
+    }
+    return reply;
+  }
+
+  void ready();
+  return {
+    ready,
+    ask(request, patienceMs) {
+      const reply = last.then(() => ask(request, patienceMs));
+      last = reply;
+      return reply;
+    },
+    close() {
+      isClosed = true;
+      worker?.end();
+    },
+  };
+}
+
+async function download(file: EditorFile): Promise<string> {
+  const response = await fetch(addressOf(file), { signal: AbortSignal.timeout(startMsMax) });
+  if (!response.ok) throw new Error(`Could not load ${file}.`);
+  return response.text();
+}
