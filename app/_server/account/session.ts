@@ -111,3 +111,6 @@ function setSessionCookie(jar: Awaited<ReturnType<typeof cookies>>, token: strin
   const { name, options } = sessionCookie();
   jar.set(name, token, { ...options, maxAge: sessionMaxAgeSeconds });
 }
+
+/** The user who requests a page that also opens for visitors, or null. */
+export const optionalActor = async (): Promise<Actor | null> => (await present())?.actor ?? null;
