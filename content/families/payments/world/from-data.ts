@@ -13,7 +13,7 @@ import {
 import type { Store } from './store.ts';
 
 /** Sentences call requests A to Z. */
-const requestsMax = 26;
+export const requestsMax = 26;
 const troublesMax = 100;
 const turnsMax = 1_000;
 const keyLengthMax = 1_000;

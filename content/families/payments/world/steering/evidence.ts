@@ -1,0 +1,47 @@
+/** What the public checks read from the books. An event is a happening's index. */
+import { dayMs } from '../schedule.ts';
+import type { Helm } from './helm.ts';
+
+export type Evidence = ReturnType<typeof evidenceOf>;
+
+/** A handler may count a key's day from the request's arrival, rounded down to a second. */
+const keptMs = dayMs - 1_000;
+
+export function evidenceOf({ deeds, servers }: Helm) {
+  const { runs, calls, ledger, happenings, loss } = deeds.books.history;
+
+  /** Whether two requests share a key that cannot have expired by that event. */
+  function isOnePayment(request: number, other: number, event: number): boolean {
+    const { payment } = runs[request]!;
+    if (payment === null || payment !== runs[other]!.payment) return false;
+    return happenings[event]!.at < runs.find((run) => run.payment === payment)!.arrivedAt + keptMs;
+  }
+
+  const charges = ledger.toSorted((a, b) => a.effectIn! - b.effectIn!);
+  // A run forgets its answer if its server is killed afterwards, but its invocation does not.
+  const ends = happenings.flatMap((one, event) =>
+    one.kind === 'end' ? [{ ...servers.invocations[one.run.index]!, event }] : [],
+  );
+  const answers = ends.flatMap(({ run, said, event }) => {
+    if (said?.kind !== 'answered') return [];
+    const charged = charges.filter(
+      ({ request, effectIn }) => effectIn! < event && runs[request]!.plan.key === run.plan.key,
+    );
+    const couldSave = run.storeCalls.every(
+      ({ faulted, issuedIn, settledIn }) => issuedIn > event || (!faulted && settledIn >= 0 && settledIn < event),
+    );
+    return [{ run, response: said.response, event, charged, couldSave }];
+  });
+  return {
+    isOnePayment,
+    charges,
+    ends,
+    answers,
+    successes: answers.filter(({ response: { status } }) => status === 200 || status === 201),
+    /** The charge calls that a claim had to guard. It cannot once it has expired, or after a failover. */
+    guardedCalls: calls.filter(
+      ({ verb, request, issuedIn }) =>
+        verb === 'charge' && issuedIn < (loss?.event ?? Infinity) && isOnePayment(request, request, issuedIn),
+    ),
+  };
+}

@@ -1,0 +1,127 @@
+/** The moves of the client, the servers, the store and the clock. */
+import type { Pending } from '../agenda.ts';
+import { placeOf } from '../book-entries.ts';
+import { failOver } from '../deeds.ts';
+import type { Run } from '../runs.ts';
+import { dayMs, forgotten, letter, type RequestPlan, together, toleranceMs } from '../schedule.ts';
+import { clock } from '../words.ts';
+import { amountOf, functionName } from './call-words.ts';
+import { type Helm, isSleep, type Move, pendingOf, stepWith, storeWouldAnswer } from './helm.ts';
+import { horizonOf, nextMoment } from './time.ts';
+
+interface MoveGroup {
+  title: string;
+  note: string;
+  choices: { title: string; detail: string; lane?: number; offers: Move[] }[];
+}
+
+export const groupMoves = (helm: Helm): MoveGroup[] => [client(helm), servers(helm), ...failovers(helm), time(helm)];
+
+const group = (title: string, note: string, offers: Move[] = []): MoveGroup => ({
+  title,
+  note,
+  choices: offers.length === 0 ? [] : [{ title: '', detail: '', offers }],
+});
+
+function client({ deeds: { books, world }, servers, requestsMax }: Helm): MoveGroup {
+  const { runs, happenings, schedule } = books.history;
+  if (runs.length >= requestsMax) return group('Client', `may send only ${requestsMax} requests`);
+  const arrives = world.now > happenings.at(-1)!.at + dayMs + toleranceMs ? forgotten : together;
+  const send = (move: string, label: string, plan: RequestPlan): Move => ({
+    move,
+    label,
+    told: label,
+    make() {
+      servers.start({ ...plan, arrives, lost: false });
+      return true;
+    },
+  });
+  const first = runs[0]!.plan;
+  const other = { ...first, body: first.body === 1 ? 0 : 1 };
+  const offers: Move[] = [
+    { ...send('retry', 'Send a retry', first), key: 'N' },
+    { ...send('other', `Send ${amountOf(other)} instead`, other), key: 'Shift+N' },
+  ];
+  // A counterexample may depend on an odd key, card or header.
+  const planned = schedule.requests[runs.length];
+  if (planned && ![first, other].some((plan) => contentOf(plan) === contentOf(planned)))
+    return group('Client', 'a retry repeats request A', [
+      ...offers,
+      send('planned', `Send the judge’s request ${letter(runs.length)}`, planned),
+    ]);
+  return group('Client', 'sends the same key again', offers);
+}
+
+const contentOf = ({ key, body, reordered, proxied }: RequestPlan): string =>
+  JSON.stringify([key, body, reordered, proxied]);
+
+function servers(helm: Helm): MoveGroup {
+  const busy = helm.deeds.books.history.runs.filter(({ index }) => pendingOf(helm, index).length > 0);
+  const choices = busy.map((run, nth) => ({
+    title: '',
+    detail: '',
+    lane: run.index,
+    offers: [...serverMoves(helm, run, nth === 0)],
+  }));
+  return { title: 'Servers', note: busy.length > 0 ? 'a killed one never answers' : 'none is at work', choices };
+}
+
+function* serverMoves(helm: Helm, { index: request }: Run, hasKeys: boolean): Generator<Move> {
+  const name = letter(request);
+  const pending = pendingOf(helm, request);
+  const awaited = pending.find((one) => !isSleep(one));
+  const [sleep] = pending.filter(isSleep).sort((a, b) => a.dueAt - b.dueAt);
+  if (sleep && sleep.dueAt <= horizonOf(helm)) {
+    const label = `Wake ${name} from its ${clock(sleep.dueAt - sleep.call.issuedAt)} sleep`;
+    const key = request < 9 && { key: String(request + 1) };
+    yield { move: `wake ${name}`, label, told: label, ...key, at: sleep.dueAt, make: () => stepWith(helm, sleep) };
+  }
+  const kill = (one: Pending, applied: boolean, label: string): Move => ({
+    move: `${applied ? 'kill-after' : 'kill'} ${name}`,
+    label,
+    told: label,
+    ...(hasKeys && { key: applied ? 'Shift+K' : 'K' }),
+    make: () => stepWith(helm, one, { kind: 'killed', request, on: placeOf(one.call), nth: one.call.nth, applied }),
+  });
+  yield kill(awaited ?? sleep!, false, `Kill ${name}`);
+  // Nobody could tell whether a dead server's read took place.
+  if (awaited && awaited.call.verb !== 'read')
+    yield kill(awaited, true, `Kill ${name} after its ${functionName(awaited.call)}`);
+}
+
+/** As in the judge's schedules, an execution has at most one failover. */
+function failovers(helm: Helm): MoveGroup[] {
+  const { store, books } = helm.deeds;
+  if (!store.failover) return [];
+  if (books.history.loss) return [group('Failover', 'happens only once')];
+  const { undone = 0 } = storeWouldAnswer(helm, store.failover(3), nextMoment(helm));
+  const offers = ['Lose the last write', 'Lose the last 2 writes', 'Lose the last 3 writes']
+    .slice(0, undone)
+    .map((label, index): Move => ({
+      move: `failover ${index + 1}`,
+      label,
+      told: label,
+      make() {
+        failOver(helm.deeds, index + 1);
+        return false;
+      },
+    }));
+  return [group('Failover', 'loses writes of the last second', offers)];
+}
+
+const minutes = { move: 'wait', label: 'Wait 3 minutes', key: 'W', ms: 180_000 };
+const waits = [
+  { move: 'wait seconds', label: 'Wait 10 seconds', key: 'Shift+W', ms: 10_000 },
+  minutes,
+  { move: 'wait day', label: 'Wait 25 hours', ms: dayMs + 3_600_000 },
+];
+
+function time(helm: Helm): MoveGroup {
+  const { now } = helm.deeds.world;
+  const leftMs = horizonOf(helm) - now;
+  const offers = (helm.isLevel ? [minutes] : waits)
+    .filter(({ ms }) => ms <= leftMs)
+    .map(({ ms, ...offer }): Move => ({ ...offer, told: offer.label, at: now + ms, make: () => false }));
+  const note = leftMs < minutes.ms ? 'minutes pass only while no server works' : 'passes only if you wait';
+  return group('Time', note, offers);
+}

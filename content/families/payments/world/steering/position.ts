@@ -1,0 +1,59 @@
+/** Everything that a page shows of a game. */
+import type { Breach, Lane, Mark, Offer, Position } from '../../../../../contract/steering.ts';
+import { letter } from '../schedule.ts';
+import { callMoves } from './call-moves.ts';
+import { purposeOf } from './call-words.ts';
+import { checks } from './checks.ts';
+import { Drawing } from './drawing.ts';
+import { evidenceOf } from './evidence.ts';
+import { groupMoves } from './group-moves.ts';
+import type { Helm, Move } from './helm.ts';
+import { lanesOf } from './lanes.ts';
+
+export function positionOf(helm: Helm): Position {
+  const drawing = new Drawing(helm);
+  const { marks, lines } = drawing;
+  const lanes = lanesOf(helm);
+  const byMove = Map.groupBy(marks, ({ move }) => move);
+  return {
+    lanes,
+    marks,
+    lines,
+    told: helm.made.map(({ told }, index) => told + consequences(byMove.get(index + 1)!, lanes)),
+    flightsTitle: 'Calls in flight',
+    flights: callMoves(helm).map(({ call, letter, offers }) => ({
+      title: `${call.verb === 'charge' ? 'charges' : helm.deeds.store.member}.${call.name}`,
+      detail: purposeOf(call),
+      offers: offers.map(offerOf),
+      line: drawing.lineFor(call, null),
+      letter,
+    })),
+    groups: groupMoves(helm).map((group) => ({
+      ...group,
+      choices: group.choices.map((choice) => ({ ...choice, offers: choice.offers.map(offerOf) })),
+    })),
+    breaches: breachesOf(helm, drawing),
+  };
+}
+
+const offerOf = ({ move, label, key }: Move): Offer => ({ move, label, ...(key && { key }) });
+
+/** ": Store saves A’s claim, A asks for a charge". It leaves out what the move's own words say. */
+function consequences(marks: readonly Mark[], lanes: readonly Lane[]): string {
+  const clauses = marks.flatMap(({ lane, sign, title }) => {
+    if (lane === null || sign === 'crash' || title === 'fails') return [];
+    return `${lane < lanes.length - 2 ? letter(lane) : lanes[lane]!.name} ${title}`;
+  });
+  return clauses.length === 0 ? '' : `: ${clauses.join(', ')}`;
+}
+
+function breachesOf(helm: Helm, { markOf }: Drawing): Breach[] {
+  const evidence = evidenceOf(helm);
+  const breaches = checks.flatMap(({ find, ...check }) => {
+    const [first] = find(evidence);
+    if (!first) return [];
+    const [sentence, ...events] = first;
+    return { ...check, sentence, marks: [...new Set(events.map((event) => markOf[event]!))] };
+  });
+  return breaches.sort((a, b) => a.marks.at(-1)! - b.marks.at(-1)!);
+}
