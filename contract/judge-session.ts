@@ -146,6 +146,12 @@ export interface Suite {
   running?(guest: Guest, options: { seed: number }): Generator<void, RunResult>;
 }
 
+/**
+ * The default export of a kata's `world/index.ts`, or of a part's `world/parts/PART.ts`, made by the kit's
+ * `defineWorld`. It is all that Run needs, and it is public: it imports nothing of a suite.
+ */
+export type KataWorld = Pick<Suite, 'exports' | 'instead' | 'promises' | 'hearsRejections' | 'run' | 'running'>;
+
 /** A session's progress. */
 export interface Explored {
   /** Total schedules explored. */

@@ -13,7 +13,8 @@ import { playOnce } from './playing.ts';
 import { rebuilt } from './replay.ts';
 import { type ListedRule, ruleSheet } from './rule-sheet.ts';
 import { type Scheduled, schedulesOf } from './schedules.ts';
-import { type Stage, type StageSheet, stageSheet, unstartedOf } from './stages.ts';
+import { type Stage, type StageSheet, stageSheet } from './stages.ts';
+import { unstartedOf } from './started.ts';
 
 export interface SessionOptions extends Concluding {
   /** Worst first. */

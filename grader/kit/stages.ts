@@ -1,28 +1,16 @@
-/** A kata's stages: which of them a learner has started, and how each one fared. */
-import type { Guest, SessionStage } from '../../contract/judge-session.ts';
-import { isSteps, type Steps } from '../check/steps.ts';
+/** How each of a kata's stages fared. */
+import type { SessionStage } from '../../contract/judge-session.ts';
 import type { Outcome, Play, Scenario } from './scenario.ts';
-import { Crash, type Subject } from './subject.ts';
+import type { WorldStage } from './started.ts';
 
-/** A half-written stage counts as not started, under the title of the part that is `missing`. */
-export type Started = boolean | { missing: string };
-
-/** One step of a kata that gives credit on the way. */
-export interface Stage {
-  id: string;
-  /** Code is in backticks. */
-  title: string;
+/** One of the world's stages, with what judges it. */
+export interface Stage extends WorldStage {
   /** The scenarios that play it. Each scenario belongs to one stage, but a rule may serve several. */
   scenarios?: readonly Scenario[];
   /** The ids of its static rules. */
   staticRules?: readonly string[];
   /** The ids of stages without which its scenarios cannot be played. */
   needs?: readonly string[];
-  /**
-   * False while the learner has left this step as the starter had it. Answer false only on evidence that no right
-   * program can give. Default, and if it throws a `Crash`: started.
-   */
-  started?(subject: Subject): Started | Steps<Started>;
 }
 
 /** Throws unless each scenario has exactly one stage, and each needed stage exists. A suite may have no stages. */
@@ -34,30 +22,6 @@ export function checkStages(stages: readonly Stage[], scenarios: readonly Scenar
   }
   for (const need of stages.flatMap(({ needs = [] }) => needs))
     if (!stages.some(({ id }) => id === need)) throw new Error(`stage ${need} is needed but not listed`);
-}
-
-/**
- * The titles of the stages that are not started, by id. Asking records nothing, and every later execution reseeds the
- * guest.
- */
-export function* unstartedOf(
-  stages: readonly Stage[],
-  { guest, subject, seed }: { guest: Guest; subject: Subject; seed: number },
-): Steps<ReadonlyMap<string, string>> {
-  const unstarted = new Map<string, string>();
-  for (const stage of stages) {
-    if (!stage.started) continue;
-    guest.reseed(seed);
-    try {
-      const asked = stage.started(subject);
-      const answer = isSteps(asked) ? yield* asked : asked;
-      if (answer !== true) unstarted.set(stage.id, answer === false ? stage.title : answer.missing);
-    } catch (error) {
-      // The stage's own schedules will meet this crash again, and explain it.
-      if (!(error instanceof Crash)) throw error;
-    }
-  }
-  return unstarted;
 }
 
 export interface StageSheet {

@@ -1,19 +1,14 @@
-import type { ExportKind, Guest, JudgeSession, RunResult, Suite } from '../../contract/judge-session.ts';
-import { notStartedSentence } from '../../contract/stages.ts';
-import { atOnce, isSteps, type Steps } from '../check/steps.ts';
+import type { Guest, JudgeSession, Suite } from '../../contract/judge-session.ts';
+import type { Steps } from '../check/steps.ts';
 import { openSession } from './session.ts';
 import type { Scenario } from './scenario.ts';
-import { checkStages, type Stage, unstartedOf } from './stages.ts';
-import { Crash, type Subject, subjectOf } from './subject.ts';
+import { checkStages, type Stage } from './stages.ts';
+import { type Subject, subjectOf } from './subject.ts';
+import { defineWorld, type WorldDefinition } from './world.ts';
 
-/** A kata's hidden suite, as its author writes it. */
-export interface SuiteDefinition {
-  /** The contract's exports by name. */
-  exports: Record<string, ExportKind>;
+/** A kata's hidden suite, as its author writes it: the kata's world, spread, and all that judges it. */
+export interface SuiteDefinition extends WorldDefinition {
   /** See `Suite`. */
-  instead?: Readonly<Record<string, string>>;
-  promises?: string;
-  hearsRejections?: boolean;
   reset?: () => void;
   /** Their directed schedules are played in this order. */
   scenarios: readonly Scenario[];
@@ -26,21 +21,12 @@ export interface SuiteDefinition {
   eventsPerSchedule?: number;
   /** Worst first, and causes before their consequences. A verdict lists violations in this order. */
   invariants: readonly { id: string; bonus?: boolean }[];
-  /** In the order in which a learner writes them. */
+  /** The world's stages, each with what judges it. */
   stages?: readonly Stage[];
   /** The kind of a verdict whose only fault is a stage that is not started. Default: `crashed`. */
   unfinishedAs?: 'crashed' | 'failed';
   /** What the static checks need to know about the submission's behaviour. They get it in `texts`. */
   evidence?(subject: Subject): Steps<Record<string, string>>;
-  /**
-   * Plays the visible scenario, and checks no rule. It may throw a `Crash`, and returns steps for an asynchronous
-   * guest. `started` takes a stage's id. Returns null if there is nothing to show until a stage is started.
-   */
-  visible(
-    subject: Subject,
-    seed: number,
-    started: (stage: string) => boolean,
-  ): RunResult | null | Steps<RunResult | null>;
 }
 
 /** A suite built by the kit. It has every optional part of the contract, except perhaps `reset`. */
@@ -64,12 +50,10 @@ export function defineSuite(definition: SuiteDefinition): KitSuite {
   const bonus = new Set(definition.invariants.flatMap((rule) => (rule.bonus ? [rule.id] : [])));
   const rules = ids.map((id) => ({ id, title: checked.get(id)!.title, bonus: bonus.has(id) }));
   const harms = new Set(ids.filter((id) => checked.get(id)!.harm && !bonus.has(id)));
+  const { exports, instead, promises, hearsRejections, run, running } = defineWorld(definition);
   return {
-    exports: definition.exports,
+    ...{ exports, instead, promises, hearsRejections, run, running },
     invariants: ids.filter((id) => !bonus.has(id)),
-    instead: definition.instead ?? {},
-    promises: definition.promises ?? '',
-    hearsRejections: definition.hearsRejections ?? false,
     reset: definition.reset,
     open: (guest, options) =>
       openSession({
@@ -84,29 +68,5 @@ export function defineSuite(definition: SuiteDefinition): KitSuite {
         guest,
         ...options,
       }),
-    run: (guest, options) => atOnce(running(definition, guest, options)),
-    running: (guest, options) => running(definition, guest, options),
   };
-}
-
-function* running(definition: SuiteDefinition, guest: Guest, { seed }: { seed: number }): Steps<RunResult> {
-  const subject = subjectOf(guest);
-  const unstarted = yield* unstartedOf(definition.stages ?? [], { guest, subject, seed });
-  const stages = definition.stages?.map(({ id, title }) => ({
-    id,
-    title: unstarted.get(id) ?? title,
-    outcome: unstarted.has(id) ? ('not-started' as const) : ('started' as const),
-  }));
-  const staged = stages && { stages };
-  guest.discardOutput?.();
-  guest.reseed(seed);
-  try {
-    const showing = definition.visible(subject, seed, (stage) => !unstarted.has(stage));
-    const shown = isSteps(showing) ? yield* showing : showing;
-    if (shown) return { ...shown, ...staged };
-    return { kind: 'crashed', error: notStartedSentence(stages ?? []), ...staged, unfinished: true };
-  } catch (error) {
-    if (!(error instanceof Crash)) throw error;
-    return { kind: 'crashed', error: error.message, line: error.line, column: error.column, ...staged };
-  }
 }

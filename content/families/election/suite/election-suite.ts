@@ -1,12 +1,13 @@
 /** Builds a variant's suite from the rules and schedules that all elections share, and its own. */
 import { scenario } from '../../../../grader/kit/scenario.ts';
 import { defineSuite, type KitSuite } from '../../../../grader/kit/suite.ts';
+import type { KitWorld } from '../../../../grader/kit/world.ts';
 import type { Coordination, ElectionTypes } from '../world/coordination.ts';
 import { playElection } from '../world/play.ts';
 import type { Schedule } from '../world/schedule.ts';
 import { storyTraceOf } from '../world/story.ts';
 import { traceOf } from '../world/trace.ts';
-import { shown, visible } from '../world/visible.ts';
+import { shown } from '../world/visible.ts';
 import type { Books } from './book-entries.ts';
 import { booksOf } from './books.ts';
 import * as directed from './directed.ts';
@@ -21,6 +22,7 @@ import { shorterSchedules, smallerSchedules } from './smaller.ts';
 import { toldOf } from './told.ts';
 
 export interface Variant {
+  world: KitWorld;
   on: Coordination<ElectionTypes>;
   /** The name of the call that keeps a hold alive, and of all calls that a seeded trouble may aim at. */
   renewal: string;
@@ -57,9 +59,7 @@ export function electionSuite(variant: Variant): KitSuite {
       typical: share > 0 ? [shown] : [],
     });
   return defineSuite({
-    exports: { Candidate: 'class' },
-    instead: { 'to wait': 'environment.sleep', 'the time': 'environment.now()', chance: 'environment.random()' },
-    hearsRejections: true,
+    ...variant.world,
     scenarios: [
       play('calm', 'Nothing goes wrong', directed.calm),
       play('departures', 'A node stops, crashes or restarts', directed.departures),
@@ -75,6 +75,5 @@ export function electionSuite(variant: Variant): KitSuite {
     ],
     eventsPerSchedule: 1_500,
     invariants: rules,
-    visible: (subject) => visible(on, subject),
   });
 }

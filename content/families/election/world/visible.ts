@@ -3,6 +3,7 @@ import type { RunResult } from '../../../../contract/judge-session.ts';
 import type { Steps } from '../../../../grader/check/steps.ts';
 import { silent } from '../../../../grader/kit/log.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
+import { defineWorld, type KitWorld } from '../../../../grader/kit/world.ts';
 import { duration } from '../../../words/moment.ts';
 import type { Coordination, ElectionTypes } from './coordination.ts';
 import { playElection } from './play.ts';
@@ -18,7 +19,16 @@ export const shown: Schedule = {
   ...{ troubles: [], lastsMs: 8_000, drains: false },
 };
 
-export function* visible(on: Coordination<ElectionTypes>, subject: Subject): Steps<RunResult> {
+/** The world of an election on this service. */
+export const electionWorld = (on: Coordination<ElectionTypes>): KitWorld =>
+  defineWorld({
+    exports: { Candidate: 'class' },
+    instead: { 'to wait': 'environment.sleep', 'the time': 'environment.now()', chance: 'environment.random()' },
+    hearsRejections: true,
+    visible: (subject) => visible(on, subject),
+  });
+
+function* visible(on: Coordination<ElectionTypes>, subject: Subject): Steps<RunResult> {
   const election = yield* playElection(on, shown, subject, silent);
   const turns = election.events.filter((event) => event.kind === 'turn');
   const complaints = turns.flatMap(({ life, at, deeds }) =>

@@ -1,20 +1,16 @@
 /** The scenarios and settings that the suites of all three stores share. */
 import { type Plan, scenario, type Scenario } from '../../../../grader/kit/scenario.ts';
-import type { Stage } from '../../../../grader/kit/stages.ts';
-import type { SuiteDefinition } from '../../../../grader/kit/suite.ts';
 import type { History } from '../world/history.ts';
 import { playSchedule } from '../world/play.ts';
 import { asData, type Schedule } from '../world/schedule.ts';
 import type { Store } from '../world/store.ts';
 import { toldOf, traceOf } from '../world/trace.ts';
-import { visible } from '../world/visible.ts';
 import * as waiting from './directed-waits.ts';
 import * as directed from './directed.ts';
 import { fromData } from '../world/from-data.ts';
 import type { Rule } from './rule-order.ts';
 import { seededSchedule } from './seeded.ts';
 import { smallerSchedules } from './smaller.ts';
-import { handlerIsStarted } from './stages.ts';
 
 /** A scenario without schedules is the seeded one. */
 export type Listed = readonly [id: string, title: string, schedules: readonly Schedule[]];
@@ -59,20 +55,4 @@ export const scenarioOn =
       ...own,
     });
 
-export const handlerStage = (store: Store, scenarios: readonly Scenario[]): Stage => ({
-  id: 'handler',
-  title: '`handlePayment`',
-  scenarios,
-  started: (subject) => handlerIsStarted(store, subject),
-});
-
-export const settingsFor = (store: Store): Omit<SuiteDefinition, 'exports' | 'scenarios' | 'invariants'> => ({
-  instead: {
-    'to wait': 'environment.sleep',
-    'the time': 'environment.now()',
-    chance: store.readable ? 'environment.hash' : 'environment.uuid() or environment.hash',
-  },
-  unfinishedAs: 'failed',
-  eventsPerSchedule: 150,
-  visible: (subject, _seed, started) => (started('handler') ? visible(store, subject) : null),
-});
+export const settings = { unfinishedAs: 'failed', eventsPerSchedule: 150 } as const;

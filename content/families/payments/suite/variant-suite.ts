@@ -1,7 +1,9 @@
 /** Builds the suite for payments on a real store, where a write that fails may have taken effect. */
 import { defineSuite, type KitSuite } from '../../../../grader/kit/suite.ts';
+import type { KitWorld } from '../../../../grader/kit/world.ts';
 import type { Random } from '../../../../grader/sim/random.ts';
 import type { History } from '../world/history.ts';
+import { handlerStage } from '../world/payments-world.ts';
 import type { Run } from '../world/runs.ts';
 import { dayMs, type Schedule, type Trouble } from '../world/schedule.ts';
 import type { Store } from '../world/store.ts';
@@ -13,20 +15,13 @@ import { oneFailureDoesNotLock } from './rules/claims.ts';
 import { keysExpire } from './rules/expiry.ts';
 import { unavailableIs503 } from './rules/failures.ts';
 import { staleClaimRecovered } from './rules/takeovers.ts';
-import {
-  anything,
-  everyStore,
-  handlerStage,
-  keyChangesHands,
-  type Listed,
-  scenarioOn,
-  settingsFor,
-} from './scenarios.ts';
+import { anything, everyStore, keyChangesHands, type Listed, scenarioOn, settings } from './scenarios.ts';
 import { seededSchedule } from './seeded.ts';
 import { movedMoney } from './situations.ts';
 import { withShorterWaits } from './smaller.ts';
 
 export interface Variant {
+  world: KitWorld;
   store: Store;
   rules: OwnRules;
   /** Adapts a shared rule to what the store promises. */
@@ -36,7 +31,8 @@ export interface Variant {
   troubles(random: Random, requests: number): Trouble[];
 }
 
-export function variantSuite({ store, rules: own, adapt = (rule) => rule, directed, troubles }: Variant): KitSuite {
+export function variantSuite(variant: Variant): KitSuite {
+  const { world, store, rules: own, adapt = (rule) => rule, directed, troubles } = variant;
   const rules = rulesWith({
     ...own,
     // These are the causes of many wrong answers here, so they come before the rules for answers.
@@ -62,10 +58,10 @@ export function variantSuite({ store, rules: own, adapt = (rule) => rule, direct
     }),
   );
   return defineSuite({
-    ...settingsFor(store),
-    exports: { handlePayment: 'function' },
+    ...world,
+    ...settings,
     scenarios,
-    stages: [handlerStage(store, scenarios)],
+    stages: [{ ...handlerStage(store), scenarios }],
     invariants: [...rules, { id: staleClaimRecovered.id, bonus: true }],
   });
 }

@@ -1,10 +1,12 @@
 /** The suite for leader election on etcd: all that elections share, with etcd's own rule and schedules. */
 import { electionSuite } from '../../../families/election/suite/election-suite.ts';
 import { etcd } from '../world/etcd.ts';
+import world from '../world/index.ts';
 import { directed } from './directed.ts';
 import { everyKeyHasALease } from './rules.ts';
 
 export default electionSuite({
+  world,
   on: etcd,
   renewal: 'leaseKeepAlive',
   calls: ['leaseGrant', 'leaseKeepAlive', 'leaseRevoke', 'get', 'put', 'delete', 'txn', 'watch'],

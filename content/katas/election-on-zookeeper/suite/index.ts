@@ -1,10 +1,12 @@
 /** The hidden suite: the rules and schedules that all elections share, and ZooKeeper's own. */
 import { electionSuite } from '../../../families/election/suite/election-suite.ts';
 import { zooKeeper } from '../world/coordination.ts';
+import world from '../world/index.ts';
 import { directed } from './directed.ts';
 import { noHerd, onlyEphemeralChildren } from './rules.ts';
 
 export default electionSuite({
+  world,
   on: zooKeeper,
   renewal: 'ping',
   calls: ['connect', 'ping', 'setWatches', 'create', 'exists', 'getData', 'getChildren', 'delete', 'close'],

@@ -5,11 +5,12 @@ import { chargedWithAClaim } from '../../../families/payments/suite/rules/proces
 import {
   anything,
   everyStore,
-  handlerStage,
   keyChangesHands,
   scenarioOn,
-  settingsFor,
+  settings,
 } from '../../../families/payments/suite/scenarios.ts';
+import { handlerStage } from '../../../families/payments/world/payments-world.ts';
+import world, { failureModesStage, tableStage } from '../world/index.ts';
 import { table } from '../world/table.ts';
 import { claims, failureModesHold, fourFailureModes } from './claims.ts';
 import { expiry, lastSecond } from './directed.ts';
@@ -17,7 +18,7 @@ import { noClaimLeftBehind } from './rules/claims.ts';
 import { completedIsTerminal } from './rules/completed.ts';
 import * as takeovers from './rules/takeovers.ts';
 import * as times from './rules/times.ts';
-import { failureModesAreStarted, firstClaim, tableIsStarted } from './stages.ts';
+import { firstClaim } from './first-claim.ts';
 import { handlerUnder30Lines, schemaIsAValidTable } from './static/rules.ts';
 
 const rules = rulesWith({ 'calls-as-agreed': [noClaimLeftBehind], 'one-create-at-a-time': [completedIsTerminal] }, [
@@ -42,19 +43,13 @@ const directed = [
 const seeded = play(anything);
 
 export default defineSuite({
-  ...settingsFor(table),
-  exports: { handlePayment: 'function', schema: 'string', failureModes: 'array' },
+  ...world,
+  ...settings,
   scenarios: [...directed, claims, seeded],
   stages: [
-    { ...handlerStage(table, [...directed, seeded]), staticRules: [handlerUnder30Lines.id] },
-    { id: 'table', title: '`schema`', staticRules: [schemaIsAValidTable.id], started: tableIsStarted },
-    {
-      id: 'failure-modes',
-      title: '`failureModes`',
-      scenarios: [claims],
-      needs: ['handler'],
-      started: failureModesAreStarted,
-    },
+    { ...handlerStage(table), scenarios: [...directed, seeded], staticRules: [handlerUnder30Lines.id] },
+    { ...tableStage, staticRules: [schemaIsAValidTable.id] },
+    { ...failureModesStage, scenarios: [claims], needs: ['handler'] },
   ],
   evidence: firstClaim,
   invariants: [...rules, failureModesHold, fourFailureModes, { id: bonus.id, bonus: true }],

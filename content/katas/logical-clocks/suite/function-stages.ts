@@ -1,6 +1,7 @@
 /** The stages after `Process`: one for each exported function. */
 import type { Scenario } from '../../../../grader/kit/scenario.ts';
-import type { Stage, Started } from '../../../../grader/kit/stages.ts';
+import type { Stage } from '../../../../grader/kit/stages.ts';
+import type { Started } from '../../../../grader/kit/started.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import { concurrency, verification } from './asked-traces.ts';
 import type { GivenLine } from './given-trace.ts';

@@ -1,6 +1,7 @@
 /** The first stage, `Process`. It is also all that an attempt from memory asks for. */
 import { readParts } from '../../../../grader/kit/reading.ts';
-import type { Stage, Started } from '../../../../grader/kit/stages.ts';
+import type { Stage } from '../../../../grader/kit/stages.ts';
+import type { Started } from '../../../../grader/kit/started.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import * as clock from './clock-invariants.ts';
 import { drivenProcesses } from './driven-processes.ts';

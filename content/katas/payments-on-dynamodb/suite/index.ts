@@ -2,6 +2,7 @@
 import { variantSuite } from '../../../families/payments/suite/variant-suite.ts';
 import type { Trouble } from '../../../families/payments/world/schedule.ts';
 import { dynamodb } from '../world/dynamodb.ts';
+import world from '../world/index.ts';
 import { expiredItems, repeatedWrites, staleReads } from './directed.ts';
 import { everyItemExpires, noAnswerFromStaleRead, ownWriteRecognised } from './rules.ts';
 
@@ -9,6 +10,7 @@ import { everyItemExpires, noAnswerFromStaleRead, ownWriteRecognised } from './r
 export { staleClaimRecovered } from '../../../families/payments/suite/rules/takeovers.ts';
 
 export default variantSuite({
+  world,
   store: dynamodb,
   rules: { 'calls-as-agreed': [everyItemExpires, noAnswerFromStaleRead, ownWriteRecognised] },
   directed: [

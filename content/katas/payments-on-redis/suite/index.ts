@@ -1,6 +1,7 @@
 /** The suite for payments on Redis: all that payments share, with a failover's rules and schedules. */
 import { variantSuite } from '../../../families/payments/suite/variant-suite.ts';
 import { redis } from '../world/redis.ts';
+import world from '../world/index.ts';
 import { failovers } from './directed.ts';
 import { answerSurvivesFailover, failoverChargedOnce, givenFailovers } from './rules.ts';
 
@@ -8,6 +9,7 @@ import { answerSurvivesFailover, failoverChargedOnce, givenFailovers } from './r
 export { staleClaimRecovered } from '../../../families/payments/suite/rules/takeovers.ts';
 
 export default variantSuite({
+  world,
   store: redis,
   rules: { 'crash-charged-once': [failoverChargedOnce], 'replay-repeats-the-answer': [answerSurvivesFailover] },
   adapt: givenFailovers,

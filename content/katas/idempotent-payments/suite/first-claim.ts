@@ -1,19 +1,9 @@
-/** Whether a learner has started on the table and the failure modes, and what the static checks need to know about the handler. */
+/** What the static checks need to know about the handler. */
 import type { Steps } from '../../../../grader/check/steps.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
-import { onePayment } from '../../../families/payments/suite/stages.ts';
+import { onePayment } from '../../../families/payments/world/payments-world.ts';
 import type { TableCall } from '../world/arguments.ts';
 import { table } from '../world/table.ts';
-
-export function tableIsStarted(subject: Subject): boolean {
-  const { schema } = subject.load();
-  return typeof schema !== 'string' || schema.trim() !== '';
-}
-
-export function failureModesAreStarted(subject: Subject): boolean {
-  const { failureModes } = subject.load();
-  return subject.touch(() => !Array.isArray(failureModes) || failureModes.length > 0);
-}
 
 /** The first record that the handler inserts for a payment, as texts for `static/claim.ts`. None if it inserts none. */
 export function* firstClaim(subject: Subject): Steps<Record<string, string>> {
