@@ -1,5 +1,6 @@
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
+import { selectOptionalDemo } from '../../_server/account/demo.ts';
 import { ownPath } from '../../_server/account/own-path.ts';
 import { installationIsNew } from '../../_server/account/queries.ts';
 import { currentActor } from '../../_server/account/session.ts';
@@ -7,6 +8,7 @@ import { signUpSetting } from '../../_server/settings.ts';
 import { Link } from '../../_ui/link.tsx';
 import { EnterPage } from '../_enter/enter-page.tsx';
 import { SignInForm } from '../_enter/sign-in-form.tsx';
+import { WayIn } from '../_enter/way-in.tsx';
 
 export const metadata: Metadata = { title: 'Sign in' };
 
@@ -16,28 +18,29 @@ export default async function SignInPage({ searchParams }: Props) {
   const { to: asked } = await searchParams;
   const to = ownPath(typeof asked === 'string' ? asked : null);
   if (await currentActor()) redirect(to);
-  const isNew = await installationIsNew();
+  const [isNew, demo] = await Promise.all([installationIsNew(), selectOptionalDemo()]);
   return (
     <EnterPage>
       <h1>Sign in</h1>
+      <WayIn isNew={isNew} demo={demo} />
       <SignInForm to={to} />
       {!isNew && (
         <p className="text-13">
           <Link href={`/password${to === '/' ? '' : `?to=${encodeURIComponent(to)}`}`}>Forgot your password?</Link>
         </p>
       )}
-      <p className="text-12 text-ink-3">
-        {isNew ? (
-          'There are no accounts yet. Create the first one with the link printed when the server started.'
-        ) : signUpSetting() === 'open' ? (
-          <>
-            New here?{' '}
-            <Link href={`/sign-up${to === '/' ? '' : `?to=${encodeURIComponent(to)}`}`}>Create an account</Link>
-          </>
-        ) : (
-          'Sign-up is closed. Ask your instructor for an invitation link.'
-        )}
-      </p>
+      {!isNew && (
+        <p className="text-12 text-ink-3">
+          {signUpSetting() === 'open' ? (
+            <>
+              New here?{' '}
+              <Link href={`/sign-up${to === '/' ? '' : `?to=${encodeURIComponent(to)}`}`}>Create an account</Link>
+            </>
+          ) : (
+            'Sign-up is closed. Ask your instructor for an invitation link.'
+          )}
+        </p>
+      )}
     </EnterPage>
   );
 }
