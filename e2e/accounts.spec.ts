@@ -40,6 +40,7 @@ test('a newcomer makes an account, is told what is wrong with it first, signs ou
   await page.getByRole('button', { name: 'Sign out' }).click();
   await expect(page).toHaveURL('/sign-in');
   await page.goto('/');
+  await page.getByRole('link', { name: 'Sign in' }).click();
   await expect(page).toHaveURL('/sign-in');
 
   await page.goto('/sign-up');
@@ -111,6 +112,7 @@ test('signing out is not undone by an answer that was on its way and brings the 
   await expect(page).toHaveURL('/sign-in');
   await page.context().addCookies(cookies);
   await page.goto('/');
+  await page.getByRole('link', { name: 'Sign in' }).click();
   await expect(page).toHaveURL('/sign-in');
 });
 

@@ -34,7 +34,9 @@ test('an operator who starts an installation makes the first account, solves kat
   await test.step('a stranger cannot be first', async () => {
     const stranger = await context.newPage();
     await stranger.goto('/');
-    await expect(stranger).toHaveURL('/sign-in');
+    await expect(stranger.getByText('There are no accounts yet. Create the first one with the link')).toBeInViewport();
+    await expect(stranger.getByRole('link', { name: 'Create account' })).toHaveCount(0);
+    await stranger.goto('/sign-in');
     await expect(stranger.getByRole('main')).toContainText('There are no accounts yet.');
     await stranger.goto('/sign-up');
     await expect(stranger.getByRole('heading', { name: 'Create an account' })).toBeVisible();

@@ -43,6 +43,6 @@ test('while a stranger guesses, the owner signs in, and then ends the session of
   await expect(page.getByText('Session signed out.')).toBeFocused();
   await expect(sessions).toHaveCount(1);
   await atLaptop.reload();
-  await expect(atLaptop).toHaveURL(/\/sign-in/);
+  await expect(atLaptop.getByRole('link', { name: 'Sign in' })).toBeVisible();
   await Promise.all([laptop.close(), stranger.close()]);
 });

@@ -1,13 +1,17 @@
+import { headers } from 'next/headers';
 import type { ReactNode } from 'react';
-import { requireActor } from '../_server/account/session.ts';
+import { ownPathHeader } from '../../contract/site-process.ts';
+import { optionalActor, requireActor } from '../_server/account/session.ts';
 import { selectTeaching } from '../_server/review/teaching.ts';
 import { SignedIn } from '../_ui/shell/signed-in.tsx';
 
 /**
  * Checks the session before anything is sent, so that a visitor is redirected without first seeing an empty page. Every
- * page checks again.
+ * page checks again. Only the root opens without a session, as the front door.
  */
 export default async function LearnLayout({ children }: { children: ReactNode }) {
+  const isRoot = (await headers()).get(ownPathHeader)?.split('?')[0] === '/';
+  if (isRoot && (await optionalActor()) === null) return children;
   const actor = await requireActor();
   return (
     <SignedIn operator={actor.operator} teaching={await selectTeaching(actor)}>

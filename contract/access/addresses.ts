@@ -46,8 +46,8 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /metrics': anybody,
 
   // For everybody with an account, about their own work alone.
-  // The root sends an instructor to their cohort: onlyTeaches (cohort/only-teaches.ts).
-  '/': page(all(instructors, 'elsewhere'), 'opens'),
+  // The root shows a visitor the front door, and sends an instructor to their cohort: onlyTeaches (cohort/only-teaches.ts).
+  '/': rowOf<Answer>('opens', all(instructors, 'elsewhere')),
   '/attempts': accountsPage,
   '/break-it': accountsPage,
   '/concepts': accountsPage,

@@ -1,5 +1,5 @@
 /**
- * Syntax colours, line by line. It runs in the browser only: a crafted source can make the highlighter's regular
+ * Syntax colours, line by line. A learner's source is coloured only in the browser: a crafted source can make the highlighter's regular
  * expressions slow.
  */
 import { createLowlight, type LanguageFn } from 'lowlight';

@@ -3,6 +3,7 @@ import { requireActor } from '../../../_server/account/session.ts';
 import { selectOptionalQuestion } from '../../../_server/cohort/agreement.ts';
 import { Checklist } from '../../../_ui/checklist.tsx';
 import { DiskNotice } from '../../../_ui/disk/disk-notice.tsx';
+import { TopBar } from '../../../_ui/shell/top-bar.tsx';
 import { HideSteps } from './hide-steps.tsx';
 import { HomeFrame } from './home-frame.tsx';
 import { listInstallationSteps } from './installation-steps.ts';
@@ -26,28 +27,31 @@ export async function Home() {
   ]);
   const { standing, next, violation, recent, repetition, now } = home;
   return (
-    <HomeFrame
-      cohorts={home.cohorts}
-      aside={
-        <>
-          <ShareQuestion cohort={unanswered} />
-          <StandingPanel standing={standing} cohort={home.cohort} record={home.record} />
-          <Recent records={recent} />
-        </>
-      }
-    >
-      <DiskNotice disk={disk} />
-      <Notices account={actor.id} />
-      <Unread account={actor.id} />
-      {steps && (
-        <div className="mt-6 mb-8">
-          <Checklist title="Set up this installation" steps={listInstallationSteps(steps)} />
-          <HideSteps />
-        </div>
-      )}
-      {(steps === null || recent.length > 0) && <NextPanel next={next} violation={violation} />}
-      <KataLists home={home} />
-      {repetition && <RepetitionLine {...repetition} now={now} />}
-    </HomeFrame>
+    <>
+      <TopBar person={actor} />
+      <HomeFrame
+        cohorts={home.cohorts}
+        aside={
+          <>
+            <ShareQuestion cohort={unanswered} />
+            <StandingPanel standing={standing} cohort={home.cohort} record={home.record} />
+            <Recent records={recent} />
+          </>
+        }
+      >
+        <DiskNotice disk={disk} />
+        <Notices account={actor.id} />
+        <Unread account={actor.id} />
+        {steps && (
+          <div className="mt-6 mb-8">
+            <Checklist title="Set up this installation" steps={listInstallationSteps(steps)} />
+            <HideSteps />
+          </div>
+        )}
+        {(steps === null || recent.length > 0) && <NextPanel next={next} violation={violation} />}
+        <KataLists home={home} />
+        {repetition && <RepetitionLine {...repetition} now={now} />}
+      </HomeFrame>
+    </>
   );
 }

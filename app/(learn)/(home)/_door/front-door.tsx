@@ -1,0 +1,98 @@
+/**
+ * What a visitor sees at the site's root. Its links load whole pages, because the layout above it was rendered without
+ * a session.
+ */
+import { catalogue } from '../../../../content/catalogue.ts';
+import { isVariant } from '../../../../content/variants.ts';
+import { selectOptionalDemo } from '../../../_server/account/demo.ts';
+import { maySignUp } from '../../../_server/account/policy.ts';
+import { installationIsNew } from '../../../_server/account/queries.ts';
+import { signUpSetting } from '../../../_server/settings.ts';
+import { buttonClass } from '../../../_ui/button.tsx';
+import { Mark } from '../../../_ui/shell/brand.tsx';
+import { WayIn } from '../../../(account)/_enter/way-in.tsx';
+import { LazyPlayer } from './lazy-player.tsx';
+import { fixedVersion, wrongVersion } from './versions.tsx';
+
+export async function FrontDoor() {
+  const isNew = await installationIsNew();
+  const [wrong, fixed] = [wrongVersion(), fixedVersion()];
+  return (
+    <>
+      <header className="top-0 z-3 border-b border-line bg-panel max-wide:sticky">
+        <div className="page flex min-h-14 items-center gap-2 py-0">
+          <Mark />
+          <p className="flex-1 font-semibold tracking-[-0.005em]">Quorum Dojo</p>
+          {maySignUp({ isNew, signUp: signUpSetting() }).kind === 'allowed' && (
+            <a href="/sign-up" className={buttonClass()}>
+              Create account
+            </a>
+          )}
+          <a href="/sign-in" className={buttonClass({ look: 'primary' })}>
+            Sign in
+          </a>
+        </div>
+      </header>
+      <main id="main" className="page pb-6">
+        {isNew && (
+          <div className="mb-5">
+            <WayIn isNew demo={await selectOptionalDemo()} />
+          </div>
+        )}
+        <h1 className="max-w-4xl font-serif text-17 leading-snug font-normal tracking-normal wide:text-26">
+          Timed, graded katas in distributed systems: you write the code, and a judge shows you the shortest execution
+          it can find that breaks a rule.
+        </h1>
+        <LazyPlayer wrong={wrong} fixed={fixed} />
+        <noscript>
+          <div className="mt-6 grid gap-6 wide:grid-cols-2">
+            <section>
+              <h2>Step by step</h2>
+              <ol className="mt-2 list-decimal pl-5">
+                {wrong.steps.map(({ at, sentence }) => (
+                  <li key={at}>{sentence}</li>
+                ))}
+              </ol>
+            </section>
+            <section>
+              <h2>The fix</h2>
+              {fixed.code}
+              {fixed.verdict}
+            </section>
+          </div>
+        </noscript>
+        <Katas />
+      </main>
+    </>
+  );
+}
+
+function Katas() {
+  const katas = catalogue.filter((kata) => kata.status === 'open' && !isVariant(kata));
+  return (
+    <section aria-labelledby="katas" className="mt-6">
+      <div className="side-head">
+        <h2 id="katas">The katas</h2>
+        <span className="text-12 text-ink-3">Time limit; practice has none</span>
+      </div>
+      <ol>
+        {katas.map(({ slug, title, summary, limitMinutes }, index) => (
+          <li key={slug} className="flex min-h-row items-center border-b border-line max-wide:flex-wrap max-wide:py-2">
+            <span aria-hidden="true" className="w-8 font-serif text-17 text-ink-3">
+              {index + 1}
+            </span>
+            <span className="font-medium max-wide:flex-1 wide:w-102">
+              <a href={`/katas/${slug}`}>{title}</a>
+            </span>
+            <p className="text-ink-2 max-wide:order-last max-wide:w-full max-wide:pl-8 max-wide:text-13 wide:flex-1">
+              {summary}
+            </p>
+            <span className="pl-3">
+              {limitMinutes} <span className="text-ink-3">min</span>
+            </span>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}

@@ -1,0 +1,95 @@
+/** Steps through the example, and switches between the wrong line and its fix. It never plays by itself. */
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import { type ReactNode, useEffect, useState } from 'react';
+import { Button } from '../../../_ui/button.tsx';
+import { smallIcon } from '../../../_ui/icon.ts';
+import { useKeys } from '../../../_ui/shell/use-keys.ts';
+import { useAwake } from '../../../_ui/use-awake.ts';
+import { Figure, Legend } from './figure.tsx';
+import type { Step } from './steps.ts';
+
+/** One of the two programs. The server has rendered all but the steps. */
+export interface Version {
+  code: ReactNode;
+  remark: string;
+  outcome: ReactNode;
+  verdict: ReactNode;
+  steps: readonly Step[];
+}
+
+const switchLook =
+  'flex h-6 w-11 cursor-pointer appearance-none rounded-1 border border-ai bg-ai-soft p-0.5 before:border-9 before:border-ai checked:justify-end checked:bg-ai-fill checked:before:border-on-fill';
+
+export default function Player({ wrong, fixed }: Record<'wrong' | 'fixed', Version>) {
+  const last = wrong.steps.length - 1;
+  const [index, setIndex] = useState(last);
+  const [isFixed, setFixed] = useState(false);
+  useEffect(() => setFixed(location.hash === '#fixed'), []);
+  const awake = useAwake();
+
+  const back = () => setIndex(Math.max(0, index - 1));
+  const forward = () => setIndex(index === last ? 0 : index + 1);
+  const toggle = () => setFixed(!isFixed);
+  useKeys({ ArrowLeft: back, ArrowRight: forward, f: toggle });
+
+  const { code, remark, outcome, verdict, steps } = isFixed ? fixed : wrong;
+  const step = steps[index]!;
+  return (
+    <section
+      aria-label="A wrong Raft node and its counterexample"
+      className="mt-4 grid grid-cols-1 border-y border-line bg-panel max-wide:-mx-4 wide:mt-6 wide:grid-cols-[27.5rem_minmax(0,1fr)] wide:grid-rows-[auto_1fr_auto] wide:rounded-2 wide:border"
+    >
+      <div className="border-b border-line px-4 pt-3 pb-1 wide:border-r wide:px-6 wide:py-5">
+        <h2>A Raft candidate counts its votes</h2>
+        {code}
+        <div className="flex flex-wrap items-center justify-between gap-x-3">
+          <label className="flex min-h-control cursor-pointer items-center gap-3 font-medium text-ai noscript:hidden">
+            <input
+              type="checkbox"
+              role="switch"
+              className={switchLook}
+              checked={isFixed}
+              disabled={!awake}
+              onChange={toggle}
+            />
+            Fix this line
+            <kbd translate="no" aria-hidden="true" className="max-wide:hidden">
+              F
+            </kbd>
+          </label>
+          <p className="text-12 text-ink-3">{remark}</p>
+        </div>
+      </div>
+      <figure className="@container py-2 wide:row-span-2">
+        <p aria-hidden="true" className="px-4 text-16 wide:hidden">
+          {outcome}
+        </p>
+        <Figure steps={steps} index={index} />
+        <Legend broken={step.broken} />
+      </figure>
+      <div className="flex items-center gap-2 border-t border-line px-4 py-2 max-wide:flex-wrap wide:col-start-2 wide:min-h-15 noscript:hidden">
+        <Button onClick={back} disabled={!awake} aria-disabled={index === 0}>
+          <ChevronLeft {...smallIcon} />
+          Back
+        </Button>
+        <Button onClick={forward} disabled={!awake} className="min-w-37 border-ai text-ai max-wide:flex-1">
+          {index === last ? 'Step through it' : 'Next event'}
+          <ChevronRight {...smallIcon} />
+        </Button>
+        <p role="status" className="text-13 max-wide:min-h-[3lh] max-wide:w-full wide:ml-2 wide:flex-1">
+          <b>
+            {index + 1} of {steps.length}
+          </b>{' '}
+          <span className="text-ink-3">at {step.at} ms.</span> {step.sentence}
+        </p>
+      </div>
+      <div
+        aria-live="polite"
+        className="border-line p-4 max-wide:border-t wide:col-start-1 wide:row-span-2 wide:row-start-2 wide:border-r wide:px-6"
+      >
+        <h2 className="mb-1 text-20 max-wide:sr-only">{outcome}</h2>
+        {verdict}
+      </div>
+    </section>
+  );
+}
