@@ -7,6 +7,7 @@ import {
   diagram,
   everywhere,
   explanations,
+  game,
   type KeyHelp,
   learner,
   reviews,
@@ -21,9 +22,10 @@ import { Modal } from './modal.tsx';
 export function KeySheet({ path, onClose }: { path: string; onClose: () => void }) {
   const id = useId();
   const afterPass = path.endsWith('/passed');
-  // In an attempt, the viewer covers the workbench without changing the address.
-  const inViewer = document.querySelector('.viewer') !== null;
-  const inWorkbench = path.startsWith('/katas/') && !afterPass && !inViewer;
+  // In an attempt, the viewer or a game covers the workbench without changing the address.
+  const inGame = document.querySelector('.game') !== null;
+  const inViewer = !inGame && document.querySelector('.viewer') !== null;
+  const inWorkbench = path.startsWith('/katas/') && !afterPass && !inViewer && !inGame;
   return (
     <Modal label={{ id }} onClose={onClose} className="w-[26rem]">
       <div className="p-5">
@@ -33,6 +35,7 @@ export function KeySheet({ path, onClose }: { path: string; onClose: () => void 
         {inWorkbench && <Section title="Diagram" keys={diagram} />}
         {(inWorkbench || /^\/submissions\/[^/]+$/.test(path)) && <Section title="Verdict" keys={verdict} />}
         {afterPass && <Section title="Solutions" keys={solutions} />}
+        {inGame && <Section title="Moves" keys={game} />}
         {inViewer && <Section title="Execution" keys={viewer} />}
         {path.includes('/learners/') && <Section title="Learner" keys={learner} />}
         {path.includes('/rules/') && <Section title="Rule" keys={rule} />}

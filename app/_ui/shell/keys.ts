@@ -88,3 +88,15 @@ export function isWriting(target: EventTarget | null): boolean {
     target instanceof Element && target.closest('input, textarea, select, [contenteditable], .monaco-editor') !== null
   );
 }
+
+export const game: readonly KeyHelp[] = [
+  { keys: ['↑', '↓'], does: 'Choose a message or call, as its letter does' },
+  { keys: ['↵'], does: 'Let the chosen one through. Other moves show their keys on their buttons' },
+  { keys: ['U'], does: 'Undo' },
+  { keys: ['R'], does: 'Start over' },
+  { keys: ['S'], does: 'Show the whole source' },
+  { keys: ['H'], does: 'In a level: show the next hint' },
+  { keys: ['→'], does: 'After a win: go to the next level' },
+  { keys: ['F'], does: 'For instructors: show a level in class' },
+  { keys: ['Esc'], does: 'After Take over: back to the counterexample' },
+];
