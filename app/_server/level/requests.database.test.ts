@@ -24,7 +24,7 @@ const winsOf = ({ id }: Actor) => database().win.findMany({ where: { accountId: 
 
 async function expectRefusal(answer: Promise<Response>, status: number, words: string): Promise<void> {
   const response = await answer;
-  const refusal = { kind: 'refused', message: expect.stringContaining(words) as string };
+  const refusal = { kind: 'refused', message: expect.stringMatching(words) as string };
   expect([response.status, await response.json()]).toEqual([status, refusal]);
 }
 
@@ -84,7 +84,7 @@ describe.each(levelSets)('a forged win of $name', ({ kata, levels }) => {
     ['too few moves', shortest.slice(0, -1), 'must reach the goal'],
     ['an invented move', ['win\u0000', ...shortest], 'Move 1 isn’t possible'],
     ['moves out of order', shortest.toReversed(), 'isn’t possible'],
-    ['another level’s moves', levels.at(-1)!.shortest, 'ove'],
+    ['another level’s moves', levels.at(-1)!.shortest, 'possible|must reach'],
   ])('is refused if it has %s', async (_how, forged, words) => {
     const actor = await player(kata);
     await expectRefusal(claim(actor, kata, 1, forged), 422, words);

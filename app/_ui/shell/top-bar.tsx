@@ -24,7 +24,7 @@ export function TopBar({ person }: { person: Person }) {
   return (
     <header className="topbar">
       <Brand />
-      <nav className="tabs flex-1 gap-5" aria-label="Main">
+      <nav className="tabs flex-1 gap-5 whitespace-nowrap max-[1000px]:gap-3" aria-label="Main">
         {links.map(({ href, title, count, current }) => (
           <Link key={href} href={href} aria-current={current} className="tab relative text-14 max-wide:hidden">
             {title} <Count count={count} />

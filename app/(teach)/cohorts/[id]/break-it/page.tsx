@@ -33,7 +33,7 @@ export default async function CohortWinsPage({ params }: { params: Promise<{ id:
         <h1 className="mt-1">Levels won</h1>
         <p className="mt-1 max-w-[68ch] text-ink-2">
           In Break it, learners who have passed a kata play the network against programs with one bug each. To play a
-          level in class, open it and switch to full screen. Its program is nearly a solution.
+          level together, open it and choose Show in class. Its program is nearly a solution.
         </p>
         <div className="mt-6 grid grid-cols-[minmax(0,2fr)_minmax(0,1fr)] items-start gap-x-16 gap-y-8 max-wide:grid-cols-1">
           <div className="grid gap-8">
