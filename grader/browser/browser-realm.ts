@@ -38,7 +38,7 @@ export function openBrowserRealm(worldScript: string, purpose: Purpose): Browser
   const entry = openRealm(purpose === 'run' ? world : { ...world, exports: {} }, undefined, () => {
     try {
       removeInheritedGlobals();
-      harden();
+      harden(Reflect.ownKeys(RegExp).filter((key) => !Reflect.getOwnPropertyDescriptor(RegExp, key)!.configurable));
     } catch (error) {
       // The server can take over a run, but cannot steer a learner's code.
       if (purpose === 'run') throw error;

@@ -6,6 +6,7 @@ import { type Comment, type ModuleDeclaration, type Node, parse, type Statement 
 import { simple as walk } from 'acorn-walk';
 import { transform } from 'sucrase';
 import { absentGlobals } from '../sandbox/absent-globals.ts';
+import { parameterFields } from './parameter-fields.ts';
 
 export interface Translation {
   /** Has no comments, because a word in one must not make the module count as promising. */
@@ -48,6 +49,7 @@ export function translate(source: string, loader: 'js' | 'ts'): Translation {
   const bound = new Set<string>();
   const asked: (Node & { name: string })[] = [];
   walk(program, {
+    ClassBody: (node) => (units[node.start] += loader === 'ts' ? parameterFields(node, code, source) : ''),
     ImportExpression: refuseImport,
     Pattern: (node) => node.type === 'Identifier' && bound.add(node.name),
     UnaryExpression({ operator, argument }) {

@@ -27,10 +27,13 @@ export const allowedGlobals = new Set<PropertyKey>([
  */
 const allowedOnRegExp = new Set<PropertyKey>(['length', 'name', 'prototype', 'escape', Symbol.species]);
 
-/** Hardens the realm permanently. Throws if any part fails, and then nothing may run here. */
-export function harden(): void {
+/**
+ * Hardens the realm permanently. Throws if any part fails, and then nothing may run here. Only a browser, where nothing
+ * is judged, passes `stuckOnRegExp`: Firefox cannot remove the last match.
+ */
+export function harden(stuckOnRegExp: readonly PropertyKey[] = []): void {
   keepOnly(globalThis, allowedGlobals);
-  keepOnly(RegExp, allowedOnRegExp);
+  keepOnly(RegExp, new Set([...allowedOnRegExp, ...stuckOnRegExp]));
   replaceFunctionConstructors();
   replaceFunctionText();
   freezeEverything(repairOverrides());

@@ -1,0 +1,10 @@
+import { runInNewContext } from 'node:vm';
+import { expect, test } from 'vitest';
+import { alignBuiltIns, builtInsOf } from './built-ins.ts';
+
+test('a browser loses the built-ins that the judge lacks, and names those that it lacks itself', () => {
+  const globalAfter = (code: string) => runInNewContext(`${code}; globalThis`) as typeof globalThis;
+  const browser = globalAfter('Map.prototype.newer = () => {}; delete Set.prototype.union');
+  expect(alignBuiltIns(browser, builtInsOf(globalAfter('')))).toEqual(['union']);
+  expect('newer' in browser.Map.prototype).toBe(false);
+});

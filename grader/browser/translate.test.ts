@@ -1,0 +1,38 @@
+import { runInNewContext } from 'node:vm';
+import { expect, test } from 'vitest';
+import { isPromising, wrapGuest } from '../sandbox/guest-module.ts';
+import { translate } from './translate.ts';
+
+test.each([
+  'export const a = 1, b = 2',
+  'const c = 1; export { c as a }',
+  'export const a = 1\nexport {}\n[2].map(String)',
+  'export const a = B.length; export default function B(c) {}',
+  'export const a = 1\nexport default { a, b: 2 }',
+  'import { B } from "./b"; import type C from "./c"; export const a: B<C> = 1; export type D = B;',
+  '#!/usr/bin/env node\nexport const a = 1 // the end',
+])('%j exports its value', (source) => {
+  const { body, locals } = translate(source, 'ts');
+  expect(runInNewContext(`${wrapGuest(body, Object.fromEntries(locals))}().a`)).toBe(1);
+});
+
+test('a word in a comment does not make a module promising', () => {
+  expect(isPromising(translate('// not async\n/** no Promise */', 'js').body)).toBe(false);
+});
+
+test.each([
+  'import a from "a"; a();',
+  'export * from "a";',
+  'export { a } from "a";',
+  'namespace A { export const b = 1; }',
+  '}); (function () {',
+])('%j is refused', (source) => {
+  expect(() => translate(source, 'ts')).toThrow(SyntaxError);
+});
+
+test.each(['(process) => typeof process', '"a".localeCompare("b")', 'Date.parse("1 May 2020")', '"\u2028"'])(
+  '%j may play differently on the server',
+  (source) => {
+    expect(translate(source, 'js').isCertain).toBe(false);
+  },
+);
