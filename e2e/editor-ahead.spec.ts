@@ -57,9 +57,12 @@ test('home fetches no other page ahead, and a kata’s page fetches its editor b
     await workbench.begin('practice');
     await workbench.untilTyped(/TypeScript ready/);
     expect(page.workers().map((worker) => worker.url())).toContainEqual(expect.stringContaining('prettier.worker'));
-    expect(editorFiles()).toEqual(needed);
+    // The runner follows the editor, before anyone chooses Run.
+    await expect
+      .poll(editorFiles)
+      .toEqual([...needed, 'frame.html', 'runner.js', 'world_idempotent-payments.js'].sort());
     // One schema that esbuild cannot drop would bring in all of zod, which the page has already.
-    for (const path of asked.filter((one) => /editor\/(bundle|prettier).+\.js$/.test(one)))
+    for (const path of asked.filter((one) => /editor\/(bundle|prettier|runner|world).+\.js$/.test(one)))
       expect((await (await page.request.get(path)).text()).includes('ZodError'), path).toBe(false);
   } finally {
     stop();

@@ -9,9 +9,10 @@ test('TypeScript runs in a worker of its own, and says what is not yet as the co
   const { page } = workbench;
   await workbench.paste('export const verify = 1;\n');
   await workbench.untilTyped('TypeScript ready, 0 problems');
-  const urls = page.workers().map((worker) => worker.url());
-  expect(urls.length).toBeGreaterThan(0);
-  const running = await Promise.all(page.workers().map((worker) => worker.evaluate(() => self.name)));
+  // Nothing can be evaluated in the runner's hardened worker.
+  const workers = page.workers().filter((worker) => !worker.url().startsWith('blob:null/'));
+  expect(workers.length).toBeGreaterThan(0);
+  const running = await Promise.all(workers.map((worker) => worker.evaluate(() => self.name)));
   expect(running).toContain('typescript');
   await expect(workbench.editor).toContainText('Process, simulate and concurrentPairs are not exported yet');
   await expect(workbench.editor).toContainText('verify has the wrong type');

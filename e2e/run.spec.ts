@@ -58,13 +58,3 @@ test('a solution that prints megabytes passes, and its run shows how the output 
   await expect(report.getByRole('region', { name: 'Console' })).toHaveText(/^flood .*\[\d+ KiB omitted\].* over$/s);
   await workbench.judge(source, 'passed');
 });
-
-// verdicts.spec.ts shows what a solution throws, and where.
-test('a run of code that throws says what it threw, and where @full', async ({ workbench }) => {
-  const { source, line } = inLocalEvent("throw new Error('boom');");
-  await workbench.paste(source);
-  await workbench.page.keyboard.press(`Control+'`);
-  const report = await workbench.expectRun('crashed');
-  await expect(report).toContainText('boom');
-  await expect(report.getByRole('button', { name: `line ${line}` })).toBeVisible();
-});

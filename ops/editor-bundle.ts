@@ -63,7 +63,7 @@ const copyPyright = (options: BuildOptions) =>
 const namesAre = (names: string) => ({ 'process.env.NEXT_PUBLIC_EDITOR_FILES': JSON.stringify(names) });
 
 /** JSON that maps each file's plain name to its name with the hash. */
-const namesOf = (files: readonly OutputFile[]): string =>
+export const namesOf = (files: readonly { path: string }[]): string =>
   JSON.stringify(Object.fromEntries(files.map(({ path }) => [basename(path).replace(/-\w+\./, '.'), basename(path)])));
 
 /** Writes nothing, because Next needs the names first and then empties `distDir`. */

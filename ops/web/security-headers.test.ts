@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { contentSecurityPolicy, securityHeaders, webAssemblyPolicy } from './security-headers.ts';
+import { contentSecurityPolicy, runnerPolicy, securityHeaders, webAssemblyPolicy } from './security-headers.ts';
 
 test('a page may run scripts of this site and of this answer alone', () => {
   const policy = contentSecurityPolicy('abc', false);
@@ -15,6 +15,12 @@ test('every other answer has the same policy without a nonce', () => {
 test('only Ruff’s worker may compile WebAssembly', () => {
   expect(webAssemblyPolicy('/_next/static/editor/ruff.worker-AB12.js')).toContain(`'wasm-unsafe-eval'`);
   for (const path of ['/', '/_next/static/editor/pyright.worker-AB12.js']) expect(webAssemblyPolicy(path)).toBeNull();
+});
+
+test('only the runner’s frame may evaluate text, and it is sandboxed even if opened by itself', () => {
+  expect(runnerPolicy('/_next/static/editor/frame-AB12.html')).toMatch(/^sandbox allow-scripts; default-src 'none';/);
+  for (const path of ['/', '/_next/static/editor/runner-AB12.js', '/katas/_next/static/editor/frame.html'])
+    expect(runnerPolicy(path)).toBeNull();
 });
 
 test('browsers are bound to HTTPS only if the site is reached that way', () => {

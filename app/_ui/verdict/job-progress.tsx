@@ -8,7 +8,7 @@ import { count } from './words.ts';
 
 type Waiting = Extract<SubmissionState | RunState, { kind: 'queued' | 'running' }>;
 
-export type Progress = Waiting | { kind: 'sending' };
+export type Progress = Waiting | { kind: 'sending' | 'playing' };
 
 export function JobProgress({ progress, connection }: { progress: Progress; connection: 'live' | 'lost' }) {
   const { word, sentence, part } = describe(progress);
@@ -36,6 +36,8 @@ function describe(progress: Progress): { word: string; sentence: string; part: n
   switch (progress.kind) {
     case 'sending':
       return { word: 'Submitting', sentence: 'Sending your code to the judge.', part: 0 };
+    case 'playing':
+      return { word: 'Running', sentence: 'Running your code.', part: 0 };
     case 'queued':
       return { word: 'Queued', sentence: placeInLine(progress), part: 0 };
     case 'running':

@@ -6,7 +6,7 @@ import type { Language } from '../../../contract/languages.ts';
 
 /** The code that was sent. */
 export interface Subject {
-  /** A version 7 UUID, so a later job has a greater id. */
+  /** A version 7 UUID, so a later job has a greater id. Empty for a run that this browser played. */
   id: string;
   language: Language;
   source: string;

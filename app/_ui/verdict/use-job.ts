@@ -12,6 +12,8 @@ export interface JobWiring<State extends JobState> {
   schema: ZodType<State>;
   queued: State;
   initial: Followed<State> | null;
+  /** Tries the job in this browser first. Resolves to its final state, or to null if the server must take it. */
+  here?(request: JobRequest): Promise<State | null>;
 }
 
 export function useJob<State extends JobState>(wiring: JobWiring<State>) {
@@ -39,12 +41,12 @@ export function useJob<State extends JobState>(wiring: JobWiring<State>) {
   const send = useCallback(async (request: JobRequest): Promise<void> => {
     if (sending.current !== null || isUnderWay(state.current)) return;
     dispatch({ kind: 'sent' });
-    const answer = await (sending.current = sendJob(wires.current.address, request));
+    const answer = await (sending.current = carryOut(wires.current, request));
     sending.current = null;
     if (answer.kind === 'unreachable') return dispatch(answer);
     if (answer.kind === 'refused') return dispatch({ kind: 'unsent', message: answer.message });
     const subject = { id: answer.id, language: request.language, source: request.source, createdAt: Date.now() };
-    dispatch({ kind: 'accepted', subject, state: wires.current.queued });
+    dispatch({ kind: 'accepted', subject, state: answer.state });
   }, []);
 
   const show = useCallback(
@@ -54,6 +56,12 @@ export function useJob<State extends JobState>(wiring: JobWiring<State>) {
   /** Resolves once no request is on its way. */
   const settled = async (): Promise<void> => void (await sending.current);
   return { job: job as Job<State>, send, show, settled };
+}
+
+async function carryOut<State extends JobState>({ here, address, queued }: JobWiring<State>, request: JobRequest) {
+  const done = here && (await here(request));
+  if (done) return { kind: 'accepted', id: '', state: done } as const;
+  return { ...(await sendJob(address, request)), state: queued };
 }
 
 /** Follows the event stream at `path` until the job is done. Returns a function that stops earlier. */

@@ -15,12 +15,14 @@ interface JobViewProps<State extends SubmissionState | RunState> {
   job: Job<State>;
   linksOf: LinksOf;
   empty: string;
+  /** What to show until the server has the job. A run may never go there. */
+  first: 'sending' | 'playing';
   onAgain(): void;
   render(followed: Followed<State>, links: SubjectLinks): ReactNode;
 }
 
 export function JobView<State extends SubmissionState | RunState>(props: JobViewProps<State>) {
-  const { job, linksOf, empty, onAgain, render } = props;
+  const { job, linksOf, empty, first, onAgain, render } = props;
   const { followed, sending } = job;
   const trouble = troubleOf(sending);
   return (
@@ -37,7 +39,7 @@ export function JobView<State extends SubmissionState | RunState>(props: JobView
         </div>
       )}
       {sending.kind === 'sending' ? (
-        <JobProgress progress={{ kind: 'sending' }} connection="live" />
+        <JobProgress progress={{ kind: first }} connection="live" />
       ) : followed === null ? (
         sending.kind === 'idle' && <p className="max-w-[42ch] text-13 text-ink-2">{empty}</p>
       ) : followed.state.kind === 'done' ? (

@@ -10,6 +10,7 @@ import { useHintNotes } from '../../../_ui/attempt/use-hint-notes.ts';
 import { lacksArgument } from './lacks-argument.ts';
 import { useRemarks } from './use-followed-submission.ts';
 import { useJobs } from './use-jobs.ts';
+import { useRunHere } from './use-run-here.ts';
 import { useSolution } from './use-solution.ts';
 import { useKeptTexts } from './use-texts.tsx';
 import type { WorkbenchProps } from './workbench-props.ts';
@@ -44,7 +45,8 @@ export function useBench(props: WorkbenchProps, arrivals: RefObject<number>) {
     onNews: (news) => void draft.follow(news.draft),
   });
   const { attempt, phase, clock } = controls;
-  const jobs = useJobs(props);
+  const part = attempt?.mode === 'from-memory' ? kata.fromMemory?.part : undefined;
+  const jobs = useJobs(props, useRunHere(kata.slug, part, solution));
   useRemarks(solution, jobs.submission.followed);
   useDeadlineSaves(attempt && timingOf(attempt), clock, () => void draft.keeper?.flush());
 

@@ -6,10 +6,11 @@ import { isUnderWay } from '../../../_ui/verdict/job.ts';
 import type { JobRequest } from '../../../_ui/verdict/send-job.ts';
 import { useJob } from '../../../_ui/verdict/use-job.ts';
 import { useShownSubmission } from './use-followed-submission.ts';
+import type { RunHere } from './use-run-here.ts';
 import { useSubmissionList } from './use-submission-list.ts';
 import type { WorkbenchProps } from './workbench-props.ts';
 
-export function useJobs(page: WorkbenchProps) {
+export function useJobs(page: WorkbenchProps, runHere: RunHere) {
   const submission = useJob({
     address: jobAddresses.submission,
     schema: submissionStateSchema,
@@ -21,6 +22,7 @@ export function useJobs(page: WorkbenchProps) {
     schema: runStateSchema,
     queued: { kind: 'queued', ahead: 0 },
     initial: null,
+    here: runHere,
   });
   useShownSubmission(page, submission.show);
   const submissions = useSubmissionList(page, submission.job.followed);

@@ -46,6 +46,7 @@ export function VerdictPane(props: VerdictPaneProps) {
   const verdict = (
     <JobView
       job={submission}
+      first="sending"
       linksOf={linksOf}
       onAgain={rest.onSubmitAgain}
       empty={`Submit your code to test it against ${schedules.toLocaleString('en')} schedules. If it breaks a rule, the shortest counterexample found appears here.`}
@@ -67,9 +68,10 @@ export function VerdictPane(props: VerdictPaneProps) {
   const report = (
     <JobView
       job={run}
+      first="playing"
       linksOf={linksOf}
       onAgain={rest.onRunAgain}
-      empty="Run executes the visible scenario once in the judge’s sandbox and prints its events. A run isn’t judged or recorded."
+      empty="Run executes the visible scenario once and prints its events. A run isn’t judged or recorded."
       render={({ state, subject }, links) =>
         state.kind === 'done' && <RunOutcomeView report={state.report} createdAt={subject.createdAt} {...links} />
       }

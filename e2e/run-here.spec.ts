@@ -1,0 +1,91 @@
+/** Which of the workbench's runs play in the browser, and which go to the server. */
+import type { RunReport } from '../contract/run-report.ts';
+import { byDepth, isFull } from '../contract/testing/depth.ts';
+import { correct, inLocalEvent } from './harness/sources.ts';
+import { expect, test } from './harness/test.ts';
+import { Workbench } from './harness/workbench.ts';
+
+/** Runs the editor's text, and returns where that happened. */
+async function placeOfRun(workbench: Workbench, kind: RunReport['kind']): Promise<string> {
+  let place = 'browser';
+  workbench.page.on('request', (request) => request.url().endsWith('/api/runs') && (place = 'server'));
+  await workbench.page.keyboard.press(`Control+'`);
+  await workbench.expectRun(kind);
+  return place;
+}
+
+/** On a busy machine, the server takes a run for which the worker starts too late. */
+const expectInBrowser = (workbench: Workbench, kind: RunReport['kind']) =>
+  expect.poll(() => placeOfRun(workbench, kind)).toBe('browser');
+
+test('Run sends no job and works offline, but the server words a syntax error', async ({ workbench, context }) => {
+  await workbench.paste(correct);
+  await expectInBrowser(workbench, 'ran');
+
+  await context.setOffline(true);
+  const { source, line } = inLocalEvent("throw new Error('boom');");
+  await workbench.paste(source);
+  await expectInBrowser(workbench, 'crashed');
+  await expect(workbench.verdict).toContainText('boom');
+  await expect(workbench.verdict.getByRole('button', { name: `line ${line}` })).toBeVisible();
+  await context.setOffline(false);
+
+  await workbench.paste('export class {');
+  expect(await placeOfRun(workbench, 'rejected')).toBe('server');
+});
+
+test('an endless loop is ended, and the next Run works', async ({ workbench }) => {
+  const { page } = workbench;
+  await workbench.paste(correct);
+  await expectInBrowser(workbench, 'ran');
+  const worker = page.workers().find((one) => one.url().startsWith('blob:null/'))!;
+  expect(worker).toBeDefined();
+
+  await workbench.paste(inLocalEvent('for (;;);').source);
+  // The judge needs seconds of CPU time to name the loop.
+  if (!isFull) await page.route('**/api/runs', (route) => route.abort(), { times: 1 });
+  await page.keyboard.press(`Control+'`);
+  await expect(workbench.verdict).toContainText(byDepth('Couldn’t reach the server', 'localEvent'), {
+    timeout: 120_000,
+  });
+  await expect.poll(() => page.workers().includes(worker)).toBe(false);
+
+  await workbench.paste(correct);
+  await expectInBrowser(workbench, 'ran');
+});
+
+test('from memory, the browser runs only the part that is asked for', async ({ signedIn }) => {
+  const workbench = new Workbench(signedIn);
+  await workbench.open('/katas/logical-clocks', 'from-memory');
+  await workbench.type(correct.replaceAll('export function', 'function'));
+  await expectInBrowser(workbench, 'ran');
+});
+
+test('the server silently takes a run if the worker is missing or broken', async ({ workbench }) => {
+  await workbench.paste(correct);
+  for (const answer of [{ status: 404 }, { body: 'onmessage = () => { throw new Error("broken"); };' }]) {
+    await workbench.page.route('**/static/editor/runner-*', (route) => route.fulfill(answer));
+    expect(await placeOfRun(workbench, 'ran')).toBe('server');
+    await expect(workbench.verdict.getByRole('alert')).toHaveCount(0);
+  }
+});
+
+test('the server takes a run if the browser cannot keep the draft through a crash', async ({ workbench }) => {
+  await workbench.page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('Full', 'QuotaExceededError');
+    };
+  });
+  await workbench.paste(correct);
+  expect(await placeOfRun(workbench, 'ran')).toBe('server');
+  await expect(workbench.page.locator('iframe')).toHaveCount(0);
+});
+
+test('a Python learner downloads nothing of the runner', async ({ signedIn: page }) => {
+  const asked: string[] = [];
+  page.on('request', (request) => asked.push(request.url()));
+  const workbench = new Workbench(page);
+  await workbench.open('/katas/raft-election?language=python');
+  expect(await placeOfRun(workbench, 'ran')).toBe('server');
+  expect(asked.filter((url) => /editor\/(runner|world|frame)/.test(url))).toEqual([]);
+});
