@@ -73,6 +73,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /api/katas/[slug]/submissions': accountsApi,
 
   // Levels open with their kata's solutions: askForLevel (level/policy.ts). These rows are for a kata that nobody passed.
+  '/break-it/[kata]/[level]': page(all(instructors, 'opens'), 'elsewhere'),
   'GET /api/levels/[kata]/[level]': levelsApi,
   'POST /api/levels/[kata]/[level]/wins': levelsApi,
   'POST /api/levels/[kata]/[level]/positions': levelsApi,

@@ -1,0 +1,104 @@
+'use client';
+/** A level whose puzzle has arrived. */
+import { Lightbulb, Presentation } from 'lucide-react';
+import { useRouter } from 'next/navigation';
+import { useEffect, useRef, useState } from 'react';
+import type { Puzzle } from '../../../../../../contract/level.ts';
+import { Button } from '../../../../../_ui/button.tsx';
+import { smallIcon } from '../../../../../_ui/icon.ts';
+import { WithCode } from '../../../../../_ui/prose/with-code.tsx';
+import { Board } from '../../../../../_ui/steering/board.tsx';
+import { Goal } from '../../../../../_ui/steering/goal.tsx';
+import { Trouble } from '../../../../../_ui/steering/notes.tsx';
+import { Onward, onwardPath, type ShownLevel, Trail } from './level-links.tsx';
+import { Result } from './result.tsx';
+import { useLevel } from './use-level.ts';
+
+interface LevelGameProps {
+  account: string;
+  level: ShownLevel;
+  puzzle: Puzzle;
+  inClass: boolean;
+  toggleClass(): void;
+}
+
+export function LevelGame({ account, level, puzzle, inClass, toggleClass }: LevelGameProps) {
+  const { title, role, par, teaches } = level;
+  const { source, excerpt, hints } = puzzle;
+  const router = useRouter();
+  const { game, confirmed, trouble, sendAgain } = useLevel(account, level, puzzle);
+  const [hint, setHint] = useState(0);
+  const { state, act } = game;
+  const won = state?.won;
+  const moves = state?.moves.length ?? 0;
+  const lesson = won && confirmed?.lesson;
+  const unrecorded =
+    trouble?.kind === 'failed' ? (
+      <Trouble retry={sendAgain}>Your win isn’t recorded yet, but this browser keeps it. {trouble.message}</Trouble>
+    ) : (
+      trouble && <Trouble>{trouble.message}</Trouble>
+    );
+  return (
+    <Board
+      game={game}
+      program={{ title: 'The wrong program', language: 'javascript', source, excerpt, marked: lesson?.faulty }}
+      breach={won}
+      inClass={inClass}
+      goal={
+        <Goal title={title} role={role} moves={moves} par={par} best={inClass ? null : (confirmed ?? level).best} />
+      }
+      onward={<Onward level={level} moves={moves} onAgain={() => act({ kind: 'start-over' })} />}
+      onHint={won ? undefined : () => setHint((shown) => (shown + 1) % (hints.length + 1))}
+      keys={{
+        F: teaches ? toggleClass : undefined,
+        Escape: inClass ? toggleClass : undefined,
+        // Not Enter, which makes most winning moves: one press too many would skip the lesson.
+        ArrowRight: won && (() => router.push(onwardPath(level))),
+      }}
+      bar={
+        <>
+          {inClass ? <span className="grow" /> : <Trail level={level} />}
+          {teaches && (
+            <Button look="ghost" className={inClass ? '' : 'max-wide:hidden'} onClick={toggleClass}>
+              <Presentation {...smallIcon} /> {inClass ? 'Leave full screen' : 'Show in class'}{' '}
+              <kbd translate="no">F</kbd>
+            </Button>
+          )}
+        </>
+      }
+    >
+      {state && won ? (
+        <Result state={state} won={won} par={par} lesson={lesson} trouble={unrecorded} />
+      ) : (
+        <>
+          {unrecorded}
+          <Hint hints={hints} number={hint} />
+        </>
+      )}
+    </Board>
+  );
+}
+
+/** `number` counts from 1, and 0 shows none. */
+function Hint({ hints, number }: { hints: readonly string[]; number: number }) {
+  const note = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    note.current?.scrollIntoView({ block: 'nearest' });
+  }, [number]);
+  return (
+    <div aria-live="polite" aria-atomic="true">
+      {number > 0 && (
+        <p ref={note} className="note">
+          <Lightbulb {...smallIcon} />
+          <span>
+            <b>
+              Hint {number} of {hints.length}.
+            </b>{' '}
+            <WithCode>{hints[number - 1]!}</WithCode>{' '}
+            <span className="text-ink-3">Press Hint again {number < hints.length ? 'for more' : 'to close this'}.</span>
+          </span>
+        </p>
+      )}
+    </div>
+  );
+}

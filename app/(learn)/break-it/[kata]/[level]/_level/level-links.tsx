@@ -1,0 +1,51 @@
+/** The ways out of a level: back to the list, and on after a win. */
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import { Button, buttonClass } from '../../../../../_ui/button.tsx';
+import { icon, smallIcon } from '../../../../../_ui/icon.ts';
+import { Link } from '../../../../../_ui/link.tsx';
+import { Brand } from '../../../../../_ui/shell/brand.tsx';
+import type { FoundLevel } from '../../../../../_server/level/queries.ts';
+
+export type ShownLevel = Omit<FoundLevel, 'access'>;
+
+export const onwardPath = ({ kata, next }: ShownLevel): string =>
+  next ? `/break-it/${kata}/${next.number}` : '/break-it';
+
+export function Trail({ level: { name, number, count } }: { level: ShownLevel }) {
+  return (
+    <>
+      <div className="contents max-wide:hidden">
+        <Brand compact />
+      </div>
+      <nav className="crumbs grow" aria-label="Breadcrumb">
+        <Link href="/break-it" className="flex h-control items-center gap-1">
+          <ChevronLeft {...icon} className="wide:hidden" />
+          Break it
+        </Link>
+        <ChevronRight {...smallIcon} className="max-wide:hidden" />
+        <span aria-current="page">
+          <span className="max-wide:sr-only">{name}, </span>level {number} of {count}
+        </span>
+      </nav>
+    </>
+  );
+}
+
+export function Onward({ level, moves, onAgain }: { level: ShownLevel; moves: number; onAgain(): void }) {
+  const { next, par } = level;
+  return (
+    <>
+      {next && (
+        <p className="basis-full max-wide:hidden">
+          <span className="text-ink-3">Level {next.number}</span> <b>{next.title}</b>
+        </p>
+      )}
+      <Link href={onwardPath(level)} className={buttonClass({ look: 'primary', size: 'big' }, 'grow')}>
+        {next ? 'Next level' : 'All levels'} <kbd translate="no">→</kbd>
+      </Link>
+      <Button size="big" onClick={onAgain}>
+        {moves > par ? 'Try for par' : 'Play again'} <kbd translate="no">R</kbd>
+      </Button>
+    </>
+  );
+}

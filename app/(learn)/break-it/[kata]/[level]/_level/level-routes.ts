@@ -1,0 +1,65 @@
+/** A level's routes, as the page calls them. */
+import { z } from 'zod';
+import { type Puzzle, puzzleSchema, winSchema } from '../../../../../../contract/level.ts';
+import { steeredSchema } from '../../../../../../contract/steering.ts';
+import { openSteering } from '../../../../../_ui/runner/steering.ts';
+import type { Engine } from '../../../../../_ui/steering/game.ts';
+
+export interface LevelName {
+  kata: string;
+  number: number;
+}
+
+export type Answer<Value> =
+  | { kind: 'answered'; value: Value }
+  /** Sending the same again cannot help if it was `rejected`, but may if it `failed`. */
+  | { kind: 'rejected' | 'failed'; message: string };
+
+const patienceMs = 20_000;
+const refusalSchema = z.object({ message: z.string() });
+
+/** Never rejects. */
+async function ask<Value>(path: string, schema: z.ZodType<Value>, moves?: readonly string[]): Promise<Answer<Value>> {
+  const post = moves && {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json' },
+    body: JSON.stringify({ moves }),
+  };
+  try {
+    const response = await fetch(`/api/levels/${path}`, { ...post, signal: AbortSignal.timeout(patienceMs) });
+    if (response.status === 401) return { kind: 'failed', message: 'You are signed out. Reload the page to sign in.' };
+    const body: unknown = await response.json();
+    if (response.ok) return { kind: 'answered', value: schema.parse(body) };
+    return { kind: response.status === 422 ? 'rejected' : 'failed', ...refusalSchema.parse(body) };
+  } catch {
+    return { kind: 'failed', message: 'The server didn’t answer. Check your connection, then try again.' };
+  }
+}
+
+export const fetchPuzzle = ({ kata, number }: LevelName) => ask(`${kata}/${number}`, puzzleSchema);
+
+export const sendWin = ({ kata, number }: LevelName, moves: readonly string[]) =>
+  ask(`${kata}/${number}/wins`, winSchema, moves);
+
+/** Plays in this browser. A level's program is ours, so once the worker fails in any way, the server plays instead. */
+export function openLevel({ kata, number }: LevelName, { source, setup }: Puzzle): Engine {
+  const steering = openSteering({ kata, language: 'javascript', source });
+  let player: 'browser' | 'server' = 'browser';
+  let isClosed = false;
+  return {
+    async play(moves) {
+      if (player === 'browser') {
+        const steered = await steering.play({ opening: { kind: 'level', setup }, moves }).catch(() => null);
+        if (steered && steered.kind !== 'unplayable') return steered;
+        if (isClosed) return { kind: 'unplayable', message: 'The game is closed.' };
+        player = 'server';
+      }
+      const answer = await ask(`${kata}/${number}/positions`, steeredSchema, moves);
+      return answer.kind === 'answered' ? answer.value : { kind: 'unplayable', message: answer.message };
+    },
+    close() {
+      isClosed = true;
+      steering.close();
+    },
+  };
+}

@@ -1,0 +1,48 @@
+'use client';
+/** Fetches a level's puzzle. The page never carries it, so a page that Back restores asks the policy again. */
+import { useEffect, useEffectEvent, useState } from 'react';
+import type { Puzzle } from '../../../../../../contract/level.ts';
+import { NeedsScripts } from '../../../../../_ui/shell/no-scripts.tsx';
+import { Goal } from '../../../../../_ui/steering/goal.tsx';
+import { Trouble } from '../../../../../_ui/steering/notes.tsx';
+import { useFullScreen } from '../../../../../_ui/viewer/full-screen.ts';
+import { LevelGame } from './level-game.tsx';
+import { type ShownLevel, Trail } from './level-links.tsx';
+import { type Answer, fetchPuzzle } from './level-routes.ts';
+
+export function LevelScreen({ account, level }: { account: string; level: ShownLevel }) {
+  const { kata, number, title, role, par } = level;
+  const [answer, setAnswer] = useState<Answer<Puzzle> | null>(null);
+  useEffect(() => {
+    if (answer === null) void fetchPuzzle({ kata, number }).then(setAnswer);
+  }, [answer, kata, number]);
+
+  const { isFull, toggleFull } = useFullScreen();
+  // The screen stays full from one level to the next.
+  const stayInClass = useEffectEvent(() => document.fullscreenElement && toggleFull());
+  useEffect(() => void stayInClass(), []);
+
+  if (answer?.kind === 'answered')
+    return (
+      <LevelGame account={account} level={level} puzzle={answer.value} inClass={isFull} toggleClass={toggleFull} />
+    );
+  return (
+    <div className="game" data-full={isFull || undefined}>
+      <header className="topbar">
+        <Trail level={level} />
+      </header>
+      <main id="main" tabIndex={-1}>
+        <Goal title={title} role={role} moves={0} par={par} />
+        <div className="max-w-[30rem] p-4">
+          <NeedsScripts to="play a level">
+            {answer ? (
+              <Trouble retry={() => setAnswer(null)}>{answer.message}</Trouble>
+            ) : (
+              <p className="text-13 text-ink-3">Loading the level…</p>
+            )}
+          </NeedsScripts>
+        </div>
+      </main>
+    </div>
+  );
+}

@@ -1,0 +1,34 @@
+'use client';
+/** A level's game, which resumes after a reload and reports its wins. */
+import { useEffect, useRef, useState } from 'react';
+import type { Puzzle } from '../../../../../../contract/level.ts';
+import { useGame } from '../../../../../_ui/steering/use-game.ts';
+import { keptMoves } from './kept-moves.ts';
+import { type LevelName, openLevel, sendWin } from './level-routes.ts';
+import { openWins, type WinsState } from './wins.ts';
+
+export function useLevel(account: string, level: LevelName, puzzle: Puzzle) {
+  const [state, setState] = useState<WinsState>({ confirmed: null, trouble: null });
+  const [kept] = useState(() => keptMoves('game', account, level));
+  const [wins] = useState(() =>
+    openWins(keptMoves('unsent-win', account, level), (moves) => sendWin(level, moves), setState),
+  );
+  useEffect(() => {
+    const send = () => void wins.send();
+    send();
+    window.addEventListener('online', send);
+    return () => window.removeEventListener('online', send);
+  }, [wins]);
+
+  const known = useRef<readonly string[]>(null);
+  const game = useGame(
+    () => ({ engine: openLevel(level, puzzle), goal: puzzle.goal, moves: kept.read() }),
+    ({ moves, won }) => {
+      if (moves === known.current) return;
+      known.current = moves;
+      kept.write(moves);
+      if (won) void wins.add(moves);
+    },
+  );
+  return { game, ...state, sendAgain: () => void wins.send() };
+}

@@ -1,0 +1,29 @@
+import type { Metadata } from 'next';
+import { notFound, redirect } from 'next/navigation';
+import { requireActor } from '../../../../_server/account/session.ts';
+import { findLevel } from '../../../../_server/level/queries.ts';
+import { notFoundTitle, titled } from '../../../../_ui/shell/titled.ts';
+import { LevelScreen } from './_level/level-screen.tsx';
+
+interface LevelPageProps {
+  params: Promise<{ kata: string; level: string }>;
+}
+
+export async function generateMetadata({ params }: LevelPageProps): Promise<Metadata> {
+  const [{ kata, level }, actor] = await Promise.all([params, requireActor()]);
+  const found = await findLevel(actor, kata, level);
+  return found ? titled(`${found.name}, level ${found.number}`, 'Break it') : notFoundTitle;
+}
+
+export default async function LevelPage({ params }: LevelPageProps) {
+  const [{ kata, level }, actor] = await Promise.all([params, requireActor()]);
+  const found = await findLevel(actor, kata, level);
+  if (!found) notFound();
+  const { access, ...shown } = found;
+  if (access.kind !== 'shown') redirect('/break-it');
+  return (
+    <div className="app">
+      <LevelScreen key={`${actor.id} ${kata} ${level}`} account={actor.id} level={shown} />
+    </div>
+  );
+}

@@ -1,0 +1,54 @@
+'use client';
+/** The lanes from top to bottom: their names, the diagram, their state and, on a phone, their buttons. */
+import { type CSSProperties, useLayoutEffect } from 'react';
+import type { Breach } from '../../../contract/steering.ts';
+import { useBox } from '../space-time/use-box.ts';
+import { Diagram } from './diagram.tsx';
+import { canMove, type GameState, usualOffer } from './game-state.ts';
+import { LaneState } from './lane-state.tsx';
+import { columnsOf } from './layout.ts';
+import { LaneOffers, type Playing } from './offers.tsx';
+
+export function ExecutionPane({ state, breach, act }: Playing & { breach: Breach | undefined }) {
+  const { position, before } = state;
+  const [figure, box] = useBox<HTMLDivElement>();
+  useLayoutEffect(() => {
+    figure.current?.scrollTo({ top: figure.current.scrollHeight });
+  }, [figure, position, box]);
+  const columns = columnsOf(box?.width ?? 660, position.lanes.length);
+  const style = {
+    '--gutter': `${columns.gutter}px`,
+    '--margin': `${columns.margin}px`,
+    '--lanes': position.lanes.length,
+  } as CSSProperties;
+  return (
+    <section className="pane game-execution" aria-label="Execution" style={style}>
+      <div className="game-columns game-names" aria-hidden="true">
+        <span>move</span>
+        {position.lanes.map(({ name }) => (
+          <b key={name}>{name}</b>
+        ))}
+      </div>
+      <div ref={figure} className="game-figure" tabIndex={0} role="group" aria-label="Diagram">
+        {box && <Diagram state={state} breach={breach} box={box} act={act} />}
+        {state.moves.length === 0 && position.marks.length < 2 && <FirstMove state={state} />}
+      </div>
+      <LaneState position={position} before={before} roomy={columns.lane >= 100} />
+      {canMove(state) && <LaneOffers state={state} act={act} />}
+    </section>
+  );
+}
+
+function FirstMove({ state }: { state: GameState }) {
+  const offer = usualOffer(state);
+  if (!offer) return null;
+  const group = state.position.groups.find(({ choices }) => choices.some(({ offers }) => offers.includes(offer)));
+  return (
+    <p className="game-first">
+      <b>
+        Make a move, such as “{offer.label}”{group && ` in “${group.title}”`}
+      </b>
+      Each move is drawn here, with time running down. Undo is free.
+    </p>
+  );
+}

@@ -1,0 +1,86 @@
+/** A game as the page knows it, and what a player's click or key means in it. Pure. */
+import { type Breach, type Flight, movesMax, type Offer, type Position } from '../../../contract/steering.ts';
+
+export interface GameState {
+  moves: readonly string[];
+  position: Position;
+  /** The position before the last move, unless the game came here another way. */
+  before: Position | null;
+  chosen: Flight | undefined;
+  /** The breach of the goal, which ends a level. */
+  won: Breach | undefined;
+  /** The last change, for screen readers. */
+  said: string;
+}
+
+/** A key is named as in an `Offer`, or is a flight's letter, ArrowUp or ArrowDown. */
+export type Intent = { kind: 'move'; move: string } | { kind: 'key'; key: string } | { kind: 'undo' | 'start-over' };
+
+export const atLimit = `A game can have at most ${movesMax} moves. Undo some, or start over.`;
+
+export const canMove = ({ won, moves }: GameState): boolean => !won && moves.length < movesMax;
+
+/** Whether all lanes have the same facts, as a cluster's nodes do. Their state and their buttons then form a table. */
+export const hasLikeLanes = ({ lanes }: Position): boolean =>
+  new Set(lanes.map(({ facts }) => facts.map(({ name }) => name).join())).size === 1;
+
+const groupOffers = ({ groups }: Position): Offer[] =>
+  groups.flatMap(({ choices }) => choices.flatMap(({ offers }) => offers));
+
+/** The one filled button: a possible move, not advice. */
+export const usualOffer = ({ position, chosen }: GameState): Offer | undefined =>
+  chosen ? chosen.offers.find(({ key }) => key === 'Enter') : groupOffers(position)[0];
+
+/** The moves to play, or null if the intent changes none. */
+export function movesAfter(state: GameState, intent: Intent): readonly string[] | null {
+  const { moves, position, chosen } = state;
+  const making = (offer: Offer | undefined) => (offer && canMove(state) ? [...moves, offer.move] : null);
+  switch (intent.kind) {
+    case 'undo':
+      return moves.length > 0 ? moves.slice(0, -1) : null;
+    case 'start-over':
+      return moves.length > 0 ? [] : null;
+    case 'key':
+      return making([...(chosen?.offers ?? []), ...groupOffers(position)].find(({ key }) => key === intent.key));
+    case 'move': {
+      const offers = [...position.flights.flatMap((flight) => flight.offers), ...groupOffers(position)];
+      return making(offers.find(({ move }) => move === intent.move));
+    }
+  }
+}
+
+/** The state after a key that makes no move. */
+export function choosing(state: GameState, key: string): GameState {
+  const { flights } = state.position;
+  if (!state.chosen || !canMove(state)) return state;
+  const step = { ArrowUp: -1, ArrowDown: 1 }[key];
+  const chosen = step
+    ? flights.at((flights.indexOf(state.chosen) + step) % flights.length)
+    : flights.find(({ letter }) => letter === key);
+  return chosen ? { ...state, chosen, said: chosenWords(chosen) } : state;
+}
+
+const chosenWords = ({ letter, title, detail }: Flight): string => `${letter} is chosen: ${title}, ${detail}.`;
+
+/** The state once `moves` have been played. */
+export function arrived(old: GameState | null, moves: readonly string[], position: Position, goal?: string): GameState {
+  const { flights, breaches } = position;
+  // An undo chooses what it has put back in flight, so that the player can treat that differently.
+  const undone = old?.moves[moves.length];
+  const chosen =
+    flights.find(({ offers }) => offers.some(({ move }) => move === undone)) ??
+    flights.find(({ letter }) => letter === old?.chosen?.letter) ??
+    flights.at(-1);
+  const before = old && old.moves.length < moves.length ? old.position : null;
+  const state = { moves, position, before, chosen, won: breaches.find(({ check }) => check === goal), said: '' };
+  return old ? { ...state, said: announcement(state, goal) } : state;
+}
+
+function announcement({ moves, position, before, chosen, won }: GameState, goal: string | undefined): string {
+  const back = moves.length === 0 ? 'Back at the start.' : `Back at move ${moves.length}.`;
+  const what = before ? `Move ${moves.length}. ${position.told.at(-1)}.` : back;
+  if (won) return `${what} Level complete. ${won.sentence}`;
+  // A level names its other breaches only after the win.
+  const broken = before && goal === undefined ? position.breaches.slice(before.breaches.length) : [];
+  return [what, ...broken.map(({ sentence }) => sentence), ...(chosen ? [chosenWords(chosen)] : [])].join(' ');
+}
