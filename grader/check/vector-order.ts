@@ -12,8 +12,3 @@ export function vectorOrder(a: readonly number[], b: readonly number[]): VectorO
   if (someLess) return someGreater ? 'concurrent' : 'before';
   return someGreater ? 'after' : 'equal';
 }
-
-/** Compares entry by entry. Unlike `vectorOrder`, it accepts vectors of different lengths. */
-export function sameVector(a: readonly number[], b: readonly number[]): boolean {
-  return a.length === b.length && a.every((entry, index) => entry === b[index]);
-}

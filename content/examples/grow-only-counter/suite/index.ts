@@ -1,7 +1,7 @@
 /** The grow-only counter's suite: one scenario and three rules. Hidden from learners. */
-import { silent } from '../../../../grader/kit/log.ts';
 import { scenario } from '../../../../grader/kit/scenario.ts';
 import { defineSuite } from '../../../../grader/kit/suite.ts';
+import world from '../world/index.ts';
 import { fromData } from './from-data.ts';
 import { type Observed, play } from './play.ts';
 import { countsTrackIncrements, mergeTakesMaximum, valueIsSum } from './rules.ts';
@@ -27,16 +27,10 @@ const gossip = scenario<Schedule, Observed>({
 });
 
 export default defineSuite({
-  exports: { Counter: 'class' },
+  ...world,
   scenarios: [gossip],
   invariants,
 
   // Opts in to warm isolates. This suite keeps nothing between submissions, so there is nothing to clear.
   reset() {},
-
-  // A run is not judged, so its trace leaves out the correct answers. `complaints` can list results of the wrong shape.
-  visible(subject) {
-    const { nodes, events } = play(duplicated, subject, silent);
-    return { kind: 'ran', trace: { nodes, events: events.map(({ ledger, ...event }) => event) }, complaints: [] };
-  },
 });

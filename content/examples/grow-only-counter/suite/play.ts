@@ -2,7 +2,7 @@
 import type { Trace, TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
 import type { Log } from '../../../../grader/kit/log.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
-import { createReplica, type State } from './replica.ts';
+import { createReplica, type State } from '../world/replica.ts';
 import type { Schedule } from './schedule.ts';
 
 type Message = TraceMessage & { body: number[] };

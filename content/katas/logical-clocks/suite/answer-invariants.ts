@@ -2,10 +2,11 @@
 import { counted } from '../../../../contract/text/counted.ts';
 import { Citation, finding, type Finding, theEvent } from '../../../../grader/check/finding.ts';
 import { invariant, type Invariant } from '../../../../grader/kit/invariant.ts';
-import type { Answer, Pair, ReadPairs } from './answer.ts';
+import type { Pair, ReadPairs } from '../world/pairs.ts';
+import { listText, stampText } from '../world/stamp.ts';
+import type { Answer } from './answer.ts';
 import { framed } from './framed.ts';
 import { corruptedIn } from './given-trace.ts';
-import { listText, stampText } from './stamp.ts';
 
 const key = ([a, b]: Pair) => `${a} ${b}`;
 const nowhere = (answer: Answer, words: string) => new Citation(Math.max(0, answer.given.history.length - 1), words);

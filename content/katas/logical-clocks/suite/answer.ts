@@ -1,10 +1,8 @@
 /** The pairs that the submission returned for a given trace, alongside the correct pairs. */
-import { Malformed, readCount, readList } from '../../../../grader/kit/reading.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
-import { type Given, type GivenLine, linesOf } from './given-trace.ts';
-import { loadFunction } from './simulated.ts';
-
-export type Pair = readonly [number, number];
+import { type GivenLine, linesOf, type Pair, readPairs, type ReadPairs } from '../world/pairs.ts';
+import { loadFunction } from '../world/simulated.ts';
+import type { Given } from './given-trace.ts';
 
 export interface Answer {
   given: Given;
@@ -20,12 +18,6 @@ export interface Answer {
   afterAnother: ReadPairs;
   /** The index of the first line that the submission modified, or null if it modified none. */
   changedLine: number | null;
-}
-
-export interface ReadPairs {
-  pairs: readonly Pair[];
-  /** Describes the part of the result that does not fit the contract. */
-  malformed: string | null;
 }
 
 /** Calls `name` twice with the trace, and once more after a call with a different trace. Throws only `Crash`. */
@@ -50,25 +42,6 @@ export function ask(subject: Subject, name: string, given: Given, another: Given
   // If the answers for the other trace differ, skip this check: the schedule for that trace reports it.
   const afterAnother = sameAnswer(once, again) ? answerOf(other, copyOf(given)) : second;
   return { given, asked, function: guest, right, first, second, afterAnother, changedLine: changed };
-}
-
-/**
- * Reads at most `most` index pairs from the guest. Stops at the first bad entry and describes it in `malformed`. Throws
- * only `Crash`.
- */
-export function readPairs(subject: Subject, value: unknown, most: number): ReadPairs {
-  const pairs: Pair[] = [];
-  try {
-    for (const [index, entry] of readList(subject, 'the answer', value, most).entries()) {
-      const ends = readList(subject, `entry ${index}`, entry, 16);
-      if (ends.length !== 2) throw new Malformed(`entry ${index} has ${ends.length} indices, not 2`);
-      pairs.push([readCount(`entry ${index}[0]`, ends[0]), readCount(`entry ${index}[1]`, ends[1])]);
-    }
-    return { pairs, malformed: null };
-  } catch (error) {
-    if (!(error instanceof Malformed)) throw error;
-    return { pairs, malformed: error.message };
-  }
 }
 
 const sameAnswer = (a: ReadPairs, b: ReadPairs): boolean =>

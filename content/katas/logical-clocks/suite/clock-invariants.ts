@@ -4,10 +4,10 @@
  * provide.
  */
 import { at, type Finding, finding } from '../../../../grader/check/finding.ts';
-import { sameVector, vectorOrder } from '../../../../grader/check/vector-order.ts';
+import { vectorOrder } from '../../../../grader/check/vector-order.ts';
 import { invariant } from '../../../../grader/kit/invariant.ts';
+import { listText, sameVector } from '../world/stamp.ts';
 import { clockBefore, type Clocked } from './clocked.ts';
-import { listText } from './stamp.ts';
 
 /** Checks the events in order, and returns the first finding. */
 function firstOf(execution: Clocked, check: (tick: number) => Finding | null): Finding | null {

@@ -1,19 +1,9 @@
 /** An execution with clocks, driven by the judge or by `simulate`: the submission's values alongside the true ones. */
 import { type HappensBefore, happensBefore } from '../../../../grader/check/happens-before.ts';
-import { sameVector } from '../../../../grader/check/vector-order.ts';
-import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
-import type { Happening } from './execution.ts';
-import { type Stamp, sameStamp, zeroStamp } from './stamp.ts';
-
-/** One event; its index is its tick. */
-export interface ClockedEvent extends Happening {
-  /** The stamp that the submission gave the event. */
-  stamp: Stamp;
-  /** The process's clocks after the event. A trace has no process to ask, so there this is the event's stamp. */
-  clock: Stamp;
-  /** What the submission printed during the event. Only recorded if the execution is observed. */
-  printed?: string;
-}
+import type { Trace } from '../../../../contract/trace.ts';
+import { type ClockedEvent, drawEvents, type LedgerOf } from '../world/drawing.ts';
+import { type Line, sendsOf } from '../world/simulated.ts';
+import { sameStamp, type Stamp, zeroStamp } from '../world/stamp.ts';
 
 export interface Clocked {
   processes: number;
@@ -41,39 +31,35 @@ export function clockBefore(execution: Pick<Clocked, 'events' | 'processes'>, ti
   return previous === undefined ? zeroStamp(execution.processes) : execution.events[previous]!.clock;
 }
 
-/** Draws one event per tick, with the true clocks as its ledger if the submission's differ. */
-export function drawClocked({ processes, events, truth }: Clocked): Trace {
-  return {
-    nodes: processes,
-    events: events.map((event, tick) => {
-      const { clock, stamp, printed } = event;
-      const books = { lamport: truth.lamport[tick]!, vector: [...truth.vectors[tick]!] };
-      return {
-        ...drawHappening(event, tick, event.sentAt === undefined ? stamp : events[event.sentAt]!.stamp),
-        state: { ...plain(clock), ...(sameStamp(stamp, clock) ? {} : { stamp: plain(stamp) }) },
-        ...(books.lamport === clock.lamport && sameVector(books.vector, clock.vector) ? {} : { ledger: books }),
-        ...(printed ? { console: printed } : {}),
-      };
-    }),
+/** Gives an event the true clocks as its ledger if the submission's differ. */
+export const ledgerFrom =
+  (truth: HappensBefore): LedgerOf =>
+  (clock, tick) => {
+    const ledger = { lamport: truth.lamport[tick]!, vector: [...truth.vectors[tick]!] };
+    return sameStamp(ledger, clock) ? {} : { ledger };
   };
-}
+
+export const drawClocked = ({ processes, events, truth }: Clocked): Trace => ({
+  nodes: processes,
+  events: drawEvents(events, ledgerFrom(truth)),
+});
 
 /**
- * Draws the event without its state. `carried` is its message's payload, if it has a message and both ends are known.
+ * Pairs the trace with the true clocks. Null if its messages contradict each other, because no true clocks exist then.
  */
-export function drawHappening(
-  event: Happening,
-  tick: number,
-  carried: Stamp,
-): Pick<TraceEvent, 'at' | 'node' | 'kind' | 'message'> {
-  const { process: node, kind, message, peer } = event;
-  if (message === undefined || peer === undefined) return { at: tick, node, kind };
-  const [from, to] = kind === 'send' ? [node, peer] : [peer, node];
-  return { at: tick, node, kind, message: { id: message, from, to, body: plain(carried) } };
+export function booksOf(processes: number, lines: readonly Line[]): Clocked | null {
+  const sends = sendsOf(lines);
+  const ids = lines.flatMap(({ kind, message }) => (kind === 'local' ? [] : [`${kind} ${message}`]));
+  const sound = lines.every(({ kind }, index) => kind !== 'receive' || sends[index] !== undefined);
+  if (!sound || new Set(ids).size !== ids.length) return null;
+  const receiverOf = new Map(
+    sends.flatMap((sentAt, index) => (sentAt === undefined ? [] : [[sentAt, lines[index]!.process]])),
+  );
+  const events = lines.map(({ lamport, vector, process, kind, message }, index) => {
+    const stamp = { lamport, vector };
+    const sentAt = sends[index];
+    const peer = sentAt === undefined ? receiverOf.get(index) : lines[sentAt]!.process;
+    return { process, kind, message, sentAt, peer, stamp, clock: stamp };
+  });
+  return clocked(processes, events);
 }
-
-/** Copies a stamp into the mutable shape that a trace's state needs. */
-export const plain = (stamp: Stamp): { lamport: number; vector: number[] } => ({
-  lamport: stamp.lamport,
-  vector: [...stamp.vector],
-});

@@ -1,5 +1,5 @@
 /** Schedules drawn by hand, as the papers draw them. */
-import { type Move, type Schedule, written } from './schedule.ts';
+import { type Move, type Schedule, written } from '../world/schedule.ts';
 
 /**
  * Builds a schedule from one row per process. Each column is one virtual millisecond and holds one event. `o` is a

@@ -1,9 +1,9 @@
 /** Traces with chosen false stamps. Each slips past a particular kind of faulty `verify`. */
+import { type Claim, type Schedule, timesOf, written } from '../world/schedule.ts';
+import { zeroStamp } from '../world/stamp.ts';
 import { diagram } from './diagram.ts';
 import { directedSchedules } from './directed-schedules.ts';
 import { largestTraces, longRelay, processesMax } from './directed-traces.ts';
-import { type Claim, type Schedule, timesOf, written } from './schedule.ts';
-import { zeroStamp } from './stamp.ts';
 
 const relay = diagram(
   'o a . . . .', //

@@ -1,6 +1,6 @@
 /** Hand-written schedules. Each exposes one bug in as few events as possible, long before a random schedule would. */
+import { type Move, type Schedule, written } from '../world/schedule.ts';
 import { diagram } from './diagram.ts';
-import { type Move, type Schedule, written } from './schedule.ts';
 
 /** One process has 256 events, more than a byte can count, before it sends to the other, which replies. */
 const many = 256;

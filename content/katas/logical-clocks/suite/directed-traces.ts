@@ -1,5 +1,5 @@
 /** The largest traces that the prompt allows `concurrentPairs` and `verify` to get, one of each shape. */
-import { type Move, type Schedule, written } from './schedule.ts';
+import { type Move, type Schedule, written } from '../world/schedule.ts';
 
 export const processesMax = 6;
 export const eventsMax = 40;

@@ -4,19 +4,10 @@
  */
 import { type HappensBefore, happensBefore } from '../../../../grader/check/happens-before.ts';
 import type { Trace } from '../../../../contract/trace.ts';
-import { drawHappening, plain } from './clocked.ts';
-import { type Happening, historyOf } from './execution.ts';
-import { type Schedule, timesOf } from './schedule.ts';
-import { type Stamp, sameStamp } from './stamp.ts';
-
-/** One line of the trace, in the contract's format. */
-export interface GivenLine {
-  process: number;
-  kind: Happening['kind'];
-  message?: number;
-  lamport: number;
-  vector: number[];
-}
+import { drawHappening, plain } from '../world/drawing.ts';
+import { type Happening, historyOf } from '../world/execution.ts';
+import { type Schedule, timesOf } from '../world/schedule.ts';
+import { type Stamp, sameStamp } from '../world/stamp.ts';
 
 export interface Given {
   processes: number;
@@ -38,13 +29,6 @@ export function givenBy(schedule: Schedule): Given {
   });
   return { processes, history, truth, stamps };
 }
-
-/** A deep copy to give to the guest, which shares no array or object with anything else. */
-export const linesOf = ({ history, stamps }: Pick<Given, 'history' | 'stamps'>): GivenLine[] =>
-  history.map(({ process, kind, message }, index) => {
-    const { lamport, vector } = plain(stamps[index]!);
-    return message === undefined ? { process, kind, lamport, vector } : { process, kind, message, lamport, vector };
-  });
 
 /** How many of the trace's stamps are not the true ones. */
 export const corruptedIn = ({ truth, stamps }: Given): number =>

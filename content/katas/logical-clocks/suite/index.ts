@@ -1,20 +1,26 @@
 /** Lamport and vector clocks: what a submission goes through, and the rules it must keep. Hidden from learners. */
 import { defineSuite } from '../../../../grader/kit/suite.ts';
+import { forgetExecution } from '../world/execution.ts';
+import world from '../world/index.ts';
+import { concurrentPairsStage, processStage, simulateStage, verifyStage } from '../world/stages.ts';
 import * as answer from './answer-invariants.ts';
-import { forgetExecution } from './execution.ts';
-import { concurrentPairsStage, simulateStage, verifyStage } from './function-stages.ts';
+import { concurrency, verification } from './asked-traces.ts';
+import { drivenProcesses } from './driven-processes.ts';
 import * as runs from './many-runs-invariants.ts';
-import { processRules, processStage } from './process-stage.ts';
+import { longRuns, manyRuns, shortRuns } from './many-runs.ts';
+import { processRules } from './process-rules.ts';
 import * as simulate from './simulate-invariants.ts';
-import { visible } from './visible.ts';
+import { simulatedRuns } from './simulated-runs.ts';
 
-const stages = [processStage, simulateStage, concurrentPairsStage, verifyStage];
+const stages = [
+  { ...processStage, scenarios: [drivenProcesses] },
+  { ...simulateStage, scenarios: [simulatedRuns, manyRuns, shortRuns, longRuns], needs: [processStage.id] },
+  { ...concurrentPairsStage, scenarios: [concurrency] },
+  { ...verifyStage, scenarios: [verification] },
+];
 
 export default defineSuite({
-  exports: { Process: 'class', simulate: 'function', concurrentPairs: 'function', verify: 'function' },
-
-  instead: { chance: 'the random() that simulate() is given' },
-
+  ...world,
   reset: forgetExecution,
 
   stages,
@@ -45,6 +51,4 @@ export default defineSuite({
     answer.verifyReportsEveryFault,
     answer.pairsInOrderOnce,
   ],
-
-  visible,
 });

@@ -6,15 +6,15 @@ import type { Log } from '../../../../grader/kit/log.ts';
 import { type Plan, scenario } from '../../../../grader/kit/scenario.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import { randomOf } from '../../../../grader/sim/random.ts';
+import { kindWords } from '../world/kinds.ts';
+import { callSimulate, drawLines, type Line, loadFunction } from '../world/simulated.ts';
 import { drainedEndingIn } from './drained-ending.ts';
 import { emptiedQueueIn } from './emptied-queue.ts';
-import { kindWords } from './kinds.ts';
 import * as rule from './many-runs-invariants.ts';
 import { type Runs, shared, shown } from './many-runs-invariants.ts';
 import { scriptedReceiverIn } from './scripted-receiver.ts';
 import { type Sample, scriptedTickIn } from './scripted-tick.ts';
 import { sequence } from './sequences.ts';
-import { callSimulate, drawLines, type Line, loadFunction } from './simulated.ts';
 
 interface Batch {
   ticks: number;

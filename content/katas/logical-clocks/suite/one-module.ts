@@ -6,13 +6,13 @@ import type { Invariant } from '../../../../grader/kit/invariant.ts';
 import { type Log, silent } from '../../../../grader/kit/log.ts';
 import { scenario } from '../../../../grader/kit/scenario.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
+import { type Move, type Schedule, written } from '../world/schedule.ts';
 import { directedSchedules } from './directed-schedules.ts';
-import { drawDriven, type Driven } from './driven.ts';
 import { drive } from './driven-processes.ts';
+import { drawDriven, type Driven } from './driven.ts';
 import { framed } from './framed.ts';
 import { fromData, processCount } from './from-data.ts';
-import { processRules } from './process-stage.ts';
-import { type Move, type Schedule, written } from './schedule.ts';
+import { processRules } from './process-rules.ts';
 import { smallerSchedules } from './smaller.ts';
 import { asData } from './written-out.ts';
 

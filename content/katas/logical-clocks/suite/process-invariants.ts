@@ -1,13 +1,11 @@
 /** Rules for `Process` that the judge can check only by driving it directly. */
-import { at, Citation, finding } from '../../../../grader/check/finding.ts';
+import { at, finding } from '../../../../grader/check/finding.ts';
 import { invariant } from '../../../../grader/kit/invariant.ts';
+import { startedWrongly, unreadable } from '../world/early-end.ts';
+import { sameStamp, stampText } from '../world/stamp.ts';
 import { hasReceive } from './clock-invariants.ts';
 import { previousOf } from './clocked.ts';
-import { type Driven, type Stop, wrongStart } from './driven.ts';
-import { sameStamp, type Stamp, stampText, zeroStamp } from './stamp.ts';
-
-/** Cites a process's creation, which precedes every tick and is one event in the drawn trace. */
-const atTheStart = (process: number, by: Stamp | Stop) => new Citation(process, 'at the start', by);
+import type { Driven } from './driven.ts';
 
 export const clocksStartAtZero = invariant<Driven>({
   id: 'clocks-start-at-zero',
@@ -15,12 +13,7 @@ export const clocksStartAtZero = invariant<Driven>({
   explanation: 'Each counter counts events, and a new process knows of none. Any other start shifts every later stamp.',
   source: 'the prompt: “All start at zero”',
   reached: ({ starts }) => starts.length > 0,
-  check(execution) {
-    const { starts, processes } = execution;
-    const process = wrongStart(execution);
-    if (process < 0) return null;
-    return finding`Process ${process} had the wrong clocks ${atTheStart(process, starts[process]!)}: ${stampText(starts[process]!)}. They must be ${stampText(zeroStamp(processes))}.`;
-  },
+  check: startedWrongly,
 });
 
 export const stampsWellFormed = invariant<Driven>({
@@ -30,14 +23,7 @@ export const stampsWellFormed = invariant<Driven>({
     'Stamps can be compared only if each has a Lamport counter and one entry per process, all non-negative integers.',
   source: 'the contract: Stamp, Message, Process',
   reached: ({ events }) => events.length > 0,
-  check({ stopped, starts, events }) {
-    if (!stopped) return null;
-    const { during, because } = stopped;
-    if (!during)
-      return finding`Process ${starts.length} has no valid clock ${atTheStart(starts.length, stopped)}: ${because}.`;
-    const call = { local: 'localEvent()', send: 'send()', receive: 'receive()' }[during.kind];
-    return finding`After ${call} on process ${during.process} ${at(events.length, stopped)}, ${because}.`;
-  },
+  check: unreadable,
 });
 
 export const messageNamesBothEnds = invariant<Driven>({

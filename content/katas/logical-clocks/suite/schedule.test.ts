@@ -1,9 +1,9 @@
 /** The events that schedules produce, for hand-drawn, seeded and written-out schedules. */
 import { describe, expect, test } from 'vitest';
 import { randomOf } from '../../../../grader/sim/random.ts';
+import { historyOf } from '../world/execution.ts';
+import { timesOf, written } from '../world/schedule.ts';
 import { diagram } from './diagram.ts';
-import { historyOf } from './execution.ts';
-import { timesOf, written } from './schedule.ts';
 import { seededSchedule } from './seeded.ts';
 import { asData, writtenOut } from './written-out.ts';
 

@@ -1,6 +1,6 @@
 /** Finds sends whose receiver is not left to chance, because it is fixed, takes turns or follows from a receive. */
+import { type Line, sendsOf } from '../world/simulated.ts';
 import { badLuckMax, type Sample, type ScriptedTick } from './scripted-tick.ts';
-import { type Line, sendsOf } from './simulated.ts';
 
 interface Send {
   run: readonly Line[];

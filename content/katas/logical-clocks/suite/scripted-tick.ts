@@ -2,8 +2,8 @@
  * Finds a tick that is not left to chance, such as a fixed opening or a last round of deliveries. Pooling all ticks
  * hides those, so each tick is tallied on its own.
  */
-import type { Kind } from './kinds.ts';
-import type { Line } from './simulated.ts';
+import type { Kind } from '../world/kinds.ts';
+import type { Line } from '../world/simulated.ts';
 
 /** A tick that is not left to chance. */
 export interface ScriptedTick {

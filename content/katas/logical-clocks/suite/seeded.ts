@@ -4,7 +4,7 @@
  */
 import type { Random } from '../../../../grader/sim/random.ts';
 import type { Network } from '../../../../grader/sim/world/schedule.ts';
-import type { Move, Schedule } from './schedule.ts';
+import type { Move, Schedule } from '../world/schedule.ts';
 
 /** Lower and upper bounds for a schedule's size. */
 export interface Size {

@@ -2,10 +2,10 @@
 import { counted } from '../../../../contract/text/counted.ts';
 import { at, Citation, finding } from '../../../../grader/check/finding.ts';
 import { invariant, type Invariant } from '../../../../grader/kit/invariant.ts';
+import { type Line, type ReadTrace, sendsOf } from '../world/simulated.ts';
 import type { Clocked } from './clocked.ts';
 import { framed } from './framed.ts';
 import type { Difference } from './repeated.ts';
-import { type Line, type ReadTrace, sendsOf } from './simulated.ts';
 
 export interface Simulated {
   /** The guest function that was called. */

@@ -4,14 +4,14 @@ import type { Log } from '../../../../grader/kit/log.ts';
 import { scenario } from '../../../../grader/kit/scenario.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import type { Random } from '../../../../grader/sim/random.ts';
+import { kindWords } from '../world/kinds.ts';
+import { drawLines } from '../world/simulated.ts';
 import * as rule from './clock-invariants.ts';
-import { drawClocked } from './clocked.ts';
+import { booksOf, drawClocked } from './clocked.ts';
 import { callFromData } from './from-data.ts';
-import { kindWords } from './kinds.ts';
 import { type Call, repeated } from './repeated.ts';
 import { sequenceNames } from './sequences.ts';
 import * as own from './simulate-invariants.ts';
-import { booksOf, drawLines } from './simulated.ts';
 
 const plain = { draws: 'seeded', between: null } as const;
 

@@ -1,6 +1,6 @@
 /** Candidates for shrinking: smaller schedules that might show the same failure, boldest first. */
 import { withoutChunks } from '../../../../grader/check/shrink.ts';
-import { type Claim, type Move, type Schedule, timesOf } from './schedule.ts';
+import { type Claim, type Move, type Schedule, timesOf } from '../world/schedule.ts';
 import { writtenOut } from './written-out.ts';
 
 /** Yields candidates for shrinking, boldest first. A seeded schedule is written out before anything is removed. */

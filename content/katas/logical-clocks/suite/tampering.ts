@@ -1,8 +1,8 @@
 /** Falsifies stamps in all the ways that a faulty clock would. */
 import type { Random } from '../../../../grader/sim/random.ts';
+import { type Claim, type Schedule, timesOf } from '../world/schedule.ts';
+import type { Stamp } from '../world/stamp.ts';
 import { givenBy } from './given-trace.ts';
-import { type Claim, type Schedule, timesOf } from './schedule.ts';
-import type { Stamp } from './stamp.ts';
 import { writtenOut } from './written-out.ts';
 
 /** Gives one to three of the schedule's events wrong stamps. Returns a schedule without events unchanged. */

@@ -1,7 +1,7 @@
 /** Writes out every arrival as the network decided it. Shrinking starts from this form, and a replay plays it. */
 import type { ScheduleEntry } from '../../../../contract/verdict.ts';
-import { historyOf } from './execution.ts';
-import { type Move, type Schedule, written } from './schedule.ts';
+import { historyOf } from '../world/execution.ts';
+import { type Move, type Schedule, written } from '../world/schedule.ts';
 
 /** Only the order of events matters, so each gets its tick as its time: one event per millisecond. */
 export function writtenOut(seeded: Schedule): Schedule {

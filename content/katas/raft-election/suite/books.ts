@@ -3,10 +3,12 @@
  * what nodes claim. Rules compare a turn with the books before the books record it.
  */
 import type { Flight } from '../../../../grader/sim/world/schedule.ts';
-import { size, type Entry, type NodeBook, type Turn, type Vote, type Leadership } from './book-entries.ts';
+import type { RaftDisk, RaftMessage } from '../world/protocol.ts';
+import type { Entry } from '../world/turn.ts';
+import { asksAsCandidate } from '../world/votes-cast.ts';
+import { type Leadership, type NodeBook, size, type Turn, type Vote } from './book-entries.ts';
 import { forgetRounds, recordTimers, resetTimer } from './election-timers.ts';
 import { nodeBook, recordFault } from './node-book.ts';
-import type { RaftDisk, RaftMessage } from '../world/protocol.ts';
 
 /** The books of one execution. Nodes are given by index unless a method says id. */
 export class Books {
@@ -134,9 +136,5 @@ export class Books {
     if (turn.election) this.recordVote(turn.term, node.index, node.id, turn);
   }
 }
-
-/** Whether a RequestVote stands for its sender's own vote. One from a follower's leftover timer does not. */
-export const asksAsCandidate = ({ role, term }: Turn, request: RaftMessage): boolean =>
-  role !== 'Follower' && request.term === term;
 
 const voteKey = (term: number, voter: number): number => term * 16 + voter;

@@ -6,6 +6,8 @@ import { invariant } from '../../../../grader/kit/invariant.ts';
 import type { Log } from '../../../../grader/kit/log.ts';
 import { scenario, type Shown } from '../../../../grader/kit/scenario.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
+import world from '../world/index.ts';
+import { traceOf } from '../world/trace.ts';
 import { asData } from './as-data.ts';
 import type { Broken } from './broken.ts';
 import { directedClusters, splits, typicalClusters } from './directed-clusters.ts';
@@ -27,9 +29,8 @@ import type { RaftSchedule } from './schedule.ts';
 import { seededCluster, seededNode } from './seeded.ts';
 import { shorterSchedules } from './shorter.ts';
 import { smallerSchedules } from './smaller.ts';
-import { reElectionOf, toldOf, traceOf } from './trace.ts';
+import { reElectionOf, toldOf } from './told.ts';
 import { twoLeaders } from './two-leaders.ts';
-import { visible } from './visible.ts';
 
 /**
  * A verdict lists causes before consequences: rules about one node's event come first, rules about the cluster last.
@@ -119,16 +120,7 @@ function brokenIn(shown: Shown<Observed>): Broken | null {
 }
 
 export default defineSuite({
-  exports: { Node: 'class' },
-
-  instead: {
-    'to wait': 'environment.setTimer',
-    'the time': 'environment.now()',
-    chance: 'environment.random()',
-    'a network': 'environment.send',
-  },
-  promises:
-    'Your code uses promises. Callbacks that can run within the current event finish before the judge inspects the node; anything that waits longer is too late.',
+  ...world,
 
   // The player holds the last submission's nodes.
   reset() {
@@ -157,6 +149,4 @@ export default defineSuite({
     id,
     ...(bonus && { bonus }),
   })),
-
-  visible,
 });

@@ -1,8 +1,9 @@
 /** How one node's book begins, and how faults change it. */
 import { faults, type NodeFaultKind } from '../../../../contract/faults.ts';
-import type { Entry, NodeBook, Turn } from './book-entries.ts';
-import { catchUpMs } from './election-timers.ts';
 import type { RaftDisk } from '../world/protocol.ts';
+import type { Entry } from '../world/turn.ts';
+import type { NodeBook, Turn } from './book-entries.ts';
+import { catchUpMs } from './election-timers.ts';
 
 const beginning: Entry = { event: 0, at: 0 };
 

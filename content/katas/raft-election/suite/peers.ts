@@ -6,9 +6,10 @@
  */
 import { draw } from '../../../../grader/sim/world/draw.ts';
 import type { Flight } from '../../../../grader/sim/world/schedule.ts';
-import type { Entry, NodeBook } from './book-entries.ts';
-import type { Books } from './books.ts';
 import type { RaftDisk, RaftMessage } from '../world/protocol.ts';
+import type { Entry } from '../world/turn.ts';
+import type { NodeBook } from './book-entries.ts';
+import type { Books } from './books.ts';
 import type { LogEnd, Manners, Move } from './schedule.ts';
 
 /** The director's place in `draw`, above those of links and nodes. */

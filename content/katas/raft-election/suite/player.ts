@@ -11,21 +11,22 @@ import type { WorldFault } from '../../../../grader/sim/world/faults.ts';
 import type { Ending, Flight, Instance, Observer, Step } from '../../../../grader/sim/world/schedule.ts';
 import { WatchedWorld } from '../../../../grader/sim/world/watched-world.ts';
 import { World } from '../../../../grader/sim/world/world.ts';
-import { downMs, Saves } from './between-saves.ts';
-import type { Entry, NodeBook, Tear, Turn, Details } from './book-entries.ts';
-import { Books } from './books.ts';
-import { type Broken, Calm } from './calm.ts';
+import { downMs, Saves } from '../world/between-saves.ts';
 import { createNode } from '../world/create-node.ts';
 import { raft, type RaftDisk, type RaftMessage } from '../world/protocol.ts';
+import { traceOf } from '../world/trace.ts';
+import type { Details, Entry, Tear } from '../world/turn.ts';
+import { readTurn, unchangedTurn } from '../world/turns.ts';
+import type { NodeBook, Turn } from './book-entries.ts';
+import { Books } from './books.ts';
+import { type Broken, Calm } from './calm.ts';
 import { rulesByOccasion } from './rules/occasions.ts';
 import type { End, Rule } from './rules/rule.ts';
 import { stateWellFormed } from './rules/state.ts';
 import type { RaftSchedule } from './schedule.ts';
 import { Stage } from './stage.ts';
-import { traceOf } from './trace.ts';
 import { Triggers } from './triggers.ts';
 import { countTurn, logTurn } from './turn-log.ts';
-import { readTurn, unchangedTurn } from './turns.ts';
 import { writtenOut } from './written-out.ts';
 
 export interface Observed {

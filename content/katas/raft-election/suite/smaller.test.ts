@@ -12,7 +12,7 @@ import { Player } from './player.ts';
 import type { RaftSchedule } from './schedule.ts';
 import { shorterSchedules } from './shorter.ts';
 import { smallerSchedules } from './smaller.ts';
-import { toldOf } from './trace.ts';
+import { toldOf } from './told.ts';
 
 const play = (schedule: RaftSchedule, solution = 'class-with-fields') => {
   const source = readFileSync(join(import.meta.dirname, `../solutions/${solution}.ts`), 'utf8');

@@ -4,10 +4,10 @@
  */
 import type { Flight } from '../../../../grader/sim/world/schedule.ts';
 import type { World } from '../../../../grader/sim/world/world.ts';
-import type { Entry } from './book-entries.ts';
+import type { RaftDisk, RaftMessage } from '../world/protocol.ts';
+import type { Entry } from '../world/turn.ts';
 import type { Books } from './books.ts';
 import { Director } from './peers.ts';
-import type { RaftDisk, RaftMessage } from '../world/protocol.ts';
 import type { RaftSchedule, ScriptedMessage } from './schedule.ts';
 
 interface Line {

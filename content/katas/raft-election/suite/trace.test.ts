@@ -7,10 +7,10 @@ import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.
 import { lasting, type WorldFault } from '../../../../grader/sim/world/faults.ts';
 import type { Fate } from '../../../../grader/sim/world/schedule.ts';
 import { mutantOf } from '../../../testing/mutants.ts';
+import { traceOf } from '../world/trace.ts';
 import suite from './index.ts';
 import { Player } from './player.ts';
 import type { RaftSchedule } from './schedule.ts';
-import { traceOf } from './trace.ts';
 
 const { source } = await mutantOf('raft-election', 'vote-forgotten-at-restart');
 

@@ -1,7 +1,8 @@
 /** What a turn adds to the session's trace hash and coverage. */
 import { faults } from '../../../../contract/faults.ts';
 import type { Log } from '../../../../grader/kit/log.ts';
-import type { Role, Turn } from './book-entries.ts';
+import type { Role } from '../world/turn.ts';
+import type { Turn } from './book-entries.ts';
 
 /** Counts the turn as an event and folds it into the trace hash. */
 export function logTurn(log: Log, { at, node, kind, received, term, vote, role, sent }: Turn): void {

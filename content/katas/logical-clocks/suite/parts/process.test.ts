@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { judge } from '../../../../../grader/sandbox/testing/shared-judge.ts';
 import { readKataTexts } from '../../../../kata-files/read-kata.ts';
 import { killsEarly } from '../../../../testing/kills-early.ts';
 import { wrongMarks } from '../../../../testing/marks.ts';
 import { applied, type Edit, mutantsOf } from '../../../../testing/mutants.ts';
-import { processRules } from '../process-stage.ts';
-import { judge } from '../../../../../grader/sandbox/testing/shared-judge.ts';
+import { processRules } from '../process-rules.ts';
 
 const kata = 'logical-clocks';
 

@@ -1,17 +1,18 @@
 /** The clock rules alone, for an attempt from memory. Hidden from learners. */
 import { defineSuite } from '../../../../../grader/kit/suite.ts';
-import { forgetExecution } from '../execution.ts';
+import { forgetExecution } from '../../world/execution.ts';
+import world from '../../world/parts/process.ts';
+import { processStage } from '../../world/stages.ts';
+import { drivenProcesses } from '../driven-processes.ts';
 import { oneModule } from '../one-module.ts';
-import { processRules, processStage } from '../process-stage.ts';
-import { visibleProcess } from '../visible-process.ts';
+import { processRules } from '../process-rules.ts';
 
-const stage = { ...processStage, scenarios: [...processStage.scenarios, oneModule] };
+const stage = { ...processStage, scenarios: [drivenProcesses, oneModule] };
 
 export default defineSuite({
-  exports: { Process: 'class' },
+  ...world,
   reset: forgetExecution,
   stages: [stage],
   scenarios: stage.scenarios,
   invariants: processRules,
-  visible: (subject, seed, started) => (started(processStage.id) ? visibleProcess(subject, seed) : null),
 });

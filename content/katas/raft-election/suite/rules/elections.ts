@@ -1,10 +1,11 @@
 import { finding, type Finding } from '../../../../../grader/check/finding.ts';
 import { isStart } from '../../../../../grader/sim/world/schedule.ts';
+import { logEnd } from '../../world/node-state.ts';
 import type { NodeBook, Turn, Wait } from '../book-entries.ts';
 import type { Books } from '../books.ts';
 import { electionMaxMs, electionMinMs } from '../election-timers.ts';
 import { lastOf, temptationOf } from './looking-back.ts';
-import { electing, logEnd, milliseconds, Name, name, type Rule, when } from './rule.ts';
+import { electing, milliseconds, name, Name, type Rule, when } from './rule.ts';
 
 /** Floating-point sums of delays may miss by less than this. */
 const epsilon = 1e-6;

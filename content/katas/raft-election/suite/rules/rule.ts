@@ -2,9 +2,10 @@
 import { Citation } from '../../../../../grader/check/finding.ts';
 import type { Finding } from '../../../../../grader/check/finding.ts';
 import type { Flight } from '../../../../../grader/sim/world/schedule.ts';
-import type { Entry, NodeBook, Turn } from '../book-entries.ts';
-import type { Books } from '../books.ts';
 import type { MessageType, RaftDisk, RaftMessage } from '../../world/protocol.ts';
+import type { Entry } from '../../world/turn.ts';
+import type { NodeBook, Turn } from '../book-entries.ts';
+import type { Books } from '../books.ts';
 
 /**
  * A property of a turn that makes a rule worth checking. Most turns have few of them, and checking only the matching
@@ -91,11 +92,6 @@ export const milliseconds = (value: number): string => `${Math.round(value * 10)
 export const name = (node: NodeBook): string => `node ${node.id}`;
 /** "Node 2", to begin a sentence. */
 export const Name = (node: NodeBook): string => `Node ${node.id}`;
-
-export type LogEnd = Pick<NodeBook, 'lastLogIndex' | 'lastLogTerm'>;
-/** Completes "its log …". */
-export const logEnd = ({ lastLogIndex, lastLogTerm }: LogEnd): string =>
-  lastLogIndex === 0 && lastLogTerm === 0 ? 'is empty' : `ends with entry ${lastLogIndex} of term ${lastLogTerm}`;
 
 /** "a RequestVote", "an AppendEntries". */
 export const article = (type: string): string => `${type.startsWith('A') ? 'an' : 'a'} ${type}`;

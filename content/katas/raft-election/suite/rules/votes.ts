@@ -1,12 +1,14 @@
 import { takesDown } from '../../../../../contract/faults.ts';
 import { finding } from '../../../../../grader/check/finding.ts';
 import { isStart } from '../../../../../grader/sim/world/schedule.ts';
-import { size, type NodeBook, type Turn } from '../book-entries.ts';
-import { asksAsCandidate, type Books } from '../books.ts';
+import { type LogEnd, logEnd } from '../../world/node-state.ts';
 import { grantsVote } from '../../world/protocol.ts';
+import { asksAsCandidate } from '../../world/votes-cast.ts';
+import { size, type NodeBook, type Turn } from '../book-entries.ts';
+import type { Books } from '../books.ts';
 import { halfSaved } from './half-saved.ts';
 import { lastOf, presentLife } from './looking-back.ts';
-import { anySent, type LogEnd, logEnd, milliseconds, Name, name, receives, type Rule, when } from './rule.ts';
+import { anySent, milliseconds, name, Name, receives, type Rule, when } from './rule.ts';
 
 /** Two majorities of one term would share a voter who voted twice. */
 export const oneVotePerTerm: Rule = {

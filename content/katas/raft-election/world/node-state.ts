@@ -2,15 +2,14 @@
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import { described } from '../../../../grader/sim/described.ts';
 import { isStart, Misuse } from '../../../../grader/sim/world/schedule.ts';
-import type { Role, Turn } from './book-entries.ts';
-import { count, readLog, readVote } from '../world/protocol.ts';
-import { logEnd } from './rules/rule.ts';
+import { count, readLog, readRole, readVote } from './protocol.ts';
+import type { KnownNode, TurnOf } from './turn.ts';
 
 /**
- * Reads term, vote and role into the turn. At a start, also compares id and log with the books. Sets `turn.malformed`
+ * Reads term, vote and role into the turn. At a start, also compares id and log with the known ones. Sets `turn.malformed`
  * if a value is invalid.
  */
-export function readState(turn: Turn, instance: Record<string, unknown>, subject: Subject): void {
+export function readState(turn: TurnOf, instance: Record<string, unknown>, subject: Subject): void {
   let term: unknown;
   let vote: unknown;
   let role: unknown;
@@ -39,12 +38,7 @@ function printable(raw: unknown): string | number | boolean | null {
   return raw === null || typeof raw === 'boolean' || Number.isFinite(raw) ? (raw as number) : described(raw);
 }
 
-function readRole(raw: unknown): Role {
-  if (raw === 'Follower' || raw === 'Candidate' || raw === 'Leader') return raw;
-  throw new Misuse(`state is ${described(raw)}, not "Follower", "Candidate" or "Leader".`);
-}
-
-function readIdentity({ node }: Turn, instance: Record<string, unknown>, { touch }: Subject): void {
+function readIdentity({ node }: TurnOf, instance: Record<string, unknown>, { touch }: Subject): void {
   const id: unknown = touch(() => instance['id']);
   if (id !== node.id) throw new Misuse(`id is ${described(id)}, not ${node.id} as in its environment`);
   const log = touch(() => orMisuse(() => readLog(instance['log'], 'log')));
@@ -65,3 +59,8 @@ function orMisuse<T>(read: () => T): T | Misuse {
     throw thrown;
   }
 }
+
+export type LogEnd = Pick<KnownNode, 'lastLogIndex' | 'lastLogTerm'>;
+/** Completes "its log …". */
+export const logEnd = ({ lastLogIndex, lastLogTerm }: LogEnd): string =>
+  lastLogIndex === 0 && lastLogTerm === 0 ? 'is empty' : `ends with entry ${lastLogIndex} of term ${lastLogTerm}`;

@@ -1,18 +1,17 @@
 /** An execution as the viewer steps through it. */
 import type { Trace, TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
-import { partOf, withEvents } from '../../../../grader/kit/with-events.ts';
-import type { Flight } from '../../../../grader/sim/world/schedule.ts';
-import type { Turn, Details } from './book-entries.ts';
-import { type RaftDisk, type RaftMessage, toGuest } from '../world/protocol.ts';
+import { withEvents } from '../../../../grader/kit/with-events.ts';
+import type { Flight, WorldSchedule } from '../../../../grader/sim/world/schedule.ts';
 import { arrivalsOf, cutsOf, shownMs } from './links.ts';
-import type { RaftSchedule } from './schedule.ts';
+import { type RaftDisk, type RaftMessage, toGuest } from './protocol.ts';
+import type { Details, TurnOf } from './turn.ts';
 import { type Votes, votesAfter } from './votes-cast.ts';
 
 /** Builds the trace. The schedule must have every decision written out. */
 export function traceOf(
-  { world }: RaftSchedule,
-  happened: readonly Turn[],
-  details: ReadonlyMap<Turn, Details> = new Map(),
+  { world }: { world: WorldSchedule<RaftDisk> },
+  happened: readonly TurnOf[],
+  details: ReadonlyMap<TurnOf, Details> = new Map(),
 ): Trace {
   const { ids } = world;
   const arrivals = arrivalsOf(happened, world.fates ?? []);
@@ -29,41 +28,6 @@ export function traceOf(
   return cuts.length === 0 ? trace : withEvents({ ...trace, cuts }, trace.events);
 }
 
-/**
- * Indices of the events up to the violation. Omits timers that changed nothing, such as polling a clock every 10 ms.
- */
-export function toldOf(happened: readonly Turn[], causes: readonly number[]): number[] {
-  const before = new Map<number, Turn>();
-  const told: number[] = [];
-  for (const turn of happened.slice(0, Math.max(...causes) + 1)) {
-    const last = before.get(turn.node.index);
-    before.set(turn.node.index, turn);
-    const idle = turn.kind === 'timer' && turn.sent.length === 0 && last !== undefined && sameState(last, turn);
-    if (!idle || causes.includes(turn.event)) told.push(turn.event);
-  }
-  return told;
-}
-
-/**
- * An election, the leader's crash, the next election, and the old leader's return as a follower; without idle timers.
- * Null if a third candidate or a split vote got in the way.
- */
-export function reElectionOf(schedule: RaftSchedule, happened: readonly Turn[]): Trace | null {
-  const [first, second] = happened.filter(({ wins }) => wins);
-  if (!first || !second || first.node === second.node) return null;
-  const follows = happened.find(
-    ({ node, received }) =>
-      node === first.node && received?.message.term === second.term && received.message.type === 'AppendEntries',
-  );
-  if (!follows || happened.slice(0, follows.event).filter(({ election }) => election).length > 2) return null;
-  return partOf(traceOf(schedule, happened), toldOf(happened, [follows.event]));
-}
-
-function sameState(one: Turn, other: Turn): boolean {
-  const sameDisk = one.disk?.term === other.disk?.term && one.disk?.vote === other.disk?.vote;
-  return sameDisk && one.term === other.term && one.vote === other.vote && one.role === other.role;
-}
-
 function shownDetails(details: Details | undefined): Pick<TraceEvent, 'timers' | 'console'> {
   if (details === undefined) return {};
   const { timers, console } = details;
@@ -78,7 +42,7 @@ const logEnd = ({ log }: RaftDisk): Record<string, number> =>
 const fieldIn = (complaint: string): string =>
   /\b(id|log|state|currentTerm|votedFor)\b/.exec(complaint)?.[0] ?? 'state';
 
-function traceEvent(event: Turn, votes: Votes, arrivals: ReadonlyMap<number, number[]>): TraceEvent {
+function traceEvent(event: TurnOf, votes: Votes, arrivals: ReadonlyMap<number, number[]>): TraceEvent {
   const { disk, received } = event;
   const message = (flight: Flight<RaftMessage, RaftDisk>): TraceMessage => {
     const { type, ...body } = toGuest(flight.message) as { type: string };

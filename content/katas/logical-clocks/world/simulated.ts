@@ -2,7 +2,8 @@
 import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
 import { Malformed, readCount, readCounts, readList, readParts } from '../../../../grader/kit/reading.ts';
 import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
-import { clocked, type Clocked, drawHappening, plain } from './clocked.ts';
+import { randomOf } from '../../../../grader/sim/random.ts';
+import { drawHappening, plain } from './drawing.ts';
 import { isKind, type Kind } from './kinds.ts';
 import type { Stamp } from './stamp.ts';
 
@@ -63,26 +64,6 @@ export function sendsOf(lines: readonly Line[]): (number | undefined)[] {
   });
 }
 
-/**
- * Pairs the trace with the true clocks. Null if its messages contradict each other, because no true clocks exist then.
- */
-export function booksOf(processes: number, lines: readonly Line[]): Clocked | null {
-  const sends = sendsOf(lines);
-  const ids = lines.flatMap(({ kind, message }) => (kind === 'local' ? [] : [`${kind} ${message}`]));
-  const sound = lines.every(({ kind }, index) => kind !== 'receive' || sends[index] !== undefined);
-  if (!sound || new Set(ids).size !== ids.length) return null;
-  const receiverOf = new Map(
-    sends.flatMap((sentAt, index) => (sentAt === undefined ? [] : [[sentAt, lines[index]!.process]])),
-  );
-  const events = lines.map(({ lamport, vector, process, kind, message }, index) => {
-    const stamp = { lamport, vector };
-    const sentAt = sends[index];
-    const peer = sentAt === undefined ? receiverOf.get(index) : lines[sentAt]!.process;
-    return { process, kind, message, sentAt, peer, stamp, clock: stamp };
-  });
-  return clocked(processes, events);
-}
-
 /** Draws the learner's trace, valid or not. A message is drawn only if both its ends are in the trace. */
 export function drawLines(processes: number, lines: readonly Line[]): Trace {
   const sends = sendsOf(lines);
@@ -98,6 +79,12 @@ export function drawLines(processes: number, lines: readonly Line[]): Trace {
     };
   });
   return { nodes: processes, events };
+}
+
+/** An ordinary sequence for `random()`. */
+export function uniform(seed: number): () => number {
+  const random = randomOf(seed);
+  return () => random.fraction();
 }
 
 export interface Draws {

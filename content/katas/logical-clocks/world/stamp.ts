@@ -1,5 +1,4 @@
 /** The judge's stamps: read once from the guest, and plain data from then on. */
-import { sameVector } from '../../../../grader/check/vector-order.ts';
 import { readCount, readCounts, readParts } from '../../../../grader/kit/reading.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
 
@@ -10,6 +9,11 @@ export interface Stamp {
 
 /** A process's clocks before its first event. */
 export const zeroStamp = (processes: number): Stamp => ({ lamport: 0, vector: new Array<number>(processes).fill(0) });
+
+/** Compares entry by entry. The vectors may differ in length. */
+export function sameVector(a: readonly number[], b: readonly number[]): boolean {
+  return a.length === b.length && a.every((entry, index) => entry === b[index]);
+}
 
 /** Whether both the Lamport times and the vectors are equal. */
 export const sameStamp = (a: Stamp, b: Stamp): boolean => a.lamport === b.lamport && sameVector(a.vector, b.vector);

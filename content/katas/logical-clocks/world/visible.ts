@@ -1,12 +1,9 @@
 /** The visible scenario that Run shows: three processes, fifty ticks, and the concurrent events. Nothing is judged. */
 import type { RunResult } from '../../../../contract/judge-session.ts';
 import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
-import { readPairs } from './answer.ts';
-import { concurrentPairsStage, simulateStage } from './function-stages.ts';
-import { linesOf } from './given-trace.ts';
-import { processStage } from './process-stage.ts';
-import { sequence } from './sequences.ts';
-import { callSimulate, drawLines, type Line, loadFunction } from './simulated.ts';
+import { linesOf, readPairs } from './pairs.ts';
+import { callSimulate, drawLines, type Line, loadFunction, uniform } from './simulated.ts';
+import { concurrentPairsStage, processStage, simulateStage } from './stages.ts';
 import { driveVisibly, processes, showDriven, ticks } from './visible-process.ts';
 
 type Ran = Extract<RunResult, { kind: 'ran' }>;
@@ -35,7 +32,7 @@ function driven(subject: Subject, seed: number): Shown {
 /** An unreadable entry becomes a complaint, and the trace is cut off there. */
 function simulated(subject: Subject, seed: number): Shown {
   const simulate = loadFunction(subject, 'simulate');
-  const read = callSimulate(subject, simulate, { processes, ticks, fraction: sequence('seeded', seed) });
+  const read = callSimulate(subject, simulate, { processes, ticks, fraction: uniform(seed) });
   const trace = drawLines(processes, read.lines);
   const complaints: string[] = [];
   if (read.malformed !== null && read.length === null)

@@ -1,17 +1,17 @@
 /** Makes a turn of each of the world's steps. */
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import { isStart, type Step } from '../../../../grader/sim/world/schedule.ts';
-import type { NodeBook, Turn } from './book-entries.ts';
 import { readState } from './node-state.ts';
-import type { RaftDisk, RaftMessage } from '../world/protocol.ts';
+import type { RaftDisk, RaftMessage } from './protocol.ts';
+import type { KnownNode, TurnOf } from './turn.ts';
 
 /** The step as a turn in which the node's state did not change. `event` is its index in the trace. */
-export function unchangedTurn(
+export function unchangedTurn<Node extends KnownNode>(
   step: Step<RaftMessage, RaftDisk>,
   event: number,
-  node: NodeBook,
+  node: Node,
   disk: RaftDisk | null,
-): Turn {
+): TurnOf<Node> {
   const { at, kind, received, sent } = step;
   const { term, vote, role } = node;
   return {
@@ -36,7 +36,7 @@ export function unchangedTurn(
 /**
  * Fills in the state that the node reports, if the turn ran its code. Throws a `Crash` if one of its getters throws.
  */
-export function readTurn(turn: Turn, instance: object | null, subject: Subject): void {
+export function readTurn(turn: TurnOf, instance: object | null, subject: Subject): void {
   const { kind, node, received } = turn;
   const starts = isStart(kind);
   if (kind !== 'receive' && kind !== 'timer' && !starts) return;

@@ -3,8 +3,8 @@
  * event, and chance would rarely find the others. So the judge crashes a node exactly when its disk holds half a change.
  */
 import type { Step } from '../../../../grader/sim/world/schedule.ts';
-import type { Flaw, NodeBook, Tear, Turn } from './book-entries.ts';
-import type { RaftDisk, RaftMessage } from '../world/protocol.ts';
+import type { RaftDisk, RaftMessage } from './protocol.ts';
+import type { Flaw, KnownNode, Tear, TurnOf } from './turn.ts';
 
 /** A node that crashed between two saves restarts this much later, in virtual milliseconds. */
 export const downMs = 1;
@@ -17,7 +17,7 @@ export class Saves {
   #flaw: Flaw | null = null;
 
   /** Whether the node crashes before it replaces `disk` with `next`. */
-  crashesBefore(next: RaftDisk, disk: RaftDisk | null, step: Step<RaftMessage, RaftDisk>, node: NodeBook): boolean {
+  crashesBefore(next: RaftDisk, disk: RaftDisk | null, step: Step<RaftMessage, RaftDisk>, node: KnownNode): boolean {
     const saved = this.#saved;
     if (saved === null) this.#found = disk;
     // The restart after such a crash is spared, or it might never finish.
@@ -30,7 +30,7 @@ export class Saves {
   }
 
   /** Ends the event. If it was cut short, gives its turn the state that the node had just saved, and says why. */
-  end(turn: Turn): Tear | null {
+  end(turn: TurnOf): Tear | null {
     const flaw = this.#flaw;
     const saved = this.#saved;
     this.#saved = null;
@@ -53,7 +53,7 @@ function flawOf(
   saved: RaftDisk,
   next: RaftDisk,
   { received }: Step<RaftMessage, RaftDisk>,
-  node: NodeBook,
+  node: KnownNode,
 ): Flaw | null {
   const { term, vote, log } = saved;
   if (term < node.term) return 'older-term';

@@ -3,9 +3,9 @@ import type { RunResult } from '../../../../contract/judge-session.ts';
 import { silent } from '../../../../grader/kit/log.ts';
 import type { Subject } from '../../../../grader/kit/subject.ts';
 import { randomOf } from '../../../../grader/sim/random.ts';
-import { drawDriven, type Driven, wrongStart } from './driven.ts';
-import { drive } from './driven-processes.ts';
-import { clocksStartAtZero, stampsWellFormed } from './process-invariants.ts';
+import { startedWrongly, unreadable } from './early-end.ts';
+import { record } from './record.ts';
+import { drawRecording, type Recording } from './recording.ts';
 import type { Move, Schedule } from './schedule.ts';
 
 /** The size of every Run. */
@@ -25,12 +25,12 @@ function scheduleOf(seed: number): Schedule {
 }
 
 /** A `Crash` in the submission propagates. */
-export const driveVisibly = (subject: Subject, seed: number): Driven => drive(scheduleOf(seed), subject, silent);
+export const driveVisibly = (subject: Subject, seed: number): Recording => record(scheduleOf(seed), subject, silent);
 
 /** Draws the submission's own clocks. If they ended the execution early, a complaint says why. */
-export function showDriven(execution: Driven): Extract<RunResult, { kind: 'ran' }> {
-  const { nodes, events } = drawDriven(execution);
-  const stop = (wrongStart(execution) < 0 ? stampsWellFormed : clocksStartAtZero).check(execution);
+export function showDriven(execution: Recording): Extract<RunResult, { kind: 'ran' }> {
+  const { nodes, events } = drawRecording(execution);
+  const stop = startedWrongly(execution) ?? unreadable(execution);
   return {
     kind: 'ran',
     trace: { nodes, events: events.map(({ ledger: _, ...event }) => event) },

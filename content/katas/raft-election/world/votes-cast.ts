@@ -3,9 +3,8 @@
  * messages.
  */
 import { bringsBack, takesDown } from '../../../../contract/faults.ts';
-import type { Turn } from './book-entries.ts';
-import { asksAsCandidate } from './books.ts';
-import type { RaftDisk } from '../world/protocol.ts';
+import type { RaftDisk, RaftMessage } from './protocol.ts';
+import type { TurnOf } from './turn.ts';
 
 /** Ids of nodes. */
 export interface Votes {
@@ -17,7 +16,7 @@ export interface Votes {
 
 interface Voter {
   term: number;
-  role: Turn['role'];
+  role: TurnOf['role'];
   /** By term. */
   given: Map<number, number[]>;
   /** The votes for its current candidacy or leadership, except its own. */
@@ -27,7 +26,7 @@ interface Voter {
 /** The votes of each event's node, as they stand after the event. */
 export function votesAfter(
   { ids, disks }: { ids: readonly number[]; disks: readonly (RaftDisk | null)[] },
-  happened: readonly Turn[],
+  happened: readonly TurnOf[],
 ): Votes[] {
   const voters = ids.map((_, index): Voter => {
     const { term, vote } = disks[index] ?? { term: 0, vote: -1 };
@@ -47,7 +46,7 @@ export function votesAfter(
 }
 
 /** Records the votes that the turn gave, by a reply or by standing for election. */
-function cast({ given }: Voter, turn: Turn, ids: readonly number[]): void {
+function cast({ given }: Voter, turn: TurnOf, ids: readonly number[]): void {
   const { node, sent, election, term } = turn;
   const vote = (inTerm: number, candidate: number): void => {
     const before = given.get(inTerm) ?? [];
@@ -61,7 +60,7 @@ function cast({ given }: Voter, turn: Turn, ids: readonly number[]): void {
 }
 
 /** Records the vote that the turn received, if it counts. */
-function count(voter: Voter, turn: Turn, ids: readonly number[]): void {
+function count(voter: Voter, turn: TurnOf, ids: readonly number[]): void {
   const { received, term, election } = turn;
   if (election || term !== voter.term || takesDown(turn.kind) || bringsBack(turn.kind)) voter.grants = [];
   if (election || voter.role === 'Follower' || received?.message.type !== 'RequestVoteReply') return;
@@ -69,3 +68,7 @@ function count(voter: Voter, turn: Turn, ids: readonly number[]): void {
   const counts = received.message.granted && received.message.term === voter.term && term === voter.term;
   if (counts && !voter.grants.includes(from)) voter.grants.push(from);
 }
+
+/** Whether a RequestVote stands for its sender's own vote. One from a follower's leftover timer does not. */
+export const asksAsCandidate = ({ role, term }: TurnOf, request: RaftMessage): boolean =>
+  role !== 'Follower' && request.term === term;

@@ -2,13 +2,13 @@
 import type { Cut } from '../../../../contract/trace.ts';
 import { isOnLink, type WorldFault } from '../../../../grader/sim/world/faults.ts';
 import type { Fate } from '../../../../grader/sim/world/schedule.ts';
-import type { Turn } from './book-entries.ts';
+import type { TurnOf } from './turn.ts';
 
 /** Rounds a time as messages do, so that the table, the diagram and the message show the same figure. */
 export const shownMs = (at: number): number => Math.round(at * 10) / 10;
 
 /** Arrival times by message id: two for a duplicated message, none for a lost one. `fates` must be in sending order. */
-export function arrivalsOf(happened: readonly Turn[], fates: readonly Fate[]): ReadonlyMap<number, number[]> {
+export function arrivalsOf(happened: readonly TurnOf[], fates: readonly Fate[]): ReadonlyMap<number, number[]> {
   const arrivals = new Map<number, number[]>();
   let next = 0;
   for (const { at, sent } of happened) {

@@ -1,0 +1,45 @@
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { build } from 'esbuild';
+import { expect, test } from 'vitest';
+import type { KataWorld } from '../../contract/judge-session.ts';
+import { inProcessGuest } from '../../grader/kit/testing/in-process-guest.ts';
+import { inTime } from '../../grader/kit/testing/in-time.ts';
+
+const root = join(import.meta.dirname, '../..');
+const entries = (files: string): string[] =>
+  globSync(`content/{katas,examples}/*/world/${files}.ts`, { cwd: root, exclude: ['**/*.test.ts'] }).sort();
+const worlds = entries('{index,parts/*}');
+
+const unwanted = [
+  /^content\/(.*\/)?(suite|solutions|mutants|levels)\//,
+  /^grader\/(kit\/(suite|session|scenario|invariant)|check\/shrink)\.ts$/,
+  // These two solve the clocks kata.
+  /^grader\/check\/(happens-before|vector-order)\.ts$/,
+  /node_modules\/zod\//,
+];
+
+test.each([...worlds, ...entries('steering/index')])('%s bundles without secrets, the judge or zod', async (entry) => {
+  const { metafile } = await build({
+    absWorkingDir: root,
+    entryPoints: [entry],
+    bundle: true,
+    write: false,
+    metafile: true,
+  });
+  const inputs = Object.keys(metafile.inputs);
+  expect(inputs).toContain(entry);
+  expect(inputs.filter((input) => unwanted.some((pattern) => pattern.test(input)))).toEqual([]);
+});
+
+// A suite lists the stages again, and could override anything else that it spreads.
+test.each(worlds)('%s has the same settings and stages as its suite', async (entry) => {
+  const starter = readFileSync(join(root, entry.replace(/world\/.*/, 'starter.ts')), 'utf8');
+  async function behaviourOf(file: string) {
+    const { default: world } = (await import(join(root, file))) as { default: Required<KataWorld> };
+    const { exports, instead, promises, hearsRejections } = world;
+    const run = await inTime(world.running(inProcessGuest(starter, { inSteps: true }), { seed: 1 }), world);
+    return { exports, instead, promises, hearsRejections, run };
+  }
+  expect(await behaviourOf(entry)).toEqual(await behaviourOf(entry.replace('/world/', '/suite/')));
+});

@@ -1,0 +1,55 @@
+/** What `concurrentPairs` and `verify` are given, and how to read what they return. */
+import { Malformed, readCount, readList } from '../../../../grader/kit/reading.ts';
+import type { Subject } from '../../../../grader/kit/subject.ts';
+import { plain } from './drawing.ts';
+import type { Happening } from './execution.ts';
+import type { Stamp } from './stamp.ts';
+
+/** One line of the trace, in the contract's format. */
+export interface GivenLine {
+  process: number;
+  kind: Happening['kind'];
+  message?: number;
+  lamport: number;
+  vector: number[];
+}
+
+/** A deep copy to give to the guest, which shares no array or object with anything else. */
+export const linesOf = ({
+  history,
+  stamps,
+}: {
+  history: readonly Happening[];
+  stamps: readonly Stamp[];
+}): GivenLine[] =>
+  history.map(({ process, kind, message }, index) => {
+    const { lamport, vector } = plain(stamps[index]!);
+    return message === undefined ? { process, kind, lamport, vector } : { process, kind, message, lamport, vector };
+  });
+
+export type Pair = readonly [number, number];
+
+export interface ReadPairs {
+  pairs: readonly Pair[];
+  /** Describes the part of the result that does not fit the contract. */
+  malformed: string | null;
+}
+
+/**
+ * Reads at most `most` index pairs from the guest. Stops at the first bad entry and describes it in `malformed`. Throws
+ * only `Crash`.
+ */
+export function readPairs(subject: Subject, value: unknown, most: number): ReadPairs {
+  const pairs: Pair[] = [];
+  try {
+    for (const [index, entry] of readList(subject, 'the answer', value, most).entries()) {
+      const ends = readList(subject, `entry ${index}`, entry, 16);
+      if (ends.length !== 2) throw new Malformed(`entry ${index} has ${ends.length} indices, not 2`);
+      pairs.push([readCount(`entry ${index}[0]`, ends[0]), readCount(`entry ${index}[1]`, ends[1])]);
+    }
+    return { pairs, malformed: null };
+  } catch (error) {
+    if (!(error instanceof Malformed)) throw error;
+    return { pairs, malformed: error.message };
+  }
+}

@@ -1,0 +1,61 @@
+/** The kata's stages, one for each export, and how to tell that a learner has started them. */
+import { readParts } from '../../../../grader/kit/reading.ts';
+import type { Started, WorldStage } from '../../../../grader/kit/started.ts';
+import type { Subject } from '../../../../grader/kit/subject.ts';
+import type { GivenLine } from './pairs.ts';
+import { drawsFrom, loadFunction, uniform } from './simulated.ts';
+import { isUnwritten } from './unwritten.ts';
+
+export const processStage: WorldStage = { id: 'process', title: '`Process`', started: processIsStarted };
+
+/** The schedules need all three methods, so a half-written class waits for the first that it lacks. */
+function processIsStarted(subject: Subject): Started {
+  const { Process } = readParts(subject, 'the module', subject.load(), ['Process']);
+  const made = subject.touch(() => new (Process as new (...all: number[]) => Record<string, unknown>)(0, 2));
+  const message = subject.handOver({ from: 1, to: 0, lamport: 1, vector: [0, 1] });
+  const calls = Object.entries({ localEvent: [], send: [1], receive: [message] });
+  const unwritten = calls.filter(([name, args]) => {
+    const method = subject.touch(() => made[name]);
+    return isUnwritten(subject, name, method, () => Reflect.apply(method as () => unknown, made, args));
+  });
+  const [name] = unwritten[0] ?? [];
+  if (name === undefined) return true;
+  return unwritten.length < calls.length && { missing: `\`Process.${name}\`` };
+}
+
+function meetsPlaceholder(subject: Subject, name: string, argument: object): boolean {
+  const guest = loadFunction(subject, name) as (argument: object) => unknown;
+  const handed = subject.handOver(argument);
+  return isUnwritten(subject, name, guest, () => guest(handed));
+}
+
+const options = (processes: number, ticks: number) => ({
+  processes,
+  ticks,
+  random: drawsFrom(uniform(1)).random,
+});
+
+export const simulateStage: WorldStage = {
+  id: 'simulate',
+  title: '`simulate`',
+  started(subject): Started {
+    if (meetsPlaceholder(subject, 'simulate', options(1, 1))) return false;
+    // A learner may write one kind of event at a time. This run has all three.
+    return !meetsPlaceholder(subject, 'simulate', options(2, 30)) || { missing: 'the rest of `simulate`' };
+  },
+};
+
+/** The smallest trace that reaches the placeholder in the starter's loop. */
+const twoEvents = (): GivenLine[] => [
+  { process: 0, kind: 'local', lamport: 1, vector: [1] },
+  { process: 0, kind: 'local', lamport: 2, vector: [2] },
+];
+
+const pairsStage = (id: string, name: string): WorldStage => ({
+  id,
+  title: `\`${name}\``,
+  started: (subject) => !meetsPlaceholder(subject, name, twoEvents()),
+});
+
+export const concurrentPairsStage = pairsStage('concurrent-pairs', 'concurrentPairs');
+export const verifyStage = pairsStage('verify', 'verify');

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { silent } from '../../../../grader/kit/log.ts';
+import { subjectOf } from '../../../../grader/kit/subject.ts';
+import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
+import { inTime } from '../../../../grader/kit/testing/in-time.ts';
+import { mutantsOf } from '../../../testing/mutants.ts';
+import { solutionsOf } from '../../../testing/solutions.ts';
+import world from '../world/index.ts';
+import { traceOf } from '../world/trace.ts';
+import { shownWorld } from '../world/visible.ts';
+import { Player } from './player.ts';
+import type { RaftSchedule } from './schedule.ts';
+
+const schedule: RaftSchedule = {
+  world: shownWorld(1),
+  triggers: [{ on: 'win', nth: 1, times: 1, then: 'crash', forMs: 400 }],
+  peers: { kind: 'submission' },
+  liveness: null,
+};
+
+test('Run records an execution as the judge does, crashes between two saves included', async () => {
+  let torn = 0;
+  for (const { file, source } of [...solutionsOf('raft-election'), ...(await mutantsOf('raft-election'))]) {
+    const guest = inProcessGuest(source, { inSteps: true });
+    const run = await inTime(world.running(guest, { seed: 1 }));
+    guest.reseed(1);
+    const playing = inTime(new Player([]).playing(schedule, subjectOf(guest), silent));
+    if (run.kind === 'crashed') {
+      await expect(playing, file).rejects.toThrow(run.error);
+      continue;
+    }
+    const { written, happened } = await playing;
+    expect(JSON.stringify(run.trace), file).toBe(JSON.stringify(traceOf(written(), happened)));
+    if (happened.some(({ cutShort }) => cutShort)) torn += 1;
+  }
+  expect(torn).toBeGreaterThan(0);
+});

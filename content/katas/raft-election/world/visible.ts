@@ -1,0 +1,119 @@
+/** The visible scenario: three nodes on a calm network, whose leader is stopped once and comes back. */
+import type { RunResult } from '../../../../contract/judge-session.ts';
+import type { Steps } from '../../../../grader/check/steps.ts';
+import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
+import { lasting } from '../../../../grader/sim/world/faults.ts';
+import {
+  type Instance,
+  isStart,
+  type Observer,
+  type Step,
+  type WorldSchedule,
+} from '../../../../grader/sim/world/schedule.ts';
+import { World } from '../../../../grader/sim/world/world.ts';
+import { downMs, Saves } from './between-saves.ts';
+import { createNode } from './create-node.ts';
+import { raft, type RaftDisk, type RaftMessage } from './protocol.ts';
+import { traceOf } from './trace.ts';
+import type { KnownNode, TurnOf } from './turn.ts';
+import { readTurn, unchangedTurn } from './turns.ts';
+
+const ids = [0, 1, 2];
+const endAt = 1_200;
+const leaderDownMs = 400;
+
+export const shownWorld = (seed: number): WorldSchedule<RaftDisk> => ({
+  ids,
+  disks: [null, null, null],
+  seed,
+  commonDraws: 0,
+  faults: [],
+  moments: [],
+  fates: null,
+  calmAt: endAt,
+  endAt,
+  network: { delayMinMs: 4, delayMaxMs: 12, loss: 0, duplication: 0, spike: 0, spikeMs: 0 },
+});
+
+/** Plays 1,200 virtual ms without any rules. Throws a `Crash` if the submission ends the execution. */
+export const visible = (subject: Subject, seed: number): Steps<RunResult> =>
+  new Showing(subject).play(shownWorld(seed));
+
+/** Records one execution. The suite's player does the same, but it also keeps the books, which are secret. */
+class Showing implements Observer<RaftMessage, RaftDisk> {
+  readonly #subject: Subject;
+  readonly #world = new World<RaftMessage, RaftDisk>(raft, this);
+  readonly #nodes = ids.map(newNode);
+  readonly #instances: Instance<RaftMessage>[] = [];
+  readonly #saves = new Saves();
+  readonly #happened: TurnOf[] = [];
+  #hadLeader = false;
+  /** The crash from constructing a node. The world reports it like a value that the guest threw, which is hostile. */
+  #crash: Crash | null = null;
+
+  constructor(subject: Subject) {
+    this.#subject = subject;
+    this.#world.serve(subject);
+  }
+
+  *play(schedule: WorldSchedule<RaftDisk>): Steps<RunResult> {
+    const [world, subject] = [this.#world, this.#subject];
+    try {
+      const ending = subject.promising ? yield* world.executing(schedule, []) : world.execute(schedule, []);
+      if (ending.kind === 'misused') throw subject.misuse(ending.message, ending.by);
+      if (ending.kind === 'threw') throw this.#crash ?? subject.crash(ending.thrown);
+    } catch (thrown) {
+      // If the environment refused a call from a getter, report that misuse, not the guest's error.
+      const { misuse } = world.guard;
+      throw thrown instanceof Crash && misuse ? subject.misuse(misuse.message, misuse.by) : thrown;
+    }
+    const trace = traceOf({ world: { ...schedule, fates: world.fates() } }, this.#happened);
+    return { kind: 'ran', trace, complaints: [] };
+  }
+
+  create(node: number, environment: object): Instance<RaftMessage> {
+    try {
+      return (this.#instances[node] = createNode(this.#subject, environment));
+    } catch (error) {
+      this.#crash = error as Crash;
+      throw error;
+    }
+  }
+
+  afterStep(step: Step<RaftMessage, RaftDisk>): boolean {
+    const node = this.#nodes[step.node]!;
+    const turn = unchangedTurn(step, this.#happened.length, node, this.#world.slots[step.node]!.disk);
+    const tear = this.#saves.end(turn);
+    if (tear === null) readTurn(turn, this.#instances[step.node] ?? null, this.#subject);
+    else this.#world.inject({ kind: 'restart', at: turn.at + downMs, node: node.index });
+    this.#happened.push(turn);
+    if (turn.malformed !== null) return false;
+    node.term = turn.term;
+    node.vote = turn.vote;
+    node.role = turn.kind === 'crash' ? 'Follower' : turn.role;
+    if (tear !== null || isStart(turn.kind)) node.tear = tear;
+    if (turn.wins && !this.#hadLeader) this.#stopLeader(turn);
+    return true;
+  }
+
+  crashesBeforeSaving(node: number, state: RaftDisk): boolean {
+    const { slots, step } = this.#world;
+    return this.#saves.crashesBefore(state, slots[node]!.disk, step, this.#nodes[node]!);
+  }
+
+  scripted(): void {}
+  moment(): void {}
+
+  /** Crashes the first leader just after its win, unless it could not come back before the end. */
+  #stopLeader(win: TurnOf): void {
+    this.#hadLeader = true;
+    if (win.at + leaderDownMs >= endAt) return;
+    const at = win.at + 0.001;
+    for (const fault of lasting({ kind: 'crash', at, node: win.node.index }, at + leaderDownMs))
+      this.#world.inject(fault);
+  }
+}
+
+function newNode(id: number): KnownNode {
+  return { index: id, id, term: 0, vote: -1, role: 'Follower', lastLogIndex: 0, lastLogTerm: 0, tear: null };
+}
