@@ -21,7 +21,9 @@ describe.each(levelSets)('$name', (set) => {
       positionIn(await playLevel(set, level, moves)).breaches.map(({ check }) => check);
 
     test('a player wins at par, with the last move', async () => {
-      expect(await failedBy(level.shortest)).toContain(level.goal);
+      const { breaches, marks } = positionIn(await playLevel(set, level, level.shortest));
+      const goal = breaches.find(({ check }) => check === level.goal)!;
+      expect(marks[goal.marks.at(-1)!]!.move).toBe(level.shortest.length);
       expect(await failedBy(level.shortest.slice(0, -1))).not.toContain(level.goal);
     });
 

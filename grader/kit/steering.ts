@@ -28,7 +28,7 @@ const threwAtOnce = (result: Steered): boolean =>
   result.kind === 'position' && result.position.threw !== undefined && result.position.told.length === 0;
 
 /** The letters that are no other key on the page. */
-const letters = 'ABCDEGIJMOPQTVYZ';
+const letters = 'ABCDEIJMOPQTVYZ';
 
 /** The letter for the `nth` message of a game, or the next one that is not `taken`. Numbers follow when all are. */
 export function letterFor(nth: number, taken: ReadonlySet<string>): string {
