@@ -12,6 +12,7 @@ const check = '^grader/check/';
 const kit = '^grader/kit/';
 const guest = '^grader/guest/';
 const sandbox = '^grader/sandbox/';
+const browser = '^grader/browser/';
 const judge = '^grader/[^/]+$';
 const exec = '^grader/exec/';
 const suite = `${kata}suite/`;
@@ -94,6 +95,8 @@ export default {
     may(facade, contract, guest, `${kata}[^/]+[.]d[.]ts$`),
     may(sandbox, contract),
     packages(sandbox, 'isolated-vm', 'esbuild', 'es-module-lexer', 'acorn', 'acorn-walk', 'zod'),
+    may(browser, contract, sandbox),
+    packages(browser, 'acorn', 'acorn-walk', 'sucrase'),
     may(judge, contract, sandbox),
     may(exec, contract, guest, sandbox, judge),
     core(sandbox, judge, exec),

@@ -23,6 +23,9 @@ export default {
     'ops/testing/{judge-processes,skip-needy}.ts',
     'grader/sandbox/python/{image/build-images,transport/index}.ts',
     'grader/sandbox/go/transport/index.ts',
+    'grader/browser/runner.ts',
+    'app/_ui/runner/testing/in-page.ts',
+    'content/{katas,examples}/*/world/{index,parts/*,steering/index}.ts',
     'content/katas/*/facade/index.ts',
     'grader/sandbox/realm/{main,own-realm}.ts',
     'content/{katas,examples}/*/suite/{index,parts/*,static/index,static/rules}.ts',
@@ -32,7 +35,7 @@ export default {
     'content/testing/{describe-kata,print-mutant}.ts',
     'grader/sandbox/testing/static-toy.ts',
     'ops/{start,dev,web,test,e2e,generate,import-text,operator,regrade,seed-demo,bench-load,bench-mutate,bench-pages,bench-steps,bench-turns,write-rules}.ts',
-    'ops/{backup,bench,build,build-site,check-go,check-python,compare-verdicts,example,grade,katas,live,migrate,package}.ts',
+    'ops/{backup,bench,build,build-site,check-go,check-python,compare-verdicts,example,grade,katas,live,migrate,package,pictures}.ts',
     // Named to vitest and Playwright by ops/test.ts.
     'ops/unit-progress.ts',
     'e2e/harness/browser-progress.ts',
