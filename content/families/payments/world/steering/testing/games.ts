@@ -69,8 +69,11 @@ export async function walk(
   seed: number,
   length: number,
 ): Promise<{ position: Position; moves: string[] }> {
-  const weightOf = (move: string): number =>
-    /^(effect|wake)/.test(move) ? 1 : draw(seed, move.charCodeAt(0), move.length) ** 3;
+  function weightOf(move: string): number {
+    // A new day is a new payment, which leaves the checks nothing to compare.
+    if (move === 'wait day') return 0.005;
+    return /^(effect|wake)/.test(move) ? 1 : draw(seed, move.charCodeAt(0), move.length) ** 3;
+  }
   for (const moves: string[] = []; ;) {
     const position = await play({ opening, moves });
     expectSound(position);
