@@ -42,8 +42,8 @@ test('an endless loop is ended, and the next Run works', async ({ workbench }) =
   expect(worker).toBeDefined();
 
   await workbench.paste(inLocalEvent('for (;;);').source);
-  // The judge needs seconds of CPU time to name the loop.
-  if (!isFull) await page.route('**/api/runs', (route) => route.abort(), { times: 1 });
+  // The judge needs seconds of CPU time to name the loop. Offline, the next worker's frame must come from the cache.
+  await page.context().setOffline(!isFull);
   await page.keyboard.press(`Control+'`);
   await expect(workbench.verdict).toContainText(byDepth('Couldn’t reach the server', 'localEvent'), {
     timeout: 120_000,

@@ -64,6 +64,8 @@ export const corners = [
 export const rejections = [
   'void Promise.reject(new Error("first")); void Promise.reject(new Error("second")); await environment.sleep(1);',
   'void (async () => { await null; throw "text"; })();',
+  'void Promise.reject({ message: "plain" });',
+  'class Nameless extends Error {} void Promise.reject(new Nameless("own"));',
   'void Promise.reject({ code: 1 });',
   'class Own extends Error { name = "Own"; } void Promise.reject(new Own("own"));',
 ].map((statements) =>
