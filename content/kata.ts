@@ -39,6 +39,8 @@ export interface Kata {
    * `asks` completes “You write …”, with code in backticks.
    */
   fromMemory?: { part: string; asks: string };
+  /** Set if it has a world/steering, so that learners can take over their counterexamples. */
+  steerable?: true;
   /** The concepts that it drills. Their glossary pages link to it once it is open. */
   concepts: readonly ConceptId[];
   /** Its rubric is `explanation` in the kata's rubric-key.ts. A required kata must have both. */

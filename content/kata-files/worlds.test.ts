@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import type { KataWorld } from '../../contract/judge-session.ts';
 import { inProcessGuest } from '../../grader/kit/testing/in-process-guest.ts';
 import { inTime } from '../../grader/kit/testing/in-time.ts';
+import { catalogue } from '../catalogue.ts';
 
 const root = join(import.meta.dirname, '../..');
 const entries = (files: string): string[] =>
@@ -42,4 +43,11 @@ test.each(worlds)('%s has the same settings and stages as its suite', async (ent
     return { exports, instead, promises, hearsRejections, run };
   }
   expect(await behaviourOf(entry)).toEqual(await behaviourOf(entry.replace('/world/', '/suite/')));
+});
+
+test('exactly the katas that can be steered say so in their records', () => {
+  const said = catalogue.flatMap(({ slug, steerable }) =>
+    steerable ? `content/katas/${slug}/world/steering/index.ts` : [],
+  );
+  expect(said.sort()).toEqual(entries('steering/index'));
 });

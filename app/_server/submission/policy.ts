@@ -9,6 +9,10 @@ import type { Decision } from '../../../records/decision.ts';
 export const maySee = (actor: Actor, owned: { accountId: string }, { shared }: { shared: boolean }): Decision =>
   shared || owned.accountId === actor.id ? allowed : denied('Submission not found.');
 
+/** Taking over runs the code in the actor's browser, so only its author may, whoever else may read it. */
+export const mayTakeOver = (actor: Actor, { owner }: { owner: string }): Decision =>
+  owner === actor.id ? allowed : denied('Only the code’s author can take over.');
+
 /** Denies a kata that is not released yet, and a language that the kata does not offer. */
 export function mayHandIn(kata: Kata, language: Language): Decision {
   if (kata.status === 'coming') return denied(`“${kata.title}” isn’t available yet.`);

@@ -11,6 +11,8 @@ import { DiamondX } from '../diamond-x.ts';
 import { WithCode } from '../prose/with-code.tsx';
 import { SpaceTime } from '../space-time/space-time.tsx';
 import { Status } from '../status.tsx';
+import { executionFound } from '../viewer/execution.ts';
+import { StepThroughReplay } from '../viewer/step-through.tsx';
 import { CitedSentence } from './cited-sentence.tsx';
 import { type LineLinks, Place } from './ending-view.tsx';
 import { EventTable } from './event-table.tsx';
@@ -49,6 +51,7 @@ export function ReplayView({ report, createdAt, edited, ...links }: ReplayViewPr
       <p className="explain mt-2">
         <WithCode>{sentence}</WithCode>
       </p>
+      {report.kind === 'replayed' && executionFound(report.found) && <StepThroughReplay />}
       {report.kind === 'replayed' && <Found kata={report.kata} found={report.found} {...links} />}
     </div>
   );

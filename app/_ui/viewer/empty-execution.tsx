@@ -12,11 +12,11 @@ interface EmptyExecutionProps {
   rule: RuleShown | null;
   crumbs: readonly Crumb[];
   attempt?: AttemptFrame;
-  path?: string;
+  path?: string | null;
 }
 
-export function EmptyExecution({ execution, rule, crumbs, attempt, path = '' }: EmptyExecutionProps) {
-  const { copied, copyLink } = useCopyLink(() => new URL(path, window.location.href).href);
+export function EmptyExecution({ execution, rule, crumbs, attempt, path }: EmptyExecutionProps) {
+  const { copied, copyLink } = useCopyLink(() => new URL(path ?? '', window.location.href).href);
   return (
     <div className="app viewer">
       <ViewerBar crumbs={crumbs} attempt={attempt} title="Execution" copied={copied} onCopy={copyLink}>

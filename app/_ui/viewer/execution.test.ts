@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { executionOf } from '../../../contract/execution.ts';
 import type { Counterexample, Verdict, Violation } from '../../../contract/verdict.ts';
-import { executionPath, firstExecution, shownOf } from './execution.ts';
+import { violationWithoutExecution } from '../../../contract/without-execution.ts';
+import { executionFound, executionPath, firstExecution, shownOf, steerableIn } from './execution.ts';
 
 const provenance = {
   kata: 'raft-election',
@@ -55,4 +56,20 @@ it('knows no break in a typical schedule', () => {
 
 it('has an address for every name', () => {
   expect(executionPath('0193', 'one-leader')).toBe('/submissions/0193/executions/one-leader');
+});
+
+const unplayed = violationWithoutExecution({ invariant: 'short', message: 'Too long.', state: {} }, 1);
+const played = { ...unplayed.counterexample, schedule: [{ kind: 'request' }] };
+
+it('offers to take over a replay’s crash, if a browser can steer its kata and language', () => {
+  const crash = executionFound({ kind: 'crashed', error: 'Error', counterexample: played })!;
+  expect(steerableIn(crash, 'payments-on-redis', 'javascript')).toBe(played);
+  expect(steerableIn(crash, 'raft-election', 'go')).toBeNull();
+  expect(steerableIn(crash, 'election-on-etcd', 'typescript')).toBeNull();
+});
+
+it('offers to take over neither a static rule nor a typical schedule', () => {
+  expect(steerableIn({ kind: 'violation', violation: unplayed }, 'idempotent-payments', 'typescript')).toBeNull();
+  expect(steerableIn({ kind: 'sample', trace: played.trace }, 'raft-election', 'typescript')).toBeNull();
+  expect(executionFound({ kind: 'broken', title: 'Short', violation: unplayed })).toBeNull();
 });

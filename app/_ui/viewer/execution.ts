@@ -1,8 +1,11 @@
 /** What the viewer opens, shows and exports of a verdict's executions. */
+import { findKata } from '../../../content/catalogue.ts';
 import { wordsOf } from '../../../content/words/lookup.ts';
 import { crashName, type Execution } from '../../../contract/execution.ts';
+import { type Language, languageRecords } from '../../../contract/languages.ts';
+import type { ReplayFinding } from '../../../contract/run-report.ts';
 import type { Trace } from '../../../contract/trace.ts';
-import { harmFirst, type Verdict, violationsOf } from '../../../contract/verdict.ts';
+import { type Counterexample, harmFirst, type Verdict, violationsOf } from '../../../contract/verdict.ts';
 import type { Execution as Taken } from '../take-along/execution.ts';
 
 /** The name of the execution to open first: the one that its verdict opens with. Null if nothing failed. */
@@ -52,6 +55,31 @@ export function takenAlong(execution: Execution, of: Pick<Taken, 'kata' | 'part'
     case 'crash':
       return { ...of, ...execution.counterexample, message: execution.error, line: execution.line };
     case 'sample':
+      return null;
+  }
+}
+
+/** The counterexample, if a browser can play on from it. A static rule's has no schedule. */
+export function steerableIn(execution: Execution, kata: string, language: Language): Counterexample | null {
+  if (execution.kind === 'sample' || !findKata(kata)?.steerable) return null;
+  const { counterexample } = execution.kind === 'violation' ? execution.violation : execution;
+  return languageRecords[language].engine.kind === 'javascript' && counterexample.schedule.length > 0
+    ? counterexample
+    : null;
+}
+
+/** A replay's own counterexample. Null if nothing broke, or no schedule led to it. */
+export function executionFound(found: ReplayFinding): Execution | null {
+  switch (found.kind) {
+    case 'broken':
+      return found.violation.counterexample.schedule.length > 0
+        ? { kind: 'violation', violation: found.violation }
+        : null;
+    case 'crashed': {
+      const { error, line, counterexample } = found;
+      return counterexample ? { kind: 'crash', error, line, counterexample } : null;
+    }
+    case 'nothing':
       return null;
   }
 }

@@ -17,6 +17,10 @@ export interface ExecutionCommands {
   view(name: string, step?: number): void;
   replay(name: string): void;
   canReplay: boolean;
+  /** Opens the last replay's own counterexample. */
+  viewReplay(): void;
+  /** While the viewer covers the workbench, V is the viewer's key. */
+  isViewing: boolean;
 }
 
 /** Null outside an attempt. There is no code to replay on, and the viewer is a page of its own. */
@@ -65,6 +69,18 @@ export function StepThrough({ submission, name, first }: StepThroughProps) {
   );
 }
 
+/** A replay has no page, so only a workbench can step through it. */
+export function StepThroughReplay() {
+  const commands = use(InAttempt);
+  return (
+    commands && (
+      <Button className="mt-3" onClick={commands.viewReplay}>
+        <StepForward {...smallIcon} /> Step through
+      </Button>
+    )
+  );
+}
+
 /** On a slow connection this page stays until the next one arrives, so the button shows that it is loading. */
 function Face({ first }: { first: boolean }) {
   const { pending } = useLinkStatus();
@@ -82,5 +98,5 @@ export function useStepThroughKey(submission: string | undefined, verdict: Verdi
   const commands = use(InAttempt);
   const first = verdict && firstExecution(verdict);
   const view = commands?.view ?? ((name: string) => router.push(executionPath(submission ?? '', name)));
-  useKeys({ v: submission && first ? () => view(first) : undefined });
+  useKeys({ v: submission && first && !commands?.isViewing ? () => view(first) : undefined });
 }

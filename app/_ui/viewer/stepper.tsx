@@ -21,7 +21,7 @@ interface StepperProps {
   past: ReadonlySet<number>;
   cursor: number;
   moves: Moves;
-  /** A further button, for a phone. */
+  /** Further buttons. */
   children?: ReactNode;
 }
 

@@ -7,9 +7,9 @@ const restMs = 350;
 
 /**
  * Returns a function that gives the current event's address, for sharing. With the `path` of the execution's own page,
- * it leaves this page's address alone.
+ * or null if it has none, it leaves this page's address alone.
  */
-export function useAddress(cursor: number, path?: string): () => string {
+export function useAddress(cursor: number, path?: string | null): () => string {
   const first = useRef(cursor);
   const latest = useRef(cursor);
   useEffect(() => {
@@ -20,7 +20,7 @@ export function useAddress(cursor: number, path?: string): () => string {
     const timer = setTimeout(() => window.history.replaceState(null, '', addressOf(cursor)), restMs);
     return () => clearTimeout(timer);
   }, [cursor, path]);
-  return useCallback(() => addressOf(latest.current, path).href, [path]);
+  return useCallback(() => addressOf(latest.current, path ?? '').href, [path]);
 }
 
 function addressOf(cursor: number, path = ''): URL {

@@ -21,7 +21,8 @@ interface ViewerBarProps {
   /** Replaces the breadcrumbs. */
   attempt?: AttemptFrame;
   copied: 'no' | 'yes' | 'refused';
-  onCopy(): void;
+  /** Undefined if the execution has no address. */
+  onCopy: (() => void) | undefined;
   /** The bar's other controls. */
   children: ReactNode;
 }
@@ -40,22 +41,24 @@ export const ViewerBar = memo(function ViewerBar(props: ViewerBarProps) {
         <Trail crumbs={crumbs} title={title} />
       )}
       {children}
-      <Button className="copy-link" title="Copy link, L" onClick={onCopy}>
-        {copied === 'no' ? (
-          <Link2 {...smallIcon} />
-        ) : copied === 'yes' ? (
-          <Check {...smallIcon} />
-        ) : (
-          <X {...smallIcon} />
-        )}
-        <span className="max-wide:sr-only" aria-live="polite">
-          {copied === 'no'
-            ? 'Copy link to this step'
-            : copied === 'yes'
-              ? 'Link copied'
-              : 'Not copied: use the address bar'}
-        </span>
-      </Button>
+      {onCopy && (
+        <Button className="copy-link" title="Copy link, L" onClick={onCopy}>
+          {copied === 'no' ? (
+            <Link2 {...smallIcon} />
+          ) : copied === 'yes' ? (
+            <Check {...smallIcon} />
+          ) : (
+            <X {...smallIcon} />
+          )}
+          <span className="max-wide:sr-only" aria-live="polite">
+            {copied === 'no'
+              ? 'Copy link to this step'
+              : copied === 'yes'
+                ? 'Link copied'
+                : 'Not copied: use the address bar'}
+          </span>
+        </Button>
+      )}
     </header>
   );
 });

@@ -1,6 +1,6 @@
 'use client';
 /** Steps through one execution: its claim, its events as a list, its diagram, and the current state. */
-import { memo, useCallback, useMemo, useState } from 'react';
+import { Activity, memo, useCallback, useMemo, useState } from 'react';
 import { ofKata } from '../../../content/words/lookup.ts';
 import type { Execution } from '../../../contract/execution.ts';
 import { Picture } from '../space-time/picture.tsx';
@@ -20,6 +20,7 @@ import { StepWords } from './step-words.tsx';
 import { Stepper } from './stepper.tsx';
 import { StoryHead } from './story-head.tsx';
 import { StoryList } from './story-list.tsx';
+import { type OwnCode, type TakeOver, TakeOverButton, TakeOverTrouble, useTakeOver } from './take-over.tsx';
 import { useAddress } from './use-address.ts';
 import { useCopyLink } from './use-copy-link.ts';
 import { useLook } from './use-look.ts';
@@ -34,25 +35,39 @@ export interface ViewerProps {
   kata: string;
   /** Set if only this part of the kata was judged. */
   part?: string;
-  /** Content hash of the hidden suite. */
-  suite: string;
+  /** Content hash of the hidden suite. A replay has none, and so cannot be exported. */
+  suite: string | null;
   rule: RuleShown | null;
   crumbs: readonly Crumb[];
   /** The index of the first event to show; null for the violation. */
   at: number | null;
   /** Set during an attempt at this kata. */
   attempt?: AttemptFrame;
-  /** The path of the execution's own page, if the viewer covers another one. */
-  path?: string;
+  /** The path of the execution's own page, if the viewer covers another one. Null if it has no page. */
+  path?: string | null;
+  /** The code that was played. Set it only for its author, whose browser may then run it. */
+  ownCode?: OwnCode;
   /** Set if the reader may read or write comments on its steps. */
   comments?: StepComments;
 }
 
 export function Viewer(props: ViewerProps) {
-  return shownOf(props.execution).trace.events.length === 0 ? <EmptyExecution {...props} /> : <Steps {...props} />;
+  const { execution, kata, ownCode, attempt } = props;
+  const takeOver = useTakeOver(execution, kata, ownCode, attempt?.timer);
+  if (shownOf(execution).trace.events.length === 0) return <EmptyExecution {...props} />;
+  return (
+    <>
+      {takeOver?.board}
+      {/* While hidden, the steps hear no keys, but keep their place and any unsent comment. */}
+      <Activity mode={takeOver?.board ? 'hidden' : 'visible'}>
+        <Steps {...props} takeOver={takeOver} />
+      </Activity>
+    </>
+  );
 }
 
-function Steps({ execution, kata, part, suite, rule, crumbs, at, attempt, path, comments }: ViewerProps) {
+function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
+  const { execution, kata, part, suite, rule, crumbs, at, attempt, path, comments, takeOver } = props;
   const shown = useMemo(() => ofKata(kata, shownOf(execution)), [kata, execution]);
   const story = useMemo(() => storyOf(shown), [shown]);
   const narration = useMemo(() => narrationOf(shown), [shown]);
@@ -72,7 +87,7 @@ function Steps({ execution, kata, part, suite, rule, crumbs, at, attempt, path, 
   const front = first === 'comments' && !commenting ? 'picture' : first;
   const drawn = useMemo(() => (extent === 'short' ? upToTheBreak(shown) : shown), [shown, extent]);
   const menus = useMemo(() => {
-    const taken = takenAlong(execution, { kata, part, suite });
+    const taken = suite === null ? null : takenAlong(execution, { kata, part, suite });
     return (
       <>
         <ViewMenu
@@ -85,6 +100,7 @@ function Steps({ execution, kata, part, suite, rule, crumbs, at, attempt, path, 
     );
   }, [execution, kata, part, suite, look, moves, comments, pane]);
   const { copied, copyLink } = useCopyLink(useAddress(cursor, path));
+  const onCopy = path === null ? undefined : copyLink;
 
   useViewerKeys(
     {
@@ -102,7 +118,8 @@ function Steps({ execution, kata, part, suite, rule, crumbs, at, attempt, path, 
       v: moves.violation,
       c: look.toggleCauses,
       t: look.turn,
-      l: copyLink,
+      l: onCopy,
+      o: takeOver && !isFull ? () => takeOver.from(cursor) : undefined,
       n: comments && !isFull ? pane.open : undefined,
       f: toggleFull,
       Escape: isFull ? toggleFull : undefined,
@@ -122,9 +139,7 @@ function Steps({ execution, kata, part, suite, rule, crumbs, at, attempt, path, 
       data-calls={calls !== null || undefined}
       data-full={isFull || undefined}
     >
-      <ViewerBar {...{ crumbs, title, attempt, copied }} onCopy={copyLink}>
-        {menus}
-      </ViewerBar>
+      <ViewerBar {...{ crumbs, title, attempt, copied, onCopy }}>{menus}</ViewerBar>
       <Claim execution={execution} rule={rule} onPick={moves.to} />
       <main id="main" tabIndex={-1} className="viewer-panes outline-none">
         <section className="pane viewer-story" aria-label="Execution events">
@@ -157,7 +172,9 @@ function Steps({ execution, kata, part, suite, rule, crumbs, at, attempt, path, 
       </main>
       {isFull && <StepWords narration={narration} event={cursor} onLeave={toggleFull} />}
       <Peek {...{ narration, front }} event={cursor} onFront={setFront} />
+      {takeOver?.state === 'unreachable' && <TakeOverTrouble />}
       <Stepper {...told} cursor={cursor}>
+        {takeOver && !isFull && <TakeOverButton takeOver={takeOver} step={cursor} />}
         {comments && !isFull && <CommentsButton comments={comments} pane={pane} className="wide:hidden" />}
       </Stepper>
       <Announcer narration={narration} event={cursor} />

@@ -15,6 +15,7 @@ export const kata: Kata = {
   source: 'IETF draft 07, Idempotency-Key header',
   schedules: 1500,
   lineLimit: handlerLimit,
+  steerable: true,
   concepts: ['failure-models', 'idempotency'],
   explanation: {
     question: 'How does a request that arrives many times move money only once?',

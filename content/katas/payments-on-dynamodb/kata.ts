@@ -11,6 +11,7 @@ export const kata: Kata = {
   status: 'open',
   source: 'DynamoDB’s developer guide: conditions, reads and time to live',
   schedules: 1500,
+  steerable: true,
   concepts: ['failure-models', 'replication', 'idempotency'],
   required: false,
 };

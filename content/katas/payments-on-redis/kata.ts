@@ -11,6 +11,7 @@ export const kata: Kata = {
   status: 'open',
   source: 'Redis’s documentation: SET, DELEX and replication',
   schedules: 1500,
+  steerable: true,
   concepts: ['failure-models', 'replication', 'idempotency'],
   required: false,
 };

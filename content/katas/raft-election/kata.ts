@@ -10,6 +10,7 @@ export const kata: Kata = {
   status: 'open',
   source: 'Raft, Figure 2 and §5.2',
   schedules: 1000,
+  steerable: true,
   concepts: [
     'failure-models',
     'timing-models',

@@ -6,8 +6,8 @@ import { rulesOf } from '../../../../contract/verdict.ts';
 import { Timer } from '../../../_ui/attempt/timer.tsx';
 import { focusMain } from '../../../_ui/attempt/use-arrival-focus.ts';
 import type { ActiveAttempt } from '../../../_ui/desk/attempt-bar.tsx';
-import { executionPath } from '../../../_ui/viewer/execution.ts';
-import { Viewer } from '../../../_ui/viewer/viewer.tsx';
+import { executionFound, executionPath } from '../../../_ui/viewer/execution.ts';
+import { Viewer, type ViewerProps } from '../../../_ui/viewer/viewer.tsx';
 import { useDiscussion } from '../../submissions/_conversation/use-discussion.ts';
 import { useStepComments } from '../../submissions/_conversation/use-step-comments.tsx';
 import type { Viewed } from './use-viewing.ts';
@@ -24,28 +24,46 @@ interface BenchViewerProps {
 
 /** Render it before the workbench, so that the link to the main content finds the viewer's. */
 export function BenchViewer({ viewed, active, asks, foot, onBack }: BenchViewerProps) {
+  useEffect(focusMain, []);
+  const timer = <Timer attempt={active.attempt} clock={active.clock} drafted={active.kept.sync.known.revision > 0} />;
+  const frame = { crumbs: [], attempt: { timer, onBack }, ownCode: viewed.code };
+  return (
+    <div className="viewer-cover">
+      {viewed.kind === 'verdict' ? (
+        <VerdictViewer viewed={viewed} asks={asks} {...frame} />
+      ) : (
+        <ReplayViewer viewed={viewed} {...frame} />
+      )}
+      {foot}
+    </div>
+  );
+}
+
+type Framed<Kind> = Pick<ViewerProps, 'crumbs' | 'attempt' | 'ownCode'> & { viewed: Extract<Viewed, { kind: Kind }> };
+
+function VerdictViewer({ viewed, asks, ...frame }: Framed<'verdict'> & { asks: boolean }) {
   const { submission, verdict, name, step } = viewed;
   const cameFor = step !== undefined;
   const comments = useStepComments(useDiscussion(submission, asks || cameFor ? 'load' : null), name, cameFor);
   const execution = useMemo(() => executionOf(verdict, name), [verdict, name]);
-  useEffect(focusMain, []);
   if (execution === null) return null;
-  const timer = <Timer attempt={active.attempt} clock={active.clock} drafted={active.kept.sync.known.revision > 0} />;
   return (
-    <div className="viewer-cover">
-      <Viewer
-        execution={execution}
-        kata={verdict.kata}
-        part={verdict.part}
-        suite={verdict.suite}
-        rule={rulesOf(verdict)?.find(({ id }) => id === name) ?? null}
-        crumbs={[]}
-        at={step ?? null}
-        comments={comments}
-        attempt={{ timer, onBack }}
-        path={executionPath(submission, name)}
-      />
-      {foot}
-    </div>
+    <Viewer
+      execution={execution}
+      kata={verdict.kata}
+      part={verdict.part}
+      suite={verdict.suite}
+      rule={rulesOf(verdict)?.find(({ id }) => id === name) ?? null}
+      at={step ?? null}
+      comments={comments}
+      path={executionPath(submission, name)}
+      {...frame}
+    />
   );
+}
+
+function ReplayViewer({ viewed: { kata, found }, ...frame }: Framed<'replay'>) {
+  const execution = useMemo(() => executionFound(found), [found]);
+  const rule = found.kind === 'broken' ? { title: found.title } : null;
+  return execution && <Viewer {...{ execution, kata, rule }} suite={null} at={null} path={null} {...frame} />;
 }

@@ -27,7 +27,10 @@ export function useBenchCommands(kata: string, bench: BenchState, front: Front<P
   const verdictBody = useRef<HTMLDivElement>(null);
   /** What the last run played, if that was a counterexample. */
   const replayed = useRef<ReplayChoice | undefined>(undefined);
-  const viewing = useViewing();
+  const viewing = useViewing(() => {
+    // After Take over, code that eats memory can end the tab, so the draft must be kept somewhere else.
+    if (draft.keeper?.current().inBrowser === false) void draft.keeper.flush();
+  });
   const viewed = active && viewing.viewed;
   const isAtCode = active !== null && solution.ready && viewed === null;
   const canRun = isAtCode && !jobs.isRunning;
@@ -64,9 +67,11 @@ export function useBenchCommands(kata: string, bench: BenchState, front: Front<P
   const judged = judgedIn(jobs);
   const executions: ExecutionCommands | null = active &&
     judged && {
-      view: (name, step) => viewing.open({ ...judged, name, step }),
+      view: (name, step) => viewing.open({ kind: 'verdict', ...judged, name, step }),
       replay: (name) => play({ submission: judged.submission, rule: name === crashName ? undefined : name }),
       canReplay: canRun,
+      viewReplay: () => viewing.openReplay(jobs.runJob.followed),
+      isViewing: viewed !== null,
     };
   const replayFirst = () => {
     const first = judged && firstExecution(judged.verdict);
@@ -110,9 +115,10 @@ export function useBenchCommands(kata: string, bench: BenchState, front: Front<P
 
 export type BenchCommands = ReturnType<typeof useBenchCommands>;
 
-/** The verdict that the workbench shows, with its submission's id. */
+/** The verdict that the workbench shows, with its submission's id and code. */
 function judgedIn({ submission: { followed } }: BenchState['jobs']) {
-  return followed?.state.kind === 'done' ? { submission: followed.subject.id, verdict: followed.state.verdict } : null;
+  if (followed?.state.kind !== 'done') return null;
+  return { submission: followed.subject.id, verdict: followed.state.verdict, code: followed.subject };
 }
 
 /** Maps the lines of a job's source to the editor's current text. */

@@ -5,9 +5,23 @@
  */
 import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import type { RunState } from '../../../../contract/progress.ts';
+import type { ReplayFinding } from '../../../../contract/run-report.ts';
 import type { Verdict } from '../../../../contract/verdict.ts';
+import type { Followed } from '../../../_ui/verdict/job.ts';
+import type { OwnCode } from '../../../_ui/viewer/take-over.tsx';
 
-export interface Viewed {
+/** A workbench shows only the learner's own jobs (select-shown.ts), so `code` is theirs to take over. */
+export type Viewed = { code: OwnCode } & (OfVerdict | OfReplay);
+
+interface OfReplay {
+  kind: 'replay';
+  kata: string;
+  found: ReplayFinding;
+}
+
+interface OfVerdict {
+  kind: 'verdict';
   /** The submission's id. */
   submission: string;
   verdict: Verdict;
@@ -17,7 +31,7 @@ export interface Viewed {
   step?: number;
 }
 
-export function useViewing() {
+export function useViewing(onOpen: () => void) {
   const [viewed, setViewed] = useState<Viewed | null>(null);
   const opener = useRef<Element | null>(null);
   useEffect(() => {
@@ -29,14 +43,21 @@ export function useViewing() {
     window.addEventListener('popstate', onBack);
     return () => window.removeEventListener('popstate', onBack);
   }, [viewed]);
+  const open = (next: Viewed) => {
+    if (viewed !== null) return;
+    onOpen();
+    opener.current = document.activeElement;
+    // The browser's Back then closes the viewer. The address stays, or a refresh would load another page.
+    window.history.pushState(null, '', window.location.href);
+    setViewed(next);
+  };
   return {
     viewed,
-    open: (next: Viewed) => {
-      if (viewed !== null) return;
-      opener.current = document.activeElement;
-      // The browser's Back then closes the viewer. The address stays, or a refresh would load another page.
-      window.history.pushState(null, '', window.location.href);
-      setViewed(next);
+    open,
+    openReplay: (run: Followed<RunState> | null) => {
+      if (run?.state.kind !== 'done' || run.state.report.kind !== 'replayed') return;
+      const { kata, found } = run.state.report;
+      open({ kind: 'replay', kata, found, code: run.subject });
     },
     /** Renders before it returns, so that the caller can move the focus. */
     close: () => {

@@ -13,7 +13,7 @@ import { Viewer, type ViewerProps } from '../../../../../../_ui/viewer/viewer.ts
 import { useDiscussion } from '../../../../../submissions/_conversation/use-discussion.ts';
 import { useStepComments } from '../../../../../submissions/_conversation/use-step-comments.tsx';
 
-interface OpenedViewerProps extends Pick<ViewerProps, 'kata' | 'part' | 'suite' | 'rule' | 'crumbs'> {
+interface OpenedViewerProps extends Pick<ViewerProps, 'kata' | 'part' | 'suite' | 'rule' | 'crumbs' | 'ownCode'> {
   /** The execution as one string, because React would serialise 50,000 events value by value. */
   json: string;
   /** The author's attempt at this kata, if its clock is running. */

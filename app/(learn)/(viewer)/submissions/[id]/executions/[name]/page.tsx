@@ -11,6 +11,7 @@ import { sightOfSubmission } from '../../../../../../_server/attempt/history-sig
 import { selectWorkOwner } from '../../../../../../_server/cohort/sharing.ts';
 import { selectDiscussion } from '../../../../../../_server/conversation/discussion.ts';
 import { selectOptionalSubmissionName } from '../../../../../../_server/submission/name.ts';
+import { mayTakeOver } from '../../../../../../_server/submission/policy.ts';
 import { selectOptionalSubmission } from '../../../../../../_server/submission/queries.ts';
 import { TopBar } from '../../../../../../_ui/shell/top-bar.tsx';
 import { HiddenPage } from '../../../../../attempts/_history/hidden-page.tsx';
@@ -63,6 +64,7 @@ export default async function ExecutionPage({ params, searchParams }: ExecutionP
     selectRunning(actor, submission),
     selectDiscussion(actor, id),
   ]);
+  const { language, source } = submission;
   return (
     <OpenedViewer
       json={JSON.stringify(execution)}
@@ -71,6 +73,7 @@ export default async function ExecutionPage({ params, searchParams }: ExecutionP
       suite={verdict.suite}
       rule={rule ? { title: rule.title, source: rule.source } : null}
       crumbs={crumbsOf(submission, learner)}
+      ownCode={mayTakeOver(actor, submission).kind === 'allowed' ? { language, source } : undefined}
       running={running}
       submission={id}
       name={decodeURIComponent(name)}
