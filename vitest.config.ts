@@ -7,7 +7,7 @@ shareCompiledCode();
 const database = '**/*.database.test.ts';
 /** Tests that start processes or keep state for their module's lifetime. */
 const judge = [
-  '{grader,worker,ops/bench,ops/front-door}/**/*.test.ts',
+  '{grader,worker,ops/bench,ops/front-door,ops/pictures}/**/*.test.ts',
   'ops/grade.test.ts',
   'content/{katas,families}/*/**/*.test.ts',
   'content/examples/recipe.test.ts',

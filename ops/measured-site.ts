@@ -1,10 +1,10 @@
-/** A temporary site with an empty database, for a benchmark. Nobody else can reach it, and it leaves nothing behind. */
+/** A temporary site with an empty database, for a benchmark or the manual's pictures. Nobody else can reach it, and it leaves nothing behind. */
 import { encode } from 'next-auth/jwt';
 import { createPrisma } from '../prisma/client.ts';
 import { withScratchPostgres } from '../prisma/embedded/server.ts';
 import { choosePort } from '../prisma/free-port.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
-import { startInstallation } from './installation.ts';
+import { type InstallationOptions, startInstallation } from './installation.ts';
 import { readSettings } from './settings.ts';
 
 const authSecret = 'of a benchmark on this machine alone';
@@ -31,6 +31,7 @@ export const sessionsWith =
 export async function withMeasuredSite<T>(
   log: (line: string) => void,
   action: (site: MeasuredSite) => Promise<T>,
+  parts: InstallationOptions['parts'] = ['web'],
 ): Promise<T> {
   return withScratchPostgres(async (databaseUrl) => {
     const port = await choosePort();
@@ -40,7 +41,7 @@ export async function withMeasuredSite<T>(
       // The site logs to standard output, where the figures go.
       settings: readSettings({ ...own, DAILY_BACKUPS: '0', LOG_LEVEL: 'error' }),
       mode: 'production',
-      parts: ['web'],
+      parts,
       log,
     });
     const database = createPrisma(databaseUrl);

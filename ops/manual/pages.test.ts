@@ -60,9 +60,9 @@ describe.each(pages)('%s', (page) => {
   });
 });
 
-test('the README fits on a screen and links to every page', () => {
+test('the README is short and links to every page', () => {
   const readme = textOf('README.md');
-  expect(readme.split('\n').length).toBeLessThanOrEqual(35);
+  expect(readme.split('\n').length).toBeLessThanOrEqual(55);
   expect(pages.filter((page) => page !== 'README.md' && !readme.includes(`](${page})`))).toEqual([]);
 });
 

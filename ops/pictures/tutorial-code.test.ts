@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { judge } from '../../grader/sandbox/testing/shared-judge.ts';
+import { violationsOf } from '../../contract/verdict.ts';
+import { tutorialCode } from './tutorial-code.ts';
+
+const grade = (source: string) => judge.grade({ kata: 'logical-clocks', language: 'typescript', source, seed: 1 });
+
+test('the tutorial’s mistake shows in one send and its receive', async () => {
+  const [first] = violationsOf(await grade(tutorialCode().wrong));
+  expect(first!.counterexample.trace.events.map(({ kind }) => kind)).toEqual(['send', 'receive']);
+});
+
+test('one more line makes the first stage hold, and leaves three to the reader', async () => {
+  const stages = ['held', 'not-started', 'not-started', 'not-started'].map((outcome) => ({ outcome }));
+  expect(await grade(tutorialCode().fixed)).toMatchObject({ unfinished: true, stages });
+});
