@@ -61,6 +61,7 @@ async function someWork(database: PrismaClient, owner: TestAccount, cohort: stri
     ['join/[code]', `join/${joinCode}`],
     ['invited/[code]', `invited/${code}`],
     ['concepts/[id]', 'concepts/quorums'],
+    ['help/[guide]/[picture]', 'help/executions/viewer.png'],
     ['help/[guide]', 'help/editor'],
     ['explanations/[kata]', 'explanations/logical-clocks'],
     ['katas/[slug]', 'katas/logical-clocks'],

@@ -3,13 +3,15 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isFull } from '../contract/testing/depth.ts';
 import { commandsToRun } from '../ops/manual/testing/commands.ts';
-import { blocksOf, pages } from '../ops/manual/testing/pages.ts';
+import { blocksOf, pages, textOf } from '../ops/manual/testing/pages.ts';
 import { withDatabase } from '../ops/reach-database.ts';
 import { readSettings } from '../ops/settings.ts';
 import { createPrisma } from '../prisma/client.ts';
 import type { PrismaClient } from '../prisma/generated/client.ts';
+import { someAttempt } from '../prisma/testing/attempt.ts';
 import { makeAccount } from './harness/account.ts';
 import { breakVotes } from './harness/broken-vote.ts';
+import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { openTerminal, type Terminal } from './harness/terminal.ts';
 import { expect, test } from './harness/test.ts';
 
@@ -41,6 +43,35 @@ test('the example counterexample is the one that grade prints', async () => {
   for (const command of commandsToRun(judge))
     if (isFull || !output.includes(example[0]!)) output += await terminal.run(command);
   for (const line of example) expect(output).toContain(line);
+});
+
+test('the README’s command judges its five lines, and prints its verdict', async () => {
+  using terminal = openTerminal();
+  const command = commandsToRun('README.md').find(({ line }) => line.includes(' grade '))!;
+  const judged = textOf(/\S+\.js/.exec(command.line)![0]);
+  expect(judged.replace(/^ {2}/gm, '')).toContain(blocksOf('README.md', 'js')[0]);
+  expect(await terminal.run(command)).toBe(blocksOf('README.md', 'text')[0]);
+});
+
+test('Help shows the tutorial with its pictures, except during an attempt from memory', async ({
+  signedIn: page,
+  database,
+  account,
+}) => {
+  await page.goto('/help');
+  await page.getByRole('navigation', { name: 'Help' }).getByRole('link', { name: 'Your first kata' }).click();
+  await expect(page.getByRole('article').getByRole('img').first()).not.toHaveJSProperty('naturalWidth', 0);
+  await takeScreenshots(page, 'help-tutorial', expectAccessible);
+
+  const statusOf = async (path: string) => (await page.request.get(`/help/${path}`)).status();
+  expect(await statusOf('tutorial/tutorial-run.png')).toBe(200);
+  for (const path of ['editor/tutorial-run.png', 'tutorial/..%2Fjudge.md', 'nothing/viewer.png'])
+    expect(await statusOf(path), path).toBe(404);
+  await someAttempt(database, account.id, {
+    mode: 'from_memory',
+    startedAt: new Date(),
+  });
+  expect(await statusOf('tutorial/tutorial-run.png')).toBe(404);
 });
 
 // Each of these commands has a database test of its own.

@@ -55,6 +55,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/explanations/[kata]': accountsPage,
   '/help': accountsPage,
   '/help/[guide]': accountsPage,
+  'GET /help/[guide]/[picture]': accountsPage,
   '/join': accountsPage,
   '/join/[code]': accountsPage,
   '/katas': accountsPage,

@@ -1,7 +1,17 @@
-/** Reads a page of the manual. */
+/** Reads the manual's pages and pictures. A name must never come from a request unchecked. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
-/** `name` is a file's name in docs, without its ending. It must never come from a request unchecked. */
-export const readGuide = (name: string): Promise<string> =>
-  readFile(join(/* turbopackIgnore: true */ process.cwd(), 'docs', `${name}.md`), 'utf8');
+const read = (file: string) => readFile(join(/* turbopackIgnore: true */ process.cwd(), 'docs', file));
+
+/** `name` is a file's name in docs, without its ending. */
+export const readGuide = async (name: string): Promise<string> => (await read(`${name}.md`)).toString();
+
+/** The files in docs/pictures that a page shows. */
+export const picturesIn = (markdown: string): string[] => markdown.match(/(?<=\]\(pictures\/)[\w-]+\.png(?=\))/g) ?? [];
+
+/** The size is in pixels, from the PNG's header. */
+export async function readPicture(file: string) {
+  const bytes = await read(`pictures/${file}`);
+  return { file, bytes, width: bytes.readUInt32BE(16), height: bytes.readUInt32BE(20) };
+}

@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import ReactMarkdown, { type Components, type ExtraProps } from 'react-markdown';
 import remarkGfm from 'remark-gfm';
-import { readGuide } from '../../../_server/help/read-guide.ts';
+import { picturesIn, readGuide, readPicture } from '../../../_server/help/read-guide.ts';
 import { Link } from '../../../_ui/link.tsx';
 import { untranslated } from '../../../_ui/prose/untranslated.tsx';
 import { anchorOf, downloadTarget, linkTarget, type Guide } from './guides.ts';
@@ -30,5 +30,19 @@ const components: Components = {
 };
 
 export async function renderGuide(guide: Guide): Promise<ReactElement> {
-  return ReactMarkdown({ children: await readGuide(guide), remarkPlugins: [remarkGfm], components });
+  const markdown = await readGuide(guide);
+  const pictures = await Promise.all(picturesIn(markdown).map(readPicture));
+  const img: Components['img'] = ({ src, alt }) => {
+    const picture = pictures.find(({ file }) => src === `pictures/${file}`);
+    if (picture === undefined) return alt;
+    const { file, width, height } = picture;
+    const address = `/help/${guide}/${file}`;
+    // The link shows it at full size.
+    return (
+      <a href={address} className="block w-fit">
+        <img src={address} {...{ alt, width, height }} loading="lazy" className="rounded-2 border border-line" />
+      </a>
+    );
+  };
+  return ReactMarkdown({ children: markdown, remarkPlugins: [remarkGfm], components: { ...components, img } });
 }

@@ -2,12 +2,14 @@
 
 /** By file name in docs. The pages for authors stay out, because they quote suites and solutions. */
 export const guides = {
+  tutorial: 'Your first kata',
   learning: 'Learning',
   editor: 'The editor',
   python: 'Python',
   go: 'Go',
   protocol: 'Any language',
   executions: 'Executions',
+  'break-it': 'Break it',
   judge: 'The judge',
   reviewing: 'Reviewing',
   teaching: 'Teaching',
@@ -23,7 +25,7 @@ export type Guide = keyof typeof guides;
 export const isGuide = (name: string): name is Guide => Object.hasOwn(guides, name);
 
 /** An attempt from memory hides such a page. */
-export const quotesRules = (guide: Guide): boolean => guide === 'judge' || guide === 'protocol';
+export const quotesRules = (guide: Guide): boolean => ['tutorial', 'break-it', 'judge', 'protocol'].includes(guide);
 
 export const addressOf = (guide: Guide): string => (guide === 'learning' ? '/help' : `/help/${guide}`);
 
