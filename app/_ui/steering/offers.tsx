@@ -24,7 +24,7 @@ const Buttons = ({ offers, about, state, act }: ButtonsProps) =>
       key={offer.key ?? offer.move}
       look={offer === usualOffer(state) ? 'primary' : 'plain'}
       aria-label={about ? `${offer.label}: ${about}` : offer.label}
-      aria-keyshortcuts={offer.key === '+' ? 'Plus' : offer.key}
+      aria-keyshortcuts={offer.key?.replace(/^\+/, 'Plus')}
       onClick={() => act({ kind: 'move', move: offer.move })}
     >
       {offer.label}

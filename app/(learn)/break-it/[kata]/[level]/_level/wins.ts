@@ -35,12 +35,15 @@ export function openWins(
   }
 
   const send = () => (turn = turn.then(sendKept));
-  return {
-    send,
-    add(moves) {
-      const kept = unsent.read();
-      if (kept.length === 0 || moves.length < kept.length) unsent.write(moves);
-      return send();
-    },
-  };
+
+  async function add(moves: readonly string[]): Promise<void> {
+    const kept = unsent.read();
+    const isShortest = kept.length === 0 || moves.length < kept.length;
+    if (isShortest) unsent.write(moves);
+    await send();
+    // The kept win was rejected, perhaps because the level has changed since.
+    if (!isShortest && !confirmed && unsent.read().length === 0) await add(moves);
+  }
+
+  return { add, send };
 }

@@ -1,0 +1,19 @@
+/** Real positions for the board's tests. */
+import { playLevel } from '../../../../content/levels/play.ts';
+import { levelSets } from '../../../../content/levels/sets.ts';
+import type { Position, Steered } from '../../../../contract/steering.ts';
+
+export const levels = levelSets.flatMap((set) =>
+  set.levels.map((level, index) => ({
+    ...level,
+    name: `${set.name} ${index + 1}`,
+    play: (moves: readonly string[]) => playLevel(set, level, moves),
+  })),
+);
+
+export const levelNamed = (wanted: string) => levels.find(({ name }) => name === wanted)!;
+
+export function positionIn(steered: Steered): Position {
+  if (steered.kind !== 'position') throw new Error(`No position: ${JSON.stringify(steered)}`);
+  return steered.position;
+}
