@@ -1,10 +1,8 @@
 /** Opens executions of several lengths in Chromium, and steps through them in turns. */
-import { randomUUID } from 'node:crypto';
-import { type BrowserContext, type CDPSession, chromium, type Page } from '@playwright/test';
-import { requireChromium } from '../chromium.ts';
-import { type MeasuredSite, sessionCookie, withMeasuredSite } from '../measured-site.ts';
+import type { CDPSession, Page } from '@playwright/test';
 import { countWork, type Held, holdKey, type StepWork } from './hold-key.ts';
 import { longVerdict } from './long-trace.ts';
+import type { Visit } from './visit.ts';
 
 export interface StepFigures {
   events: number;
@@ -23,44 +21,29 @@ const rounds = 8;
 /** As many as the shortest execution has. */
 const stepsOfRound = 18;
 
-export async function measureSteps(log: (line: string) => void): Promise<StepFigures[]> {
-  const executablePath = requireChromium(log);
-  return withMeasuredSite(log, async (site) => {
-    const browser = await chromium.launch({ executablePath, args: process.getuid?.() === 0 ? ['--no-sandbox'] : [] });
-    try {
-      const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
-      const prepare = await signIn(site, context);
-      await (await open(await prepare(lengths[0]))).page.close(); // The first one warms up.
-      const opened: (Opened & { events: number; held: Held[] })[] = [];
-      for (const events of lengths) opened.push({ ...(await open(await prepare(events))), events, held: [] });
-      for (let round = 0; round < rounds; round += 1)
-        for (const { events, page, session, held } of opened) {
-          // The longer executions continue into parts that have not been drawn yet.
-          const goesBack = round === 0 || events < (round + 1) * stepsOfRound;
-          held.push(await holdKey(page, session, { steps: stepsOfRound, goesBack }));
-        }
-      return opened.map(({ events, openMs, held }) => ({
-        events,
-        openMs,
-        workMs: meanOf(held.map(({ work }) => work)),
-        steps: rounds * stepsOfRound,
-        missed: held.reduce((sum, { missed }) => sum + missed, 0),
-      }));
-    } finally {
-      await browser.close();
+export async function measureSteps(visit: Visit): Promise<StepFigures[]> {
+  const prepare = await startAttempt(visit);
+  await (await open(await prepare(lengths[0]))).page.close(); // The first one warms up.
+  const opened: (Opened & { events: number; held: Held[] })[] = [];
+  for (const events of lengths) opened.push({ ...(await open(await prepare(events))), events, held: [] });
+  for (let round = 0; round < rounds; round += 1)
+    for (const { events, page, session, held } of opened) {
+      // The longer executions continue into parts that have not been drawn yet.
+      const goesBack = round === 0 || events < (round + 1) * stepsOfRound;
+      held.push(await holdKey(page, session, { steps: stepsOfRound, goesBack }));
     }
-  });
+  return opened.map(({ events, openMs, held }) => ({
+    events,
+    openMs,
+    workMs: meanOf(held.map(({ work }) => work)),
+    steps: rounds * stepsOfRound,
+    missed: held.reduce((sum, { missed }) => sum + missed, 0),
+  }));
 }
 
-/**
- * Signs in a new account. Returns a function that prepares a page for a submission that fails after a given number of
- * events.
- */
-async function signIn({ url, database, sessionOf }: MeasuredSite, context: BrowserContext) {
+/** Returns a function that prepares a page for a submission that fails after a given number of events. */
+async function startAttempt({ site: { url, database }, context, accountId }: Visit) {
   const kata = 'logical-clocks';
-  const account = { id: randomUUID(), email: 'somebody@example.test', name: 'Somebody', passwordHash: '' };
-  const { id: accountId } = await database.account.create({ data: account });
-  await context.addCookies([{ name: sessionCookie, value: await sessionOf(accountId), url }]);
   const attempt = { accountId, kata, mode: 'practice', number: 1, startedAt: new Date(), contentHash: '' } as const;
   const { id: attemptId } = await database.attempt.create({ data: attempt });
   return async (events: number) => {
