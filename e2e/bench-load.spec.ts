@@ -44,12 +44,14 @@ test('the load benchmark’s learners send what the editor sends @full', async (
     await expect.poll(() => real.toSorted()).toEqual(imitated.toSorted());
   };
 
-  const tour = await recordTour(page, kata);
+  const dialect = readDialect(join(import.meta.dirname, '..'));
+  const tour = await recordTour(page, kata, dialect);
   const files = [tour.arrive, tour.enter, tour.begin].flatMap(({ then }) => then.map(({ path }) => path)).join(' ');
-  for (const file of [/\.css/, /\.woff2/, /typescript\.worker/]) expect(files).toMatch(file);
+  for (const file of [/\.css/, /\.woff2/, /typescript\.worker/, /runner-/, /world_/, /frame-/])
+    expect(files).toMatch(file);
   const { name, value } = await sessionCookie(installation, other);
   const browser = openBrowser(installation.url, `${name}=${value}`, (sent) => imitated.push(...shapeOf(sent)));
-  const seat = { browser, ledger: createLedger(), dialect: readDialect(join(import.meta.dirname, '..')), kata, tour };
+  const seat = { browser, ledger: createLedger(), dialect, kata, tour };
   try {
     const [bench, editor] = [await openWorkbench(seat), new Workbench(page)];
     for (const visit of [...tour.others, tour.refresh]) await browser.load(visit.page);
@@ -57,10 +59,18 @@ test('the load benchmark’s learners send what the editor sends @full', async (
     await expectTheSame();
 
     const work = (source: string) => ({ kata, language: 'typescript', source }) as const;
-    bench.change(work(wrong));
-    await Promise.all([bench.run(work(wrong)), bench.flush(), editor.paste(wrong)]);
-    await editor.expectSaved('saved');
-    await page.keyboard.press(`Control+'`);
+    const saveAndRun = async (source: string): Promise<void> => {
+      bench.change(work(source));
+      await Promise.all([bench.flush(), editor.paste(source)]);
+      await editor.expectSaved('saved');
+      await page.keyboard.press(`Control+'`);
+    };
+    // The browser plays a run itself, but leaves a syntax error to the server.
+    await saveAndRun(`${wrong}console.log(['played', 'here'].join(' '));\n`);
+    await expect(page.getByText('played here').first()).toBeAttached();
+    await expectTheSame();
+    await saveAndRun(`${wrong}}\n`);
+    await bench.runOnServer(work(wrong));
     await expectTheSame();
 
     // A failure, the first pass, and another pass.

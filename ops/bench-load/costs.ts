@@ -34,7 +34,8 @@ const batches: Record<Exclude<RequestKind, 'first-visit'>, (learner: Learner, be
       return bench.flush();
     }),
   page: (learner, bench) => [...pagesOf(learner, bench), ...pagesOf(learner, bench)],
-  run: ({ edit, solution }, bench) => Array.from({ length: 4 }, () => () => bench.run(edit(solution))),
+  // A run in the browser costs the server only the runner's files, which are part of a first visit.
+  run: ({ edit, solution }, bench) => Array.from({ length: 4 }, () => () => bench.runOnServer(edit(solution))),
   // The lesson's share of solutions.
   submission: ({ edit, solution, mistakes, random }, bench) =>
     [random.pick(mistakes), solution, random.pick(mistakes)].map((work) => () => bench.submit(edit(work), false)),

@@ -10,6 +10,8 @@ export interface Dialect {
   jobs: 'routes' | 'actions';
   /** Whether the editor asks for the newest draft as it opens. */
   readsDraft: boolean;
+  /** Whether the editor downloads a runner, and plays TypeScript's and JavaScript's runs in it. */
+  hasRunner: boolean;
 }
 
 const manifestSchema = z.object({ node: z.record(z.string(), z.object({ exportedName: z.string() })) });
@@ -22,6 +24,7 @@ export function readDialect(root: string): Dialect {
     actionIds: new Map(Object.entries(node).map(([id, { exportedName }]) => [exportedName, id])),
     jobs: read('contract/access/addresses.ts').includes(`'POST /api/submissions'`) ? 'routes' : 'actions',
     readsDraft: read('contract/newest-draft.ts') !== '',
+    hasRunner: read('contract/runner.ts') !== '',
   };
 }
 

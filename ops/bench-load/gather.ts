@@ -36,7 +36,7 @@ export async function tourSite(site: RunningSite, executablePath: string | undef
       const context = await browser.newContext({ baseURL: site.url, viewport: { width: 1440, height: 900 } });
       context.setDefaultTimeout(120_000);
       await context.addCookies([{ name: sessionCookie, value: await site.sessionOf(learners[index]!), url: site.url }]);
-      return [kata, await recordTour(await context.newPage(), kata)] as const;
+      return [kata, await recordTour(await context.newPage(), kata, site.dialect)] as const;
     });
     return { ...site, tours: new Map(await Promise.all(tours)) };
   } finally {

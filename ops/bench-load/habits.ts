@@ -28,6 +28,12 @@ export const habitsByName: Record<HabitsName, Habits> = {
 
 export const shareOfSolutions = 1 / 3;
 
+/**
+ * Browsers play their own runs, but leave replays, endless loops and code that does not load to the server.
+ * The share is an assumption, like the habits.
+ */
+export const shareOfServerRuns = 1 / 10;
+
 /** For one learner. */
 export const perSecond = ({ every }: Habits, step: Step): number => 2 / (every[step][0] + every[step][1]);
 

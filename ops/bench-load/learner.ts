@@ -1,7 +1,7 @@
 /** What one learner does, and when. */
 import type { Random } from '../../grader/sim/random.ts';
 import type { Source } from '../demo/programs.ts';
-import { type Habits, intervals, shareOfSolutions, type Step, steps } from './habits.ts';
+import { type Habits, intervals, shareOfServerRuns, shareOfSolutions, type Step, steps } from './habits.ts';
 import { noteError } from './ledger.ts';
 import { pause, retryMs, visit } from './visit.ts';
 import { openWorkbench, type Seat, type Workbench } from './workbench.ts';
@@ -42,7 +42,7 @@ export async function work(learner: Learner, { habits, arrivalMs, over }: Lesson
   const take: Record<Step, (random: Random) => Promise<void> | void> = {
     save: () => bench.change(edit(program)),
     page: (random) => random.pick(pagesOf(learner, bench))(),
-    run: () => bench.run(edit(program)),
+    run: (random) => (random.chance(shareOfServerRuns) ? bench.runOnServer(edit(program)) : undefined),
     async submission(random) {
       const text = edit(program);
       bench.change(text);

@@ -1,6 +1,7 @@
 /** The figures in words. */
 import { type Costs, type RequestKind, requestKinds } from './costs.ts';
 import { type CpuTime, parts, siteOf } from './cpu-time.ts';
+import { shareOfServerRuns } from './habits.ts';
 import type { Kill, Victim } from './kills.ts';
 import { type WaitKind, waitKinds } from './ledger.ts';
 import type { LessonFigures } from './lesson.ts';
@@ -12,7 +13,7 @@ const waitNames: Record<WaitKind, string> = {
   page: 'page',
   save: 'draft save',
   'hand-in': 'run or submission accepted',
-  run: 'run, until its report',
+  run: 'server run, until its report',
   verdict: 'submission, until its verdict',
   'first-visit': 'first page, with its files',
   editor: 'arrival, until the editor',
@@ -33,7 +34,7 @@ const requestNames: Record<RequestKind, string> = {
   save: 'save, with its echo',
   page: 'page',
   'first-visit': 'first visit, until the editor',
-  run: 'run, until its report',
+  run: 'server run, until its report',
   submission: 'submission, with what follows',
 };
 
@@ -58,8 +59,14 @@ export function report(figures: LoadFigures): string {
   const lesson = figures.waits && (figures as LessonFigures);
   const who = `${learners} ${learners === 1 ? 'learner' : 'learners'} for ${seconds} s, seed ${seed}, ${habits} habits`;
   const noFiles = 'Chromium was not found, so nobody fetched scripts, styles or fonts. Install it for full figures.';
+  const runs = `Browsers play the runs. We assume that ${100 * shareOfServerRuns} % still reach the server, such as replays and syntax errors.`;
   const sections = [
-    [...(lesson ? [who] : []), machine, ...(figures.fetchesFiles ? [] : [noFiles])],
+    [
+      ...(lesson ? [who] : []),
+      machine,
+      ...(lesson || sizing ? [runs] : []),
+      ...(figures.fetchesFiles ? [] : [noFiles]),
+    ],
     lesson && waitLines(lesson),
     lesson && recordLines(lesson),
     lesson?.cpuMs && cpuLines(lesson.cpuMs, seconds),

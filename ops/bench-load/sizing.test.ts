@@ -24,8 +24,13 @@ it('a class needs cores for its work and the headroom, and memory for each page 
 it('a class needs another machine if it fills one’s cores, its front, its worker or its page processes', () => {
   expect(sizeFor(costs({ submission: { sandbox: 900 } }), 4000, 'calm')).toMatchObject({ cores: 18, machines: 2 });
   expect(sizeFor(costs({ save: { front: 4 } }), 4000, 'calm')).toMatchObject({ cores: 6, machines: 3, slots: 3 });
-  expect(sizeFor(costs({ run: { worker: 30 } }), 4000, 'calm')).toMatchObject({ cores: 4, machines: 2 });
+  expect(sizeFor(costs({ run: { worker: 300 } }), 4000, 'calm')).toMatchObject({ cores: 4, machines: 2 });
   expect(sizeFor(costs({ page: { pages: 25 } }), 4000, 'calm')).toMatchObject({ pageProcesses: 5, machines: 2 });
+});
+
+it('a class needs cores for only one run in ten, because browsers play the others', () => {
+  // 1,200 calm learners make 10 runs a second.
+  expect(sizeFor(costs({ run: { sandbox: 500 } }), 1200, 'calm').busyCores).toBe(0.5);
 });
 
 it('a comparison counts the site for a save, and everything but the sandbox for a job, five runs to three submissions', () => {

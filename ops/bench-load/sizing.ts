@@ -2,7 +2,15 @@
 import { pageProcessesMax } from '../web/page-process-count.ts';
 import type { Costs } from './costs.ts';
 import { type CpuTime, cpuTimeOf, outsideSandbox, siteOf } from './cpu-time.ts';
-import { habitsByName, type HabitsName, habitsNames, perSecond, type Step, steps } from './habits.ts';
+import {
+  habitsByName,
+  type HabitsName,
+  habitsNames,
+  perSecond,
+  shareOfServerRuns,
+  type Step,
+  steps,
+} from './habits.ts';
 
 export interface Sizing {
   learners: number;
@@ -25,15 +33,15 @@ const memoryGb = { machine: 1.2, pageProcess: 0.4, slot: 0.6 };
 
 export const classSizes = [100, 500, 4000];
 
-/** Milliseconds per second, for one learner who takes these steps. */
-function demandOf(costs: Costs, habits: HabitsName, taken: readonly Step[]): CpuTime {
-  const rate = (step: Step): number => perSecond(habitsByName[habits], step);
+/** Milliseconds per second, for one learner who takes these steps, and sends this share of their runs. */
+function demandOf(costs: Costs, habits: HabitsName, taken: readonly Step[], shareOfRuns: number): CpuTime {
+  const rate = (step: Step): number => perSecond(habitsByName[habits], step) * (step === 'run' ? shareOfRuns : 1);
   return cpuTimeOf((part) => taken.reduce((sum, step) => sum + rate(step) * costs[step].cpuMs[part], 0));
 }
 
 /** Assumes cores as fast as the measured ones, and the saves' full pace. */
 export function sizeFor(costs: Costs, learners: number, habits: HabitsName): Sizing {
-  const demand = demandOf(costs, habits, steps);
+  const demand = demandOf(costs, habits, steps, shareOfServerRuns);
   const busy = (ms: number): number => (learners * ms) / 1000;
   const needed = (ms: number): number => Math.max(1, Math.ceil(busy(ms) / mostBusy));
   const all = outsideSandbox(demand) + demand.sandbox;
@@ -74,7 +82,10 @@ export interface Compared {
 
 export const compared = (ownMs: number, otherMs: number): Compared => ({ ownMs, otherMs, ratio: ownMs / otherMs });
 
-/** A save's cost to the site, and a job's cost outside the sandbox. `job` is the mean over busy learners' jobs. */
+/**
+ * A save's cost to the site, and a job's cost outside the sandbox. `job` is the mean over busy learners' jobs if the
+ * server plays every run, so that it compares the same work in every version.
+ */
 export function compareCosts(own: Costs, other: Costs): Record<'save' | 'run' | 'submission' | 'job', Compared> {
   const by = (ms: (costs: Costs) => number): Compared => compared(ms(own), ms(other));
   const jobsPerSecond = perSecond(habitsByName.busy, 'run') + perSecond(habitsByName.busy, 'submission');
@@ -82,6 +93,6 @@ export function compareCosts(own: Costs, other: Costs): Record<'save' | 'run' | 
     save: by(({ save }) => siteOf(save.cpuMs)),
     run: by(({ run }) => outsideSandbox(run.cpuMs)),
     submission: by(({ submission }) => outsideSandbox(submission.cpuMs)),
-    job: by((costs) => outsideSandbox(demandOf(costs, 'busy', ['run', 'submission'])) / jobsPerSecond),
+    job: by((costs) => outsideSandbox(demandOf(costs, 'busy', ['run', 'submission'], 1)) / jobsPerSecond),
   };
 }

@@ -5,6 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page, Request } from '@playwright/test';
 import type { Fetch } from './browser.ts';
+import type { Dialect } from './dialect.ts';
 
 /** A page, and then its files and prefetches. Requests under /api/ are left to workbench.ts. */
 export interface Visit {
@@ -19,7 +20,7 @@ export interface Tour {
   others: Visit[];
   /** The link to the kata. */
   enter: Visit;
-  /** The refresh after a start, which opens the editor. */
+  /** The refresh after a start, which opens the editor and its runner. */
   begin: Visit;
   refresh: Visit;
   reload: Visit;
@@ -46,7 +47,7 @@ interface WithRouter {
 }
 
 /** `page` is new, has a base URL, and is signed in as someone without an attempt. It starts a timed one. */
-export async function recordTour(page: Page, kata: string): Promise<Tour> {
+export async function recordTour(page: Page, kata: string, { hasRunner }: Dialect): Promise<Tour> {
   const record = recorder(page);
   const load = async (going: Promise<unknown>): Promise<void> => {
     await going;
@@ -55,6 +56,8 @@ export async function recordTour(page: Page, kata: string): Promise<Tour> {
   const follow = (path: string) =>
     record(() => page.evaluate((to) => (window as WithRouter).next!.router!.push(to), path));
   const untilChecked = () => page.locator('[data-types=ready]').waitFor({ state: 'attached' });
+  // The editor adds the runner's frame once it has downloaded the runner's scripts.
+  const untilRunnable = async () => hasRunner && page.locator('iframe[title=Runner]').waitFor({ state: 'attached' });
 
   const arrive = await record(() => load(page.goto('/')));
   const others: Visit[] = [];
@@ -62,10 +65,14 @@ export async function recordTour(page: Page, kata: string): Promise<Tour> {
   const enter = await follow(`/katas/${kata}`);
   await page.getByRole('radio', { name: /^Timed/ }).check();
   const start = page.getByRole('button', { name: /^Start the \d+-minute clock$/ });
-  const begin = await record(() => start.click().then(untilChecked));
+  const begin = await record(() => start.click().then(untilChecked).then(untilRunnable));
   const refresh = await record(() => page.evaluate(() => (window as WithRouter).next!.router!.refresh()));
   // The workers' files are in every cache by now, so this step need not wait for them.
-  const reload = await record(() => load(page.reload()).then(() => page.locator('.view-lines').waitFor()));
+  const reload = await record(() =>
+    load(page.reload())
+      .then(() => page.locator('.view-lines').waitFor())
+      .then(untilRunnable),
+  );
   // Chromium asks for the icon with each document, but not through the page, and not at all when it is headless.
   const icon = await page.evaluate(() => document.querySelector('link[rel=icon]')?.getAttribute('href'));
   if (icon) for (const { then } of [arrive, reload]) then.push({ path: icon });

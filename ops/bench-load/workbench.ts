@@ -19,7 +19,7 @@ export interface Seat extends Visitor {
 export interface Workbench extends Pick<Saver, 'change' | 'flush'> {
   reload(): Promise<void>;
   /** These two resolve once the result has arrived. */
-  run(work: Source): Promise<void>;
+  runOnServer(work: Source): Promise<void>;
   submit(work: Source, mustPass: boolean): Promise<void>;
 }
 
@@ -39,7 +39,8 @@ export async function openWorkbench(seat: Seat): Promise<Workbench> {
   const began = performance.now();
   await timed(ledger, 'first-visit', () => visit(seat, tour.arrive));
   await visit(seat, tour.enter);
-  const attempt = startedSchema.parse(await act('startAttempt', { kata, mode: 'timed' })).attempt.id;
+  const started = await act('startAttempt', { kata, mode: 'timed', language: 'typescript' });
+  const attempt = startedSchema.parse(started).attempt.id;
   await visit(seat, tour.begin);
   let page = new AbortController();
   await openEditor();
@@ -77,7 +78,7 @@ export async function openWorkbench(seat: Seat): Promise<Workbench> {
     change: saver.change,
     flush: saver.flush,
     reload: () => visit(seat, tour.reload).then(openEditor),
-    run: async (work) => void (await timed(ledger, 'run', () => judge('runs', work, false))),
+    runOnServer: async (work) => void (await timed(ledger, 'run', () => judge('runs', work, false))),
     async submit(work, mustPass) {
       void saver.flush();
       const verdict = await timed(ledger, 'verdict', () => judge('submissions', work, mustPass));
