@@ -75,7 +75,10 @@ export const TakeOverButton = ({ takeOver, step }: { takeOver: TakeOver; step: n
     onClick={() => takeOver.from(step)}
   >
     <Hand {...smallIcon} className="max-wide:hidden" />
-    {takeOver.state === 'loading' ? 'Opening' : 'Take over'} <kbd translate="no">O</kbd>
+    {takeOver.state === 'loading' ? 'Opening' : 'Take over'}{' '}
+    <kbd className="max-wide:hidden" translate="no">
+      O
+    </kbd>
   </Button>
 );
 

@@ -1,0 +1,144 @@
+import type { Page } from '@playwright/test';
+import { mutantOf } from '../content/testing/mutants.ts';
+import type { Language } from '../contract/languages.ts';
+import type { Verdict } from '../contract/verdict.ts';
+import { judge } from '../grader/sandbox/testing/shared-judge.ts';
+import { someAttempt } from '../prisma/testing/attempt.ts';
+import { signIn } from './harness/account.ts';
+import { makeCohort, removeCohorts } from './harness/cohort.ts';
+import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { expect, test } from './harness/test.ts';
+import { Workbench } from './harness/workbench.ts';
+
+const kata = 'raft-election';
+const { source, language } = await mutantOf(kata, 'votes-for-everyone');
+const twoLeaders = 'single-leader-per-term';
+let judged: Promise<Verdict> | undefined;
+
+/** `store` saves the mutant with its real verdict, and returns the address under which its executions are. */
+const raft = test.extend<{ store: (as?: Language) => Promise<string> }>({
+  store: async ({ database, account }, provide) => {
+    const verdict = await (judged ??= judge.grade({ kata, language, source, seed: 1 }));
+    const { id: attemptId } = await someAttempt(database, account.id, { kata });
+    await provide(async (as = language) => {
+      const code = { kata, language: as, source: Buffer.from(source) };
+      const { id } = await database.submission.create({
+        data: { accountId: account.id, attemptId, ...code, state: 'done', verdict },
+      });
+      return `/submissions/${id}/executions`;
+    });
+    await removeCohorts(database);
+  },
+});
+
+const takeOver = (page: Page) => page.getByRole('button', { name: 'Take over' });
+const afterMoves = (page: Page, moves: number) => page.locator(`.game[data-moves="${moves}"]`);
+const brokenRules = (page: Page) => page.getByRole('group', { name: 'Broken rules' });
+
+raft('the author plays on from a step, and Esc returns to that step', async ({ signedIn: page, store }) => {
+  const { keyboard } = page;
+  const slider = page.getByRole('slider');
+  await page.goto(`${await store()}/${twoLeaders}`);
+  await takeScreenshots(page, 'take-over-offered', expectAccessible);
+  await takeOver(page).click();
+  await expect(brokenRules(page)).toContainText('one leader per term');
+  await expect(page.getByRole('region', { name: 'Your move', exact: true })).toBeFocused();
+  await takeScreenshots(page, 'take-over-raft', expectAccessible);
+  await keyboard.press('Escape');
+  await expect(takeOver(page)).toBeFocused();
+
+  await slider.press('ArrowLeft');
+  const step = await slider.inputValue();
+  await keyboard.press('o');
+  await expect(afterMoves(page, 0)).toBeVisible();
+  await expect(brokenRules(page).getByText('one leader per term')).toBeHidden();
+  await keyboard.press('Enter');
+  await expect(afterMoves(page, 1)).toBeVisible();
+  // The viewer would go to its first step.
+  await keyboard.press('Home');
+  await keyboard.press('Escape');
+  await expect(slider).toBeFocused();
+  await expect(slider).toHaveValue(step);
+  await expect(page.locator('li[aria-current=step]')).toBeInViewport();
+});
+
+raft('if the judge played the peers, the author starts from the beginning', async ({ signedIn: page, store }) => {
+  await page.goto(`${await store()}/one-vote-per-term`);
+  await takeOver(page).click();
+  await expect(afterMoves(page, 0)).toContainText('with your code on every node');
+});
+
+raft('without a connection, the viewer stays and says what to do', async ({ signedIn: page, store }) => {
+  await page.goto(`${await store()}/${twoLeaders}`);
+  await page.route('**/static/chunks/**', (route) => route.abort());
+  await takeOver(page).click();
+  await expect(page.locator('.viewer').getByRole('alert')).toContainText('Check your connection');
+});
+
+raft(
+  'nobody takes over Python, another person’s code or hidden work',
+  async ({ signedIn: page, store, account, other, database, installation, anotherBrowser }) => {
+    await page.goto(`${await store('python')}/${twoLeaders}`);
+    await expect(page.getByRole('slider')).toBeVisible();
+    await expect(takeOver(page)).toBeHidden();
+
+    await makeCohort(database, other, account);
+    const address = `${await store()}/${twoLeaders}`;
+    const sendsCode = async (to: Page) => (await (await to.goto(address))!.text()).includes('@invariant');
+    expect(await sendsCode(page)).toBe(true);
+    await takeScreenshots(page, 'take-over-in-cohort');
+    await page.setViewportSize({ width: 320, height: 640 });
+    await expect(page.locator('.stepper .comments-button')).toBeInViewport({ ratio: 1 });
+    const browser = await anotherBrowser();
+    await signIn(browser, installation, other);
+    const instructor = await browser.newPage();
+    expect(await sendsCode(instructor)).toBe(false);
+    await expect(instructor.getByRole('slider')).toBeVisible();
+    await expect(takeOver(instructor)).toBeHidden();
+
+    await database.attempt.updateMany({
+      where: { accountId: account.id },
+      data: { endedAt: new Date(), end: 'abandoned' },
+    });
+    await new Workbench(page).open(`/katas/${kata}`, 'from-memory');
+    expect(await sendsCode(page)).toBe(false);
+  },
+);
+
+test('in an attempt, Take over keeps the clock and plays the code that was judged or replayed', async ({
+  signedIn: page,
+}) => {
+  const { source } = await mutantOf('idempotent-payments', 'check-then-act-twice-the-money');
+  const workbench = new Workbench(page);
+  const { keyboard } = page;
+  await workbench.open('/katas/idempotent-payments', 'timed');
+  await workbench.judge(`// as judged\n${source}`, 'failed');
+  await workbench.paste(`// as replayed\n${source}`);
+  await keyboard.press('Alt+p');
+  const replay = workbench.verdict.locator('[data-run=replayed]');
+  await expect(replay).toContainText('It still breaks');
+  await workbench.paste('// a later draft');
+
+  await keyboard.press('Control+3');
+  await keyboard.press('v');
+  await keyboard.press('Home');
+  await keyboard.press('o');
+  await expect(afterMoves(page, 0)).toContainText('// as judged');
+  await expect(page.getByRole('timer')).toContainText('left of');
+  await keyboard.press('Enter');
+  await expect(afterMoves(page, 1)).toBeVisible();
+  await takeScreenshots(page, 'take-over-payments', expectAccessible);
+  await keyboard.press('Escape');
+  await keyboard.press('v');
+  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', /violation/);
+  await keyboard.press('Escape');
+
+  await takeScreenshots(page, 'take-over-replay');
+  await replay.getByRole('button', { name: 'Step through' }).click();
+  await expect(page.getByRole('button', { name: /Copy link|Export/ })).toHaveCount(0);
+  await takeOver(page).click();
+  await expect(afterMoves(page, 0)).toContainText('// as replayed');
+  await expect(brokenRules(page)).toBeVisible();
+  await page.goBack();
+  await expect(workbench.text).toContainText('// a later draft');
+});
