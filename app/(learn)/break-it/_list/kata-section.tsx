@@ -21,7 +21,7 @@ export function KataSection({ of, suggested }: { of: KataLevels; suggested: bool
   return (
     <section aria-labelledby={kata} className="mt-8">
       <div className="flex items-baseline gap-3">
-        <h2 id={kata} className="scroll-mt-20 text-20">
+        <h2 id={kata} className="scroll-mt-72 text-20">
           {name}
         </h2>
         <span className="grow text-13 text-ink-3">
