@@ -37,6 +37,7 @@ export const viewer: readonly KeyHelp[] = [
   { keys: ['T'], does: 'Rotate the diagram' },
   { keys: ['L'], does: 'Copy a link to this event' },
   { keys: ['N'], does: 'In a cohort: ask about this event, or comment on it' },
+  { keys: ['O'], does: 'Take over: steer your own Raft or payments code from this event' },
   { keys: ['F'], does: 'Toggle full screen' },
   { keys: ['Esc'], does: 'In an attempt: back to your code' },
 ];
