@@ -1,12 +1,11 @@
 'use client';
 /** The space-time diagram of a position. */
-import { Fragment, memo, useMemo } from 'react';
+import { Fragment, memo } from 'react';
 import type { Breach, Position, Stroke } from '../../../contract/steering.ts';
 import { counted } from '../../../contract/text/counted.ts';
-import type { BoxSize } from '../space-time/use-box.ts';
 import type { GameState } from './game-state.ts';
 import { labelOf } from './labels.ts';
-import { coneOf, layOut, type Layout, ticketMargin } from './layout.ts';
+import { coneOf, type Layout, ticketMargin } from './layout.ts';
 import { Arrow, LostLine, MoveLine, pathOf, Sign, Words } from './signs.tsx';
 import type { Act } from './use-game.ts';
 
@@ -14,12 +13,11 @@ interface DiagramProps {
   state: GameState;
   /** The breach whose causes are lit. */
   breach: Breach | undefined;
-  box: BoxSize;
+  layout: Layout;
   act: Act;
 }
 
-export function Diagram({ state: { position, moves, chosen, won }, breach, box, act }: DiagramProps) {
-  const layout = useMemo(() => layOut(won ? { ...position, flights: [] } : position, box), [position, won, box]);
+export function Diagram({ state: { position, moves, chosen }, breach, layout, act }: DiagramProps) {
   const flying = layout.lines.filter((line) => line.fate === 'flying');
   const name = `Space-time diagram of ${counted(moves.length, 'move')}. The list of your moves tells the same.`;
   return (
@@ -58,9 +56,8 @@ const laneClass: Record<Stroke, string> = {
   down: 'lane lane-down',
 };
 
-interface PastProps extends Pick<DiagramProps, 'breach'> {
+interface PastProps extends Pick<DiagramProps, 'breach' | 'layout'> {
   position: Position;
-  layout: Layout;
 }
 
 /** All that stays the same when the player chooses another flight. */

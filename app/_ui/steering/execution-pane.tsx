@@ -1,20 +1,22 @@
 'use client';
 /** The lanes from top to bottom: their names, the diagram, their state and, on a phone, their buttons. */
-import { type CSSProperties, useLayoutEffect } from 'react';
+import { type CSSProperties, useLayoutEffect, useMemo } from 'react';
 import type { Breach } from '../../../contract/steering.ts';
 import { useBox } from '../space-time/use-box.ts';
 import { Diagram } from './diagram.tsx';
 import { canMove, type GameState, usualOffer } from './game-state.ts';
 import { LaneState } from './lane-state.tsx';
-import { columnsOf } from './layout.ts';
+import { columnsOf, layOut } from './layout.ts';
 import { LaneOffers, type Playing } from './offers.tsx';
 
 export function ExecutionPane({ state, breach, act }: Playing & { breach: Breach | undefined }) {
-  const { position, before } = state;
+  const { position, before, won } = state;
   const [figure, box] = useBox<HTMLDivElement>();
+  const layout = useMemo(() => box && layOut(won ? { ...position, flights: [] } : position, box), [position, won, box]);
   useLayoutEffect(() => {
-    figure.current?.scrollTo({ top: figure.current.scrollHeight });
-  }, [figure, position, box]);
+    // To the end, unless a pile of flights would then hide the newest mark.
+    if (layout) figure.current?.scrollTo({ top: (layout.points.at(-1)?.y ?? 0) - layout.row });
+  }, [figure, layout]);
   const columns = columnsOf(box?.width ?? 660, position.lanes.length);
   const style = {
     '--gutter': `${columns.gutter}px`,
@@ -30,7 +32,7 @@ export function ExecutionPane({ state, breach, act }: Playing & { breach: Breach
         ))}
       </div>
       <div ref={figure} className="game-figure" tabIndex={0} role="group" aria-label="Diagram">
-        {box && <Diagram state={state} breach={breach} box={box} act={act} />}
+        {layout && <Diagram state={state} breach={breach} layout={layout} act={act} />}
         {state.moves.length === 0 && position.marks.length < 2 && <FirstMove state={state} />}
       </div>
       <LaneState position={position} before={before} roomy={columns.lane >= 100} />

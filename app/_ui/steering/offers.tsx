@@ -1,6 +1,5 @@
 'use client';
-/** The buttons that make moves. A phone has a lane's under that lane, and the chosen flight's under the thumb. */
-import { useLayoutEffect, useRef } from 'react';
+/** The buttons that make moves. A phone has a lane's under that lane. */
 import type { Flight, Group, Offer } from '../../../contract/steering.ts';
 import { Button } from '../button.tsx';
 import { type GameState, hasLikeLanes, usualOffer } from './game-state.ts';
@@ -17,7 +16,7 @@ interface ButtonsProps extends Playing {
   about: string;
 }
 
-const Buttons = ({ offers, about, state, act }: ButtonsProps) =>
+export const Buttons = ({ offers, about, state, act }: ButtonsProps) =>
   offers.map((offer) => (
     <Button
       // Crash becomes Restart under the same key, and keeps the focus.
@@ -32,78 +31,8 @@ const Buttons = ({ offers, about, state, act }: ButtonsProps) =>
     </Button>
   ));
 
-const aboutOf = ({ title, detail }: Pick<Flight, 'title' | 'detail'>): string =>
+export const aboutOf = ({ title, detail }: Pick<Flight, 'title' | 'detail'>): string =>
   [title, detail].filter(Boolean).join(', ');
-
-export function ChosenOffers({ state, act }: Playing) {
-  const { chosen } = state;
-  if (!chosen) return <p className="text-center text-13 text-ink-3">Nothing is in flight.</p>;
-  return (
-    <>
-      {/* Holds the usual button's place, so that another move doesn't slide under the thumb. */}
-      {!usualOffer(state) && <Button disabled>Must wait</Button>}
-      <Buttons offers={chosen.offers} about={aboutOf(chosen)} state={state} act={act} />
-    </>
-  );
-}
-
-export function Flights({ state, act }: Playing) {
-  const { position, chosen } = state;
-  const { flights, flightsTitle } = position;
-  const list = useRef<HTMLUListElement>(null);
-  useLayoutEffect(() => {
-    // `scrollIntoView` would also scroll a phone's diagram out of sight.
-    const [all, row] = [list.current, list.current?.querySelector<HTMLElement>('[data-chosen=true]')];
-    if (!all || !row) return;
-    all.scrollTop = Math.min(
-      row.offsetTop,
-      Math.max(all.scrollTop, row.offsetTop + row.offsetHeight - all.clientHeight),
-    );
-  });
-  return (
-    <>
-      <div className="game-heading game-flights-heading">
-        <h3>
-          {flightsTitle}: {flights.length}
-        </h3>
-        {chosen && <span className="max-wide:hidden">choose by click, letter or ↑ ↓</span>}
-        {chosen && <span className="wide:hidden">tap one, then act below</span>}
-      </div>
-      <ul ref={list} className="game-flights" aria-label={flightsTitle}>
-        {flights.map((flight) => {
-          const { letter, title, detail } = flight;
-          const isChosen = flight === chosen;
-          const usual = flight.offers.filter(({ key }) => key === 'Enter').map(({ move, label }) => ({ move, label }));
-          return (
-            <li key={letter} className="game-row" data-chosen={isChosen}>
-              <button
-                type="button"
-                className="game-pick"
-                aria-pressed={isChosen}
-                onClick={() => act({ kind: 'key', key: letter })}
-              >
-                <span className="game-letter" translate="no">
-                  {letter}
-                </span>{' '}
-                <span>
-                  <b>{title}</b> {detail}
-                </span>
-              </button>
-              <div className="game-buttons max-wide:hidden">
-                {isChosen ? (
-                  <ChosenOffers state={state} act={act} />
-                ) : (
-                  <Buttons offers={usual} about={aboutOf(flight)} state={state} act={act} />
-                )}
-              </div>
-            </li>
-          );
-        })}
-        {!chosen && <li className="game-none">What the program sends waits here until you decide its fate.</li>}
-      </ul>
-    </>
-  );
-}
 
 const isOnLanes = ({ choices }: Group, { position }: GameState): boolean =>
   hasLikeLanes(position) && choices.every(({ lane }) => lane !== undefined);

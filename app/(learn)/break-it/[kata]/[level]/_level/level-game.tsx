@@ -31,6 +31,7 @@ export function LevelGame({ account, level, puzzle, inClass, toggleClass }: Leve
   const { state, act } = game;
   const won = state?.won;
   const moves = state?.moves.length ?? 0;
+  const path = onwardPath(level, inClass);
   const lesson = won && confirmed?.lesson;
   const unrecorded =
     trouble?.kind === 'failed' ? (
@@ -47,13 +48,13 @@ export function LevelGame({ account, level, puzzle, inClass, toggleClass }: Leve
       goal={
         <Goal title={title} role={role} moves={moves} par={par} best={inClass ? null : (confirmed ?? level).best} />
       }
-      onward={<Onward level={level} moves={moves} onAgain={() => act({ kind: 'start-over' })} />}
+      onward={<Onward level={level} path={path} moves={moves} onAgain={() => act({ kind: 'start-over' })} />}
       onHint={won ? undefined : () => setHint((shown) => (shown + 1) % (hints.length + 1))}
       keys={{
         F: teaches ? toggleClass : undefined,
         Escape: inClass ? toggleClass : undefined,
         // Not Enter, which makes most winning moves: one press too many would skip the lesson.
-        ArrowRight: won && (() => router.push(onwardPath(level))),
+        ArrowRight: won && path ? () => router.push(path) : undefined,
       }}
       bar={
         <>

@@ -8,8 +8,9 @@ import type { FoundLevel } from '../../../../../_server/level/queries.ts';
 
 export type ShownLevel = Omit<FoundLevel, 'access'>;
 
-export const onwardPath = ({ kata, next }: ShownLevel): string =>
-  next ? `/break-it/${kata}/${next.number}` : '/break-it';
+/** The list shows the player's own wins, so in class the last level leads nowhere. */
+export const onwardPath = ({ kata, next }: ShownLevel, inClass: boolean): string | null =>
+  next ? `/break-it/${kata}/${next.number}` : inClass ? null : '/break-it';
 
 export function Trail({ level: { name, number, count } }: { level: ShownLevel }) {
   return (
@@ -31,7 +32,14 @@ export function Trail({ level: { name, number, count } }: { level: ShownLevel })
   );
 }
 
-export function Onward({ level, moves, onAgain }: { level: ShownLevel; moves: number; onAgain(): void }) {
+interface OnwardProps {
+  level: ShownLevel;
+  path: string | null;
+  moves: number;
+  onAgain(): void;
+}
+
+export function Onward({ level, path, moves, onAgain }: OnwardProps) {
   const { next, par } = level;
   return (
     <>
@@ -40,9 +48,11 @@ export function Onward({ level, moves, onAgain }: { level: ShownLevel; moves: nu
           <span className="text-ink-3">Level {next.number}</span> <b>{next.title}</b>
         </p>
       )}
-      <Link href={onwardPath(level)} className={buttonClass({ look: 'primary', size: 'big' }, 'grow')}>
-        {next ? 'Next level' : 'All levels'} <kbd translate="no">→</kbd>
-      </Link>
+      {path && (
+        <Link href={path} className={buttonClass({ look: 'primary', size: 'big' }, 'grow')}>
+          {next ? 'Next level' : 'All levels'} <kbd translate="no">→</kbd>
+        </Link>
+      )}
       <Button size="big" onClick={onAgain}>
         {moves > par ? 'Try for par' : 'Play again'} <kbd translate="no">R</kbd>
       </Button>

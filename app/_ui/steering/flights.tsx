@@ -1,0 +1,76 @@
+'use client';
+/** The messages or calls in flight. On a phone, the chosen one's buttons stand under the thumb. */
+import { useLayoutEffect, useRef } from 'react';
+import { Button } from '../button.tsx';
+import { usualOffer } from './game-state.ts';
+import { aboutOf, Buttons, type Playing } from './offers.tsx';
+
+export function ChosenOffers({ state, act }: Playing) {
+  const { chosen } = state;
+  if (!chosen) return <p className="text-center text-13 text-ink-3">Nothing is in flight.</p>;
+  return (
+    <>
+      {/* Holds the usual button's place, so that another move doesn't slide under the thumb. */}
+      {!usualOffer(state) && <Button disabled>Must wait</Button>}
+      <Buttons offers={chosen.offers} about={aboutOf(chosen)} state={state} act={act} />
+    </>
+  );
+}
+
+export function Flights({ state, act }: Playing) {
+  const { position, chosen } = state;
+  const { flights, flightsTitle } = position;
+  const list = useRef<HTMLUListElement>(null);
+  useLayoutEffect(() => {
+    // `scrollIntoView` would also scroll a phone's diagram out of sight.
+    const [all, row] = [list.current, list.current?.querySelector<HTMLElement>('[data-chosen=true]')];
+    if (!all || !row) return;
+    all.scrollTop = Math.min(
+      row.offsetTop,
+      Math.max(all.scrollTop, row.offsetTop + row.offsetHeight - all.clientHeight),
+    );
+  });
+  return (
+    <>
+      <div className="game-heading game-flights-heading">
+        <h3>
+          {flightsTitle}: {flights.length}
+        </h3>
+        {chosen && <span className="max-wide:hidden">choose by click, letter or ↑ ↓</span>}
+        {chosen && <span className="wide:hidden">tap one, then act below</span>}
+      </div>
+      <ul ref={list} className="game-flights" aria-label={flightsTitle}>
+        {flights.map((flight) => {
+          const { letter, title, detail } = flight;
+          const isChosen = flight === chosen;
+          const usual = flight.offers.filter(({ key }) => key === 'Enter').map(({ move, label }) => ({ move, label }));
+          return (
+            <li key={letter} className="game-row" data-chosen={isChosen}>
+              <button
+                type="button"
+                className="game-pick"
+                aria-pressed={isChosen}
+                onClick={() => act({ kind: 'key', key: letter })}
+              >
+                <span className="game-letter" translate="no">
+                  {letter}
+                </span>{' '}
+                <span>
+                  <b>{title}</b> {detail}
+                </span>
+              </button>
+              <div className="game-buttons max-wide:hidden">
+                {isChosen ? (
+                  <ChosenOffers state={state} act={act} />
+                ) : (
+                  <Buttons offers={usual} about={aboutOf(flight)} state={state} act={act} />
+                )}
+              </div>
+            </li>
+          );
+        })}
+        {!chosen && <li className="game-none">What the program sends waits here until you decide its fate.</li>}
+      </ul>
+    </>
+  );
+}
