@@ -29,11 +29,15 @@ export function lessonOf(set: LevelSet, level: Level): Lesson {
       return { kind: signed.startsWith('-') ? 'removed' : 'kept', line: line++, text };
     });
   });
-  // A missing line cannot be marked, so the one that comes too soon stands for it.
-  const followsGap = (index: number): boolean =>
-    fix[index - 1]?.kind === 'added' && fix.slice(0, index).findLast(({ kind }) => kind !== 'added')?.kind === 'kept';
-  const faulty = fix.flatMap((one, index) =>
-    one.kind === 'removed' || (one.kind === 'kept' && followsGap(index)) ? [one.line] : [],
-  );
-  return { bug: level.bug, text: level.text, faulty, fix };
+  return { bug: level.bug, text: level.text, faulty: faultyIn(fix), fix };
+}
+
+/** A missing line cannot be marked. For a guard, the line that it should protect is; otherwise, the one before. */
+function faultyIn(fix: Lesson['fix']): number[] {
+  return fix.flatMap((one, index) => {
+    const next = fix[index + 1];
+    if (one.kind === 'removed') return one.line;
+    if (one.kind === 'added' || next?.kind !== 'added') return [];
+    return next.text.trimStart().startsWith('if ') ? one.line + 1 : one.line;
+  });
 }

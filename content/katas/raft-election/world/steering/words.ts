@@ -17,11 +17,13 @@ export const nameOf = (sent: Sent): string =>
 
 export const linkOf = ({ from, to }: Sent, ids: Ids): string => `${ids[from]} → ${ids[to]}`;
 
+const named = (sent: Sent, ids: Ids): string => `${nameOf(sent).toLowerCase()} ${linkOf(sent, ids)}`;
+
 export function markOf(happening: Happening, ids: Ids): Mark {
   const { move } = happening;
   if ('message' in happening) {
-    const title = happening.kind === 'copy' ? 'duplicated' : move === 0 ? 'lost' : 'dropped';
-    return { move, lane: null, sign: happening.kind, title };
+    if (happening.kind === 'drop') return { move, lane: null, sign: 'drop', title: move === 0 ? 'lost' : 'dropped' };
+    return { move, lane: null, sign: 'copy', title: 'duplicated', detail: named(happening.message, ids) };
   }
   const { kind, node, after } = happening;
   const sign = kind === 'crash' || kind === 'restart' ? kind : 'event';
@@ -30,11 +32,11 @@ export function markOf(happening: Happening, ids: Ids): Mark {
 }
 
 export function toldOf(happening: Happening, ids: Ids): string {
-  const named = (sent: Sent): string => `${nameOf(sent).toLowerCase()} ${linkOf(sent, ids)}`;
-  if ('message' in happening) return `${happening.kind === 'copy' ? 'Duplicate' : 'Drop'} ${named(happening.message)}`;
+  if ('message' in happening)
+    return `${happening.kind === 'copy' ? 'Duplicate' : 'Drop'} ${named(happening.message, ids)}`;
   const { kind, node, received } = happening;
   const { title, detail } = wordsOf(happening, ids);
-  if (received) return `Deliver ${named(received)}: ${title}${detail ? `; ${detail}` : ''}`;
+  if (received) return `Deliver ${named(received, ids)}: ${title}${detail ? `; ${detail}` : ''}`;
   if (kind === 'crash') return `Crash node ${ids[node]}`;
   return `${kind === 'timer' ? `Fire node ${ids[node]}’s timer` : `Restart node ${ids[node]}`}: ${detail ?? title}`;
 }
