@@ -13,18 +13,20 @@ describe('canaries', () => {
     expect(longStrings(source)).toEqual(['a sentence that only the suite knows', 'then a long tail of words']);
   });
 
-  it('cover a family’s suite and the mistakes in the wild, but no public world', () => {
+  it('cover a family’s suite, levels and the mistakes in the wild, but no public world', () => {
     const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-canaries-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     const sentences = (place: string) =>
       Array.from({ length: 10 }, (_, at) => `sentence ${at}, known only to ${place}`);
-    const secret = ['content/families/a/suite/rules.ts', 'content/katas/b/wild.ts'];
+    const secret = ['content/families/a/suite/rules.ts', 'content/katas/b/wild.ts', 'content/katas/b/levels/a.ts'];
     const open = [
       'content/families/a/world/trace.ts',
       'content/katas/b/world/b.ts',
       'app/a',
       'contract/a',
       'records/a',
+      'grader/sim/a',
+      'grader/kit/a',
     ];
     for (const file of [...secret, ...open]) {
       mkdirSync(dirname(join(folder, file)), { recursive: true });

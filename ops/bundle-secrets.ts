@@ -14,8 +14,9 @@ export interface Leak {
 /** Suites, shared ones too, solutions, mutants, the keys for work that people review, and what a pass unlocks. */
 const secretPath =
   /^content\/((katas|families)\/[^/]+\/((suite|solutions|mutants|levels|keys|samples)\/.*|solutions|wild|[^/]+-key)|spotting\/.*)\.(ts|js|json|py|go)$/;
-/** A sentence that also appears here is no secret. */
-const publicPath = /^(app|contract|records|content(?!\/(examples|generated|testing)\/))\//;
+/** A sentence that also appears here is no secret. Suites' tests quote the simulator and the kit, which worlds use. */
+const publicPath =
+  /^(app|contract|records|grader(?!.*(\.test\.|\/testing\/))|content(?!\/(examples|generated|testing)\/))\//;
 const leastLength = 24;
 
 /** Quoted strings, and the parts of templates between their expressions, of 24 characters or more. */
@@ -29,7 +30,9 @@ export function longStrings(source: string): string[] {
  * nothing.
  */
 export function canaries(root: string): string[] {
-  const files = ['app', 'content', 'contract', 'records'].flatMap((folder) => filesBelow(root, folder));
+  const files = ['app', 'content', 'contract', 'records', 'grader/sim', 'grader/kit'].flatMap((folder) =>
+    filesBelow(root, folder),
+  );
   const told = files
     .filter((file) => publicPath.test(file) && !secretPath.test(file))
     .map((file) => readFileSync(join(root, file), 'utf8'))
