@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { findRule } from '../../../content/kata-files/read-rules.ts';
 import { allOpen } from '../../../content/testing/standing-records.ts';
 import { standingOf } from '../../../content/standing/standard.ts';
@@ -274,4 +274,22 @@ describe('prose', () => {
     await explain(actor, { ...about, createdAt: later(28) });
     expect((await selectStanding(actor)).requirements[2]).toMatchObject({ state: 'met' });
   });
+});
+
+it('reads work that opened its attempt while the records were being read', async () => {
+  const actor = await someActor();
+  const client = database();
+  const query = client.$queryRaw.bind(client);
+  let arrival: Promise<unknown> | undefined;
+  const late = async (...statement: Parameters<typeof query>) => {
+    await (arrival ??= makeAttempt(actor).then((attempt) => handIn(actor, attempt, later(5))));
+    return query(...statement);
+  };
+  vi.stubGlobal(
+    'quorumDojoDatabase',
+    new Proxy(client, { get: (_, key) => (key === '$queryRaw' ? late : Reflect.get(client, key)) }),
+  );
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const { records } = (await listRecords([actor.id])).get(actor.id)!;
+  expect(records).toMatchObject([{ kind: 'submission', usedMs: 5 * minuteMs }]);
 });

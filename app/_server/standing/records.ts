@@ -36,11 +36,9 @@ export async function listRecords(
   ids: readonly string[],
   hidings?: readonly Hiding[],
 ): Promise<Map<string, LearnerRecords>> {
-  const [attempts, submissions, writings] = await Promise.all([
-    readAttempts(ids),
-    readSubmissions(ids),
-    readWritings(ids),
-  ]);
+  const [submissions, writings] = await Promise.all([readSubmissions(ids), readWritings(ids)]);
+  // Only now, because work may open its attempt at any moment.
+  const attempts = await readAttempts(ids);
   const memberships = writings.length === 0 ? [] : await readMemberships(ids);
   // Older verdicts store no titles.
   const today = submissions.some(({ rule, title, unfinished }) => rule && !title && !unfinished)
