@@ -57,7 +57,7 @@ test('home fetches no other page ahead, and a kata’s page fetches its editor b
     await workbench.begin('practice');
     await workbench.untilTyped(/TypeScript ready/);
     expect(page.workers().map((worker) => worker.url())).toContainEqual(expect.stringContaining('prettier.worker'));
-    // The runner follows the editor, before anyone chooses Run.
+    // The runner comes with the attempt, before anyone chooses Run.
     await expect
       .poll(editorFiles)
       .toEqual([...needed, 'frame.html', 'runner.js', 'world_idempotent-payments.js'].sort());

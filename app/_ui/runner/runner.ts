@@ -61,7 +61,8 @@ export function openRunner(file: WorldFile, purpose: Purpose): Runner {
 }
 
 async function download(file: EditorFile): Promise<string> {
-  const response = await fetch(addressOf(file), { signal: AbortSignal.timeout(startMsMax) });
+  // The editor's files go first.
+  const response = await fetch(addressOf(file), { priority: 'low', signal: AbortSignal.timeout(startMsMax) });
   if (!response.ok) throw new Error(`Could not load ${file}.`);
   return response.text();
 }

@@ -45,8 +45,7 @@ export function useBench(props: WorkbenchProps, arrivals: RefObject<number>) {
     onNews: (news) => void draft.follow(news.draft),
   });
   const { attempt, phase, clock } = controls;
-  const part = attempt?.mode === 'from-memory' ? kata.fromMemory?.part : undefined;
-  const jobs = useJobs(props, useRunHere(kata.slug, part, solution));
+  const jobs = useJobs(props, useRunHere(kata, attempt?.mode, solution));
   useRemarks(solution, jobs.submission.followed);
   useDeadlineSaves(attempt && timingOf(attempt), clock, () => void draft.keeper?.flush());
 

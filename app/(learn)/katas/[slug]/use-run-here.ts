@@ -1,6 +1,8 @@
 'use client';
 /** Decides which of the workbench's runs play in this browser, and keeps a worker ready for them. */
 import { useEffect, useRef } from 'react';
+import type { Kata } from '../../../../content/kata.ts';
+import type { Mode } from '../../../../contract/attempt.ts';
 import { languageRecords } from '../../../../contract/languages.ts';
 import type { RunState } from '../../../../contract/progress.ts';
 import { savesData } from '../../../_ui/editor/fetch-ahead.ts';
@@ -11,10 +13,16 @@ import type { Solution } from './use-solution.ts';
 /** Null if the server must run it. */
 export type RunHere = (request: JobRequest) => Promise<RunState | null>;
 
-export function useRunHere(kata: string, part: string | undefined, { mounted, language, draft }: Solution): RunHere {
+/** `mode` is the attempt's, if there is one. */
+export function useRunHere(
+  { slug: kata, fromMemory }: Kata,
+  mode: Mode | undefined,
+  { language, draft }: Solution,
+): RunHere {
   const runs = useRef<Runs | null>(null);
-  // Not before the editor is there, so that the two never compete for the network.
-  const isWanted = mounted !== null && languageRecords[language].engine.kind === 'javascript';
+  const part = mode === 'from-memory' ? fromMemory?.part : undefined;
+  // The worker starts on its own thread while the editor loads, so that the first run need not wait for it.
+  const isWanted = mode !== undefined && languageRecords[language].engine.kind === 'javascript';
   useEffect(() => {
     if (isWanted && !savesData()) runs.current = openRuns(kata, part);
     return () => {
