@@ -72,7 +72,12 @@ test('a visitor who is signed out gets no event stream, no page and no judging',
   const { submission, run } = await handedIn(database, account);
   for (const path of [`/api/submissions/${submission}/events`, `/api/runs/${run}/events`])
     expect((await request.get(path)).status()).toBe(401);
-  for (const path of ['/katas', '/katas/logical-clocks', `/katas/logical-clocks?submission=${submission}`, '/settings']) {
+  for (const path of [
+    '/katas',
+    '/katas/logical-clocks',
+    `/katas/logical-clocks?submission=${submission}`,
+    '/settings',
+  ]) {
     const answer = await request.get(path, { maxRedirects: 0 });
     expect([answer.status(), answer.headers().location], path).toEqual([307, expect.stringMatching(/^\/sign-in/)]);
     expect(await answer.text()).not.toContain(secret);
