@@ -12,6 +12,18 @@ test('the public counts match the levels', () => {
   expect(Object.fromEntries(counts)).toEqual(levelCounts);
 });
 
+test.each([
+  ['half-is-enough', 'if (votes >= this.size / 2) {'],
+  ['vote-not-saved', 'this.votedFor = from;'],
+  ['old-vote-counted', 'if (m.voteGranted) this.count(from);'],
+  ['replay-before-comparing', 'if (old.response) return old.response;'],
+])('the lesson of %s marks “%s”', (name, marked) => {
+  const set = levelSets.find(({ levels }) => levels.some(({ id }) => id === name))!;
+  const level = set.levels.find(({ id }) => id === name)!;
+  const lines = puzzleOf(set, level).source.split('\n');
+  expect(lessonOf(set, level).faulty.map((line) => lines[line - 1]!.trim())).toEqual([marked]);
+});
+
 describe.each(levelSets)('$name', (set) => {
   const sources = [set.program, ...solutionsOf(set.kata).map(({ source }) => source)];
   const rightPlayers = sources.map((source) => playerOf(set.steer, source));

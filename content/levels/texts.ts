@@ -34,9 +34,10 @@ export function lessonOf(set: LevelSet, level: Level): Lesson {
 
 /** A missing line cannot be marked. For a guard, the line that it should protect is; otherwise, the one before. */
 function faultyIn(fix: Lesson['fix']): number[] {
+  const removed = fix.flatMap((one) => (one.kind === 'removed' ? one.line : []));
+  if (removed.length > 0) return removed;
   return fix.flatMap((one, index) => {
     const next = fix[index + 1];
-    if (one.kind === 'removed') return one.line;
     if (one.kind === 'added' || next?.kind !== 'added') return [];
     return next.text.trimStart().startsWith('if ') ? one.line + 1 : one.line;
   });

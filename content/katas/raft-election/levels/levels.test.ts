@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { byDepth, sample } from '../../../../contract/testing/depth.ts';
 import { judge } from '../../../../grader/sandbox/testing/shared-judge.ts';
 import { offeredIn, playerOf } from '../../../levels/testing/games.ts';
-import { lessonOf, wrongProgram } from '../../../levels/texts.ts';
+import { wrongProgram } from '../../../levels/texts.ts';
 import set from './index.ts';
 
 const verdictOn = async (source: string) =>
@@ -14,16 +14,6 @@ test('the judge passes the fixed program', async () => {
 
 test.each(sample(set.levels, ['vote-not-saved'], ({ id }) => id))('the judge fails $id', async (level) => {
   expect(await verdictOn(wrongProgram(set, level))).toBe('failed');
-});
-
-test.each([
-  ['half-is-enough', 'if (votes >= this.size / 2) {'],
-  ['vote-not-saved', 'this.votedFor = from;'],
-  ['old-vote-counted', 'if (m.voteGranted) this.count(from);'],
-])('the lesson of %s marks “%s”', (name, marked) => {
-  const level = set.levels.find(({ id }) => id === name)!;
-  const lines = wrongProgram(set, level).split('\n');
-  expect(lessonOf(set, level).faulty.map((line) => lines[line - 1]!.trim())).toEqual([marked]);
 });
 
 /** Moves at different nodes commute, so their order does not tell games apart. */
