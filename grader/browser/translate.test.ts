@@ -36,3 +36,12 @@ test.each(['(process) => typeof process', '"a".localeCompare("b")', 'Date.parse(
     expect(translate(source, 'js').isCertain).toBe(false);
   },
 );
+
+test.each([
+  ['enum R { A = "a", B = 2, C }', true],
+  ['enum R { A = "a", B = A }', false],
+  ['enum R { A = `a` }', false],
+  ['const enum R { A }', false],
+])('the browser is sure of %j: %s', (source, isCertain) => {
+  expect(translate(source, 'ts').isCertain).toBe(isCertain);
+});

@@ -19,6 +19,8 @@ export interface Translation {
 
 /** Sucrase drops a namespace, with all the code in it. */
 const namespace = /(?<!\bdeclare\s+)\b(?:namespace|module)[ \t]+[\p{ID_Continue}$.]+\s*\{/u;
+/** Only esbuild works out a member that is no plain literal, and inlines a constant enum. */
+const foldedEnum = /\bconst\s+enum\b|\benum\s+\S+\s*\{[^}]*=\s*[^\s\d'"]/;
 /** The judge's zone is UTC and its language English, but a worker has the learner's. */
 const local = /\bDate\b(?!\.now\b)|\btoLocale|\blocaleCompare\b/;
 /** Engines, parsers and editors disagree on whether these end a line or begin a comment. */
@@ -63,7 +65,8 @@ export function translate(source: string, loader: 'js' | 'ts'): Translation {
   for (const node of free) overwrite(node, '$'.repeat(node.name.length));
 
   const body = units.join('');
-  const isCertain = free.length === asked.length && !local.test(body) && !ambiguous.test(source);
+  const isCertain =
+    free.length === asked.length && !local.test(body) && !ambiguous.test(source) && !foldedEnum.test(source);
   return { body, locals: new Map(program.body.flatMap(exportsOf)), isCertain };
 }
 
