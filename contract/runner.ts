@@ -7,6 +7,9 @@ export type WorldFile = `world_${string}.js`;
 /** The script with the public world of a kata, or of one of its parts. */
 export const worldFile = (kata: string, part?: string): WorldFile => `world_${kata}${part ? `_${part}` : ''}.js`;
 
+/** The same world with its games. Their checks hint at the rules, so a workbench does not fetch them for a run. */
+export const steeringFile = (kata: string): WorldFile => worldFile(kata, 'steering');
+
 export type Purpose = 'run' | 'steer';
 
 /**

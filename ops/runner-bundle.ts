@@ -1,9 +1,9 @@
-/** How to build the runner's files: its frame, its script, and one script for each kata's public world. */
-import { globSync, existsSync } from 'node:fs';
+/** How to build the runner's files: its frame, its script, and scripts for each kata's public world. */
+import { globSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import type { BuildOptions } from 'esbuild';
-import { worldFile } from '../contract/runner.ts';
+import { steeringFile, worldFile } from '../contract/runner.ts';
 import { builtInsOf } from '../grader/browser/built-ins.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -20,7 +20,7 @@ export const runnerBuilds = (shared: BuildOptions): BuildOptions[] => [
   },
   {
     ...shared,
-    entryPoints: globSync('content/katas/*/world/{index,parts/*}.ts', { cwd: root })
+    entryPoints: globSync('content/katas/*/world/{index,parts/*,steering/index}.ts', { cwd: root })
       .filter((path) => !path.endsWith('.test.ts'))
       .sort()
       .map((path) => ({ in: `world:${path}`, out: nameOf(path) })),
@@ -46,16 +46,17 @@ export const runnerBuilds = (shared: BuildOptions): BuildOptions[] => [
   },
 ];
 
+const isSteering = (path: string): boolean => path.endsWith('/steering/index.ts');
+
 function nameOf(path: string): string {
-  const [, kata, part] = /katas\/(.+)\/world\/(?:index|parts\/(.+))\.ts$/.exec(path)!;
-  return basename(worldFile(kata!, part), '.js');
+  const [, kata, part] = /katas\/(.+)\/world\/(?:parts\/(.+)\.ts)?/.exec(path)!;
+  return basename(isSteering(path) ? steeringFile(kata!) : worldFile(kata!, part), '.js');
 }
 
-function entryFor(world: string): string {
-  const steering = join(world, '../steering/index.ts');
-  if (!existsSync(join(root, steering))) return `export { default } from './${world}';`;
-  return `import world from './${world}';
-import steer from './${steering}';
+function entryFor(path: string): string {
+  if (!isSteering(path)) return `export { default } from './${path}';`;
+  return `import world from './${join(path, '../../index.ts')}';
+import steer from './${path}';
 import { steered } from './grader/kit/steering.ts';
 export default { ...world, steering: (guest, game) => steered(steer, guest, game) };`;
 }

@@ -1,6 +1,6 @@
 /** Plays steered games on one program, in this browser. Client only. */
 import type { Language } from '../../../contract/languages.ts';
-import { worldFile } from '../../../contract/runner.ts';
+import { steeringFile } from '../../../contract/runner.ts';
 import { type Game, type Steered, steeredSchema } from '../../../contract/steering.ts';
 import { openRunner } from './runner.ts';
 
@@ -27,7 +27,7 @@ export function openSteering({
   language: Language;
   source: string;
 }): Steering {
-  const runner = openRunner(worldFile(kata), 'steer');
+  const runner = openRunner(steeringFile(kata), 'steer');
   return {
     async play(game) {
       const reply = await runner.ask({ kind: 'steer', language, source, game }, playMsMax);
