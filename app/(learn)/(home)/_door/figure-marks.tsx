@@ -76,7 +76,7 @@ export function Lost({ step }: { step: Step }) {
       <At place={end}>
         <path className="lost" d="M-4 -4l8 8m0 -8l-8 8" />
         <text className={`dim ${ifRoomy}`} x={placeOf(step)[0] < partition ? -28 : 28} y="-11" textAnchor="middle">
-          {step.lost} lost
+          lost
         </text>
       </At>
     </>

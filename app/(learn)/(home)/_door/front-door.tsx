@@ -73,7 +73,7 @@ function Katas() {
     <section aria-labelledby="katas" className="mt-6">
       <div className="side-head">
         <h2 id="katas">The katas</h2>
-        <span className="text-12 text-ink-3">Time limit; practice has none</span>
+        <span className="text-12 text-ink-3">Time per attempt. You can also practise untimed.</span>
       </div>
       <ol>
         {katas.map(({ slug, title, summary, limitMinutes }, index) => (
