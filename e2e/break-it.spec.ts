@@ -33,6 +33,15 @@ test('a learner wins a Raft level by keyboard alone, and no move needs a request
   await expect(page.getByRole('button', { name: 'Show in class' })).toHaveCount(0);
   await takeScreenshots(page, 'break-it-new');
 
+  await test.step('the timers stay in place as messages pile up and nodes crash', async () => {
+    const place = () => page.getByRole('button', { name: 'Fire: Node 0' }).boundingBox();
+    const first = await place();
+    for (const key of ['0', '1', '2', '0', 'Shift+1', 'Shift+2']) await keyboard.press(key);
+    await expectDrawn(page, 6);
+    expect(await place()).toEqual(first);
+    await keyboard.press('r');
+  });
+
   await test.step('moves are announced, and undo and hints are free', async () => {
     await keyboard.type('0a\n\nx');
     await expect(page.getByRole('status', { name: 'Last move' })).toContainText('Move 4. Drop heartbeat');

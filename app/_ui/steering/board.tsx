@@ -110,7 +110,7 @@ export function Board({ game, program, breach, bar, goal, children, onward, onHi
             </div>
             <div className="pane-body" tabIndex={playing ? undefined : 0}>
               {trouble && <Trouble retry={state ? undefined : startOver}>{trouble}</Trouble>}
-              {!state && !trouble && <p className="text-13 text-ink-3">Starting the simulator…</p>}
+              {!state && !trouble && <p className="pt-4 text-13 text-ink-3">Starting the simulator…</p>}
               {state?.position.threw && <Threw {...state.position.threw} />}
               {state && !isWon && !canMove(state) && <Trouble>{atLimit}</Trouble>}
               {children}

@@ -5,7 +5,7 @@ import type { Breach, Position, Stroke } from '../../../contract/steering.ts';
 import { counted } from '../../../contract/text/counted.ts';
 import type { GameState } from './game-state.ts';
 import { labelOf } from './labels.ts';
-import { coneOf, type Layout, ticketMargin } from './layout.ts';
+import { bendOf, coneOf, type Layout, ticketMargin } from './layout.ts';
 import { Arrow, LostLine, MoveLine, pathOf, Sign, Words } from './signs.tsx';
 import type { Act } from './use-game.ts';
 
@@ -22,9 +22,11 @@ export function Diagram({ state: { position, moves, chosen }, breach, layout, ac
   const name = `Space-time diagram of ${counted(moves.length, 'move')}. The list of your moves tells the same.`;
   return (
     <svg className="st" width={layout.width} height={layout.height} role="img" aria-label={name}>
-      {flying.map((line) => (
-        <path key={line.letter} className="waiting" data-chosen={line.letter === chosen?.letter} d={pathOf(line)} />
-      ))}
+      {flying.map(({ letter, from, to }) => {
+        const bend = bendOf({ from, to }, layout.points);
+        const path = `M${from.x} ${from.y}Q${bend.x} ${bend.y} ${to.x} ${to.y}`;
+        return <path key={letter} className="waiting" data-chosen={letter === chosen?.letter} d={path} />;
+      })}
       <Past position={position} layout={layout} breach={breach} />
       {flying.length > 0 && (
         <text className="dim" x={14} y={layout.height - ticketMargin + 4}>

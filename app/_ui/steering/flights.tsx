@@ -17,6 +17,9 @@ export function ChosenOffers({ state, act }: Playing) {
   );
 }
 
+/** What a phone's list has room for. */
+const inViewMax = 6;
+
 export function Flights({ state, act }: Playing) {
   const { position, chosen } = state;
   const { flights, flightsTitle } = position;
@@ -37,7 +40,11 @@ export function Flights({ state, act }: Playing) {
           {flightsTitle}: {flights.length}
         </h3>
         {chosen && <span className="max-wide:hidden">choose by click, letter or ↑ ↓</span>}
-        {chosen && <span className="wide:hidden">tap one, then act below</span>}
+        {chosen && (
+          <span className="wide:hidden">
+            {flights.length > inViewMax ? 'scroll for more' : 'tap one, then act below'}
+          </span>
+        )}
       </div>
       <ul ref={list} className="game-flights" aria-label={flightsTitle}>
         {flights.map((flight) => {

@@ -31,9 +31,17 @@ const groupOffers = ({ groups }: Position): Offer[] =>
 export const usualOffer = ({ position, chosen }: GameState): Offer | undefined =>
   chosen ? chosen.offers.find(({ key }) => key === 'Enter') : groupOffers(position)[0];
 
+/** Where lanes share a key, it belongs to the one that sent the chosen flight, or else to the first. */
+export function offerFor({ position, chosen }: GameState, key: string): Offer | undefined {
+  const { marks, lines, groups } = position;
+  const sender = chosen ? marks[lines[chosen.line]!.sentAt]!.lane : null;
+  const own = groups.flatMap(({ choices }) => choices.flatMap(({ lane, offers }) => (lane === sender ? offers : [])));
+  return [...(chosen?.offers ?? []), ...own, ...groupOffers(position)].find((offer) => offer.key === key);
+}
+
 /** The moves to play, or null if the intent changes none. */
 export function movesAfter(state: GameState, intent: Intent): readonly string[] | null {
-  const { moves, position, chosen } = state;
+  const { moves, position } = state;
   const making = (offer: Offer | undefined) => (offer && canMove(state) ? [...moves, offer.move] : null);
   switch (intent.kind) {
     case 'undo':
@@ -41,7 +49,7 @@ export function movesAfter(state: GameState, intent: Intent): readonly string[] 
     case 'start-over':
       return moves.length > 0 ? [] : null;
     case 'key':
-      return making([...(chosen?.offers ?? []), ...groupOffers(position)].find(({ key }) => key === intent.key));
+      return making(offerFor(state, intent.key));
     case 'move': {
       const offers = [...position.flights.flatMap((flight) => flight.offers), ...groupOffers(position)];
       return making(offers.find(({ move }) => move === intent.move));

@@ -35,6 +35,10 @@ test('a request stays chosen from one call to its next', async () => {
   expect((await open('Payments 1').type('N A Enter Enter')).moves).toEqual(['retry', 'effect A', 'effect A']);
 });
 
+test.each(['A', 'B'])('K kills %s while its call is chosen', async (request) => {
+  expect((await open('Payments 1').type(`N ${request} K`)).moves).toEqual(['retry', `kill ${request}`]);
+});
+
 test('Enter does nothing to a message whose receiver is down', async () => {
   expect((await open('Raft 6').type('0 A Shift+1 Enter')).moves).toEqual(['fire 0', 'crash 1']);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { overlap, grown } from '../space-time/geometry.ts';
 import { labelOf } from './labels.ts';
-import { columnsOf, coneOf, layOut } from './layout.ts';
+import { bendOf, columnsOf, coneOf, layOut } from './layout.ts';
 import { levelNamed, levels, positionIn } from './testing/levels.ts';
 
 const desk = { width: 660, height: 560 };
@@ -72,4 +72,12 @@ test('a cone follows lanes and delivered messages, but neither lost ones nor lat
     'crash 1',
   );
   expect(coneOf(position, [5])).toEqual(new Set([0, 1, 5]));
+});
+
+test('a line in flight bends only round a mark that is in its way', () => {
+  const line = { from: { x: 0, y: 0 }, to: { x: 200, y: 200 } };
+  const middle = { x: 100, y: 100 };
+  expect(bendOf(line, [line.from, { x: 100, y: 40 }])).toEqual(middle);
+  expect(bendOf(line, [middle]).y).toBeGreaterThan(130);
+  expect(bendOf(line, [middle, { x: 100, y: 134 }]).y).toBeLessThan(70);
 });

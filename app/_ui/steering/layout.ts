@@ -88,6 +88,23 @@ export function layOut(position: Position, box: BoxSize): Layout {
   return { width: box.width, height, row, lanes: placed, points, lines: [...flying, ...ended] };
 }
 
+/** How near a line in flight may come to the centre of another's mark. */
+const clearance = 12;
+
+/** The control point of a curve that misses the marks on its way. The line stays straight if no bow helps. */
+export function bendOf({ from, to }: Segment, marks: readonly Point[]): Point {
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const isClear = (bow: number) =>
+    marks.every(({ x, y }) => {
+      const t = (x - from.x) / dx;
+      const gap = Math.abs(from.y + dy * t * (1 + bow * (1 - t)) - y);
+      const slope = (dy * (1 + bow * (1 - 2 * t))) / dx;
+      return t <= 0 || t >= 1 || gap >= clearance * Math.hypot(1, slope);
+    });
+  const bow = [0, 0.3, -0.3, 0.6, -0.6, 0.9, -0.9].find(isClear) ?? 0;
+  return { x: round(from.x + dx / 2), y: round(from.y + (dy * (1 + bow)) / 2) };
+}
+
 const hasArrived = ({ marks }: Position, { endedAt, to }: Line): boolean =>
   endedAt !== null && marks[endedAt]!.lane === to;
 

@@ -2,7 +2,7 @@
 /** The buttons that make moves. A phone has a lane's under that lane. */
 import type { Flight, Group, Offer } from '../../../contract/steering.ts';
 import { Button } from '../button.tsx';
-import { type GameState, hasLikeLanes, usualOffer } from './game-state.ts';
+import { type GameState, hasLikeLanes, offerFor, usualOffer } from './game-state.ts';
 import type { Act } from './use-game.ts';
 
 export interface Playing {
@@ -14,22 +14,28 @@ interface ButtonsProps extends Playing {
   offers: readonly Offer[];
   /** What they act on, for screen readers. */
   about: string;
+  /** A word under the label, where no row describes the button. */
+  caption?: string;
 }
 
-export const Buttons = ({ offers, about, state, act }: ButtonsProps) =>
-  offers.map((offer) => (
-    <Button
-      // Crash becomes Restart under the same key, and keeps the focus.
-      key={offer.key ?? offer.move}
-      look={offer === usualOffer(state) ? 'primary' : 'plain'}
-      aria-label={about ? `${offer.label}: ${about}` : offer.label}
-      aria-keyshortcuts={offer.key?.replace(/^\+/, 'Plus')}
-      onClick={() => act({ kind: 'move', move: offer.move })}
-    >
-      {offer.label}
-      {offer.key && <kbd translate="no">{offer.key.replace('Enter', '↵').replace('Shift+', 'Shift ')}</kbd>}
-    </Button>
-  ));
+export const Buttons = ({ offers, about, caption, state, act }: ButtonsProps) =>
+  offers.map((offer) => {
+    const key = offer.key && offerFor(state, offer.key) === offer ? offer.key : undefined;
+    return (
+      <Button
+        // Crash becomes Restart under the same key, and keeps the focus.
+        key={offer.key ?? offer.move}
+        look={offer === usualOffer(state) ? 'primary' : 'plain'}
+        aria-label={about ? `${offer.label}: ${about}` : offer.label}
+        aria-keyshortcuts={key?.replace(/^\+/, 'Plus')}
+        onClick={() => act({ kind: 'move', move: offer.move })}
+      >
+        {offer.label}
+        {caption && <small>{caption}</small>}
+        {key && <kbd translate="no">{key.replace('Enter', '↵').replace('Shift+', 'Shift ')}</kbd>}
+      </Button>
+    );
+  });
 
 export const aboutOf = ({ title, detail }: Pick<Flight, 'title' | 'detail'>): string =>
   [title, detail].filter(Boolean).join(', ');
@@ -41,7 +47,7 @@ export const Groups = ({ state, act }: Playing) =>
   state.position.groups
     .filter(({ choices, note }) => choices.length > 0 || note)
     .map((group) => (
-      <div key={group.title} className={isOnLanes(group, state) ? 'max-wide:hidden' : 'game-group'}>
+      <div key={group.title} className={isOnLanes(group, state) ? 'game-lane-group max-wide:hidden' : 'game-group'}>
         <div className="game-heading">
           <h3>{group.title}</h3>
           <span>{group.note}</span>
@@ -74,7 +80,14 @@ export const LaneOffers = ({ state, act }: Playing) =>
             {choices
               .filter((choice) => choice.lane === lane)
               .map((choice, nth) => (
-                <Buttons key={nth} offers={choice.offers} about={aboutOf(choice)} state={state} act={act} />
+                <Buttons
+                  key={nth}
+                  caption={choice.detail.split(' ')[0]}
+                  offers={choice.offers}
+                  about={aboutOf(choice)}
+                  state={state}
+                  act={act}
+                />
               ))}
           </div>
         ))}

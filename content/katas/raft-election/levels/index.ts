@@ -146,7 +146,7 @@ const levels: Level[] = [
   },
   {
     id: 'follower-forgets-vote',
-    title: 'Elect a second leader in a term that has one',
+    title: 'Make a leader help a rival win the same term',
     goal: 'two-leaders',
     setup: nodes(3),
     edits: [
@@ -159,12 +159,12 @@ const levels: Level[] = [
     },
     hints: [
       'When may a node forget its vote, and when does this one?',
-      'The first leader will help its rival. Watch a voter’s `votedFor` as a heartbeat arrives.',
+      'Elect one leader. Then watch a voter’s `votedFor` as a heartbeat arrives.',
       'Elect node 0 with node 1’s vote, and deliver its heartbeat to node 1. Then let node 1 elect node 2.',
     ],
     shortest: ['fire 0', ...canvass(0, 1), 'deliver heartbeat 0>1 t1', 'fire 2', ...canvass(2, 1)],
     bug: 'following a leader frees the vote',
-    text: 'A heartbeat seems to end the election, but a rival’s request may still be on its way. A vote lasts for its whole term, so only `adopt()` may clear it:',
+    text: 'A heartbeat seems to end the election, but a rival’s request may still be on its way. A vote lasts for its whole term, so clear it only when the term rises:',
   },
 ];
 

@@ -41,3 +41,10 @@ test.each(set.levels.filter(({ shortest }) => shortest.length <= byDepth(4, Infi
     }
   },
 );
+
+test('the diagram says when a node forgets its vote within a term', async () => {
+  const level = set.levels.find(({ id }) => id === 'follower-forgets-vote')!;
+  const play = playerOf(set.steer, wrongProgram(set, level));
+  const { marks } = await play({ opening: { kind: 'level', setup: level.setup }, moves: level.shortest });
+  expect(marks.filter(({ detail }) => detail === 'forgets its vote')).toMatchObject([{ move: 4, lane: 1 }]);
+});

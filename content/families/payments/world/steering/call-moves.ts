@@ -59,14 +59,14 @@ function fatesOf(helm: Helm, call: Call): Fate[] {
 
 const fail = (call: Call, trouble: Trouble): Fate => ({
   move: 'fail',
-  label: 'Fail',
+  label: 'Fail, no effect',
   key: 'X',
   told: `Fail ${callName(call)}`,
   trouble,
 });
 const lose = (call: Call, trouble: Trouble): Fate => ({
   move: 'lose',
-  label: 'Lose its answer',
+  label: `${call.charge ? 'Charge' : 'Write'}, no answer`,
   key: 'L',
   told: `Lose the answer to ${callName(call)}`,
   trouble,

@@ -63,20 +63,22 @@ const failures: Record<string, string> = {
   CHARGE_TIMEOUT: 'timed out',
   TimeoutError: 'timed out',
   KEY_REUSED: 'key reused',
-  ConditionalCheckFailedException: 'condition failed',
+  ConditionalCheckFailedException: 'refused',
   ThrottlingException: 'throttled',
   OOM: 'out of memory',
 };
 
-/** What a handler learns from a call that has settled. */
-export function heardText(call: Call): string {
+/** What a handler learns from a call that has settled: "insert: true". */
+export const heardText = (call: Call): string => cut(`${functionName(call)}: ${resultText(call)}`, 24);
+
+function resultText(call: Call): string {
   const outcome = call.outcome!;
-  if (call.verb === 'sleep') return 'after its sleep';
-  if (outcome.kind === 'misused') return 'got a TypeError';
-  if (outcome.kind === 'failed') return `got “${failures[outcome.code] ?? 'unavailable'}”`;
-  if (outcome.json === undefined) return `after its ${call.name}`;
-  if (call.verb === 'charge') return `got charge ${(JSON.parse(outcome.json) as { id: string }).id}`;
-  return outcome.json.length > 12 ? 'got the record' : `got ${outcome.json}`;
+  if (call.verb === 'sleep') return 'over';
+  if (outcome.kind === 'misused') return 'TypeError';
+  if (outcome.kind === 'failed') return failures[outcome.code] ?? 'unavailable';
+  if (outcome.json === undefined) return 'done';
+  if (call.verb === 'charge') return (JSON.parse(outcome.json) as { id: string }).id;
+  return outcome.json.length > 12 ? 'the record' : outcome.json;
 }
 
 /** What the store or the processor does with a call. The title follows its name in a sentence. */

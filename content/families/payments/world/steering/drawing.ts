@@ -57,13 +57,14 @@ export class Drawing {
     });
   }
 
+  /** A request's mark says what it learns, and then what it does. */
   #draw(one: Happening, index: number): number {
     const doing = (request: number) =>
       doingText((this.#issued.get(index) ?? []).filter((call) => call.request === request && call.issuedAt === one.at));
     switch (one.kind) {
       case 'arrival':
-        return this.#mark(one.run.index, doing(one.run.index), {
-          detail: `to pay ${amountOf(one.run.plan)}`,
+        return this.#mark(one.run.index, `to pay ${amountOf(one.run.plan)}`, {
+          detail: doing(one.run.index),
           stroke: 'plain',
         });
       case 'effect': {
@@ -80,14 +81,14 @@ export class Drawing {
       case 'settled': {
         const { call } = one;
         if (call.answerLost) this.#loseAnswer(call);
-        const mark = this.#mark(call.request, doing(call.request), { detail: heardText(call) });
+        const mark = this.#mark(call.request, heardText(call), { detail: doing(call.request) });
         const answer = call.refused || call.outcome!.kind !== 'answered' ? 'no' : 'yes';
         if (call.effectIn !== null && !call.answerLost) this.lines.push({ ...this.#answer(call, mark), answer });
         return mark;
       }
       case 'unheard':
         this.#loseAnswer(one.call);
-        return this.#mark(one.call.request, `repeats ${one.call.name}`, { detail: 'in its library' });
+        return this.#mark(one.call.request, `${one.call.name}: no answer`, { detail: 'retries in its library' });
       case 'failover':
         return this.#mark(storeLaneOf(this.#helm), 'fails over', {
           sign: 'restart',
@@ -103,8 +104,8 @@ export class Drawing {
         // An answer shares the row of the turn that gave it.
         const last = this.marks.at(-1)!;
         const turn = said && last.lane === one.run.index ? this.marks.pop() : undefined;
-        const title = endText(said);
-        return this.#mark(one.run.index, title, { ...turn, title, stroke: 'absent' });
+        const ending = endText(said);
+        return this.#mark(one.run.index, ending, { ...(turn && { ...turn, detail: ending }), stroke: 'absent' });
       }
     }
   }

@@ -57,16 +57,16 @@ const contentOf = ({ key, body, reordered, proxied }: RequestPlan): string =>
 
 function servers(helm: Helm): MoveGroup {
   const busy = helm.deeds.books.history.runs.filter(({ index }) => pendingOf(helm, index).length > 0);
-  const choices = busy.map((run, nth) => ({
+  const choices = busy.map((run) => ({
     title: '',
     detail: '',
     lane: run.index,
-    offers: [...serverMoves(helm, run, nth === 0)],
+    offers: [...serverMoves(helm, run)],
   }));
   return { title: 'Servers', note: busy.length > 0 ? 'a killed one never answers' : 'none is at work', choices };
 }
 
-function* serverMoves(helm: Helm, { index: request }: Run, hasKeys: boolean): Generator<Move> {
+function* serverMoves(helm: Helm, { index: request }: Run): Generator<Move> {
   const name = letter(request);
   const pending = pendingOf(helm, request);
   const awaited = pending.find((one) => !isSleep(one));
@@ -80,7 +80,7 @@ function* serverMoves(helm: Helm, { index: request }: Run, hasKeys: boolean): Ge
     move: `${applied ? 'kill-after' : 'kill'} ${name}`,
     label,
     told: label,
-    ...(hasKeys && { key: applied ? 'Shift+K' : 'K' }),
+    key: applied ? 'Shift+K' : 'K',
     make: () => stepWith(helm, one, { kind: 'killed', request, on: placeOf(one.call), nth: one.call.nth, applied }),
   });
   yield kill(awaited ?? sleep!, false, `Kill ${name}`);
@@ -122,6 +122,6 @@ function time(helm: Helm): MoveGroup {
   const offers = (helm.isLevel ? [minutes] : waits)
     .filter(({ ms }) => ms <= leftMs)
     .map(({ ms, ...offer }): Move => ({ ...offer, told: offer.label, at: now + ms, make: () => false }));
-  const note = leftMs < minutes.ms ? 'minutes pass only while no server works' : 'passes only if you wait';
+  const note = leftMs < minutes.ms ? 'to wait minutes, finish or kill every request' : 'passes only if you wait';
   return group('Time', note, offers);
 }

@@ -31,10 +31,9 @@ function requestState(helm: Helm, request: number): Pick<Lane, 'status' | 'facts
   const invocation = helm.servers.invocations[request];
   if (!invocation) return { status: 'Not sent', facts: [] };
   const { run, said } = invocation;
-  const answer = said?.kind === 'answered' ? statusText(said.response.status) : 'none';
-  const facts = [fact('key', cut(run.plan.key || 'none')), fact('amount', amountOf(run.plan)), fact('answer', answer)];
+  const facts = [fact('key', cut(run.plan.key || 'none')), fact('amount', amountOf(run.plan))];
   if (run.end.kind === 'killed') return { status: 'Killed', facts };
-  if (said) return { status: said.kind === 'answered' ? 'Answered' : 'Failed', facts };
+  if (said) return { status: said.kind === 'answered' ? `Said ${statusText(said.response.status)}` : 'Failed', facts };
   const pending = pendingOf(helm, request);
   if (pending.length === 0) return { status: 'Never answers', facts };
   return { status: pending.every(isSleep) ? 'Asleep' : 'Waiting', facts };

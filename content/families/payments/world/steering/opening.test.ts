@@ -43,7 +43,7 @@ describe.each(Object.entries(steers))('%s', async (slug, steer) => {
         expect(opening.filter(({ sign }) => sign === 'charge')).toHaveLength(
           sofar.filter(({ ledger }) => ledger?.moved).length,
         );
-        expect(opening.filter(({ detail }) => detail?.startsWith('to pay'))).toHaveLength(
+        expect(opening.filter(({ title }) => title.startsWith('to pay'))).toHaveLength(
           sofar.filter(({ kind }) => kind === 'start').length,
         );
       }
@@ -67,9 +67,9 @@ test('a step inside a call goes to its end, and the rest of the schedule no long
   });
   const opening = at(counterexample, 1);
   const { marks } = await play({ opening, moves: [] });
-  expect(marks.map(({ title }) => title)).toEqual(['calls insert', 'saves A’s claim', 'asks for a charge']);
+  expect(marks.map(({ title }) => title)).toEqual(['to pay 19.99 EUR', 'saves A’s claim', 'insert: true']);
   const paid = await play({ opening, moves: ['effect A', 'effect A'] });
-  expect(paid.lanes.map(({ status }) => status)).toEqual(['Answered', 'Answer saved', '1 charge']);
+  expect(paid.lanes.map(({ status }) => status)).toEqual(['Said 201 paid', 'Answer saved', '1 charge']);
   expect((await play({ opening, moves: ['planned'] })).lanes[1]!.facts).toContainEqual({ name: 'key', value: 'odd' });
 });
 
@@ -97,6 +97,6 @@ test('a counterexample that cannot be followed starts from the first request, an
   ])
     expect(await play({ opening, moves: [] })).toMatchObject({
       note: expect.stringContaining('from the first request'),
-      marks: [{ title: 'calls insert' }],
+      marks: [{ detail: 'calls insert' }],
     });
 });

@@ -40,9 +40,9 @@ const offerOf = ({ move, label, key }: Move): Offer => ({ move, label, ...(key &
 
 /** ": Store saves A’s claim, A asks for a charge". It leaves out what the move's own words say. */
 function consequences(marks: readonly Mark[], lanes: readonly Lane[]): string {
-  const clauses = marks.flatMap(({ lane, sign, title }) => {
+  const clauses = marks.flatMap(({ lane, sign, title, detail }) => {
     if (lane === null || sign === 'crash' || title === 'fails') return [];
-    return `${lane < lanes.length - 2 ? letter(lane) : lanes[lane]!.name} ${title}`;
+    return lane < lanes.length - 2 ? `${letter(lane)} ${detail ?? title}` : `${lanes[lane]!.name} ${title}`;
   });
   return clauses.length === 0 ? '' : `: ${clauses.join(', ')}`;
 }

@@ -14,20 +14,20 @@ function gameOf(body: string, slug: keyof typeof steers = 'idempotent-payments')
     const position = await play({ opening: atTheStart, moves });
     expectSound(position);
     const [store, money] = position.lanes.slice(-2).map(({ status }) => status);
-    return { ...position, offered: offeredIn(position), store, money, heard: position.marks.at(-1)!.detail };
+    return { ...position, offered: offeredIn(position), store, money, heard: position.marks.at(-1)!.title };
   };
 }
 
 const charge = `await charges.create({ amount: 1, currency: 'EUR', cardToken: 't', idempotencyKey: 'k' })`;
 
 test.each([
-  ['effect', '1 charge', 'got charge ch_1'],
-  ['fail', 'No charge', 'got “unavailable”'],
-  ['lose', '1 charge', 'got “timed out”'],
-  ['time-out', 'No charge', 'got “timed out”'],
-  ['decline', 'No charge', 'got “card declined”'],
-  ['kill', 'No charge', undefined],
-  ['kill-after', '1 charge', undefined],
+  ['effect', '1 charge', 'charge: ch_1'],
+  ['fail', 'No charge', 'charge: unavailable'],
+  ['lose', '1 charge', 'charge: timed out'],
+  ['time-out', 'No charge', 'charge: timed out'],
+  ['decline', 'No charge', 'charge: card declined'],
+  ['kill', 'No charge', 'is killed'],
+  ['kill-after', '1 charge', 'is killed'],
 ])('the move %s on a charge leaves “%s”', async (move, money, heard) => {
   expect(await gameOf(charge)(`${move} A`)).toMatchObject({ money, heard, flights: [] });
 });
@@ -43,8 +43,8 @@ test('the ideal table never loses an answer', async () => {
 
 test('Redis loses answers, runs out of memory, and fails over within a second', async () => {
   const after = gameOf(`await redis.set('k', 'v')`, 'payments-on-redis');
-  expect(await after('lose A')).toMatchObject({ store: 'Key claimed', heard: 'got “unavailable”' });
-  expect(await after('refuse A')).toMatchObject({ store: 'Empty', heard: 'got “out of memory”' });
+  expect(await after('lose A')).toMatchObject({ store: 'Key claimed', heard: 'set: unavailable' });
+  expect(await after('refuse A')).toMatchObject({ store: 'Empty', heard: 'set: out of memory' });
   expect(await after('effect A', 'failover 1')).toMatchObject({ store: 'Empty' });
   expect((await after('effect A', 'wait seconds')).offered).not.toContain('failover 1');
 });
@@ -56,8 +56,8 @@ test('DynamoDB repeats a write once, and only an ordinary read soon after it may
   );
   expect(await after('twice A')).toMatchObject({ store: 'Key claimed', flights: [{ title: 'table.putItem' }] });
   expect((await after('twice A')).offered).not.toContain('twice A');
-  expect((await after('effect A', 'stale A')).heard).toBe('got null');
-  expect((await after('twice A', 'effect A', 'stalest A')).heard).toBe('got null');
+  expect((await after('effect A', 'stale A')).heard).toBe('getItem: null');
+  expect((await after('twice A', 'effect A', 'stalest A')).heard).toBe('getItem: null');
   expect((await after('effect A', 'wait seconds')).offered).not.toContain('stale A');
   expect((await after('effect A', 'effect A')).offered).not.toContain('stale A');
 });
@@ -89,7 +89,7 @@ test('calls keep their letters, and a flood of them waits its turn', async () =>
 test('a call with invalid arguments can only be rejected', async () => {
   const after = gameOf('await store.get(7)');
   expect((await after()).flights).toMatchObject([{ detail: 'with invalid arguments', offers: [{ move: 'effect A' }] }]);
-  expect((await after('effect A')).heard).toBe('got a TypeError');
+  expect((await after('effect A')).heard).toBe('get: TypeError');
 });
 
 test('a level limits the requests, and refuses a setup that it cannot read', async () => {

@@ -38,7 +38,7 @@ function laneOf(node: number, { ids, nodes, disks }: History): Lane {
     facts: [
       { name: 'currentTerm', value: shown(memory?.term), stored: shown(disk?.term ?? 0) },
       { name: 'votedFor', value: shown(memory?.vote), stored: shown(disk?.vote ?? -1) },
-      { name: 'votes from', value: votes.join(', ') || none },
+      { name: 'voters', value: votes.length > 0 ? `{${votes.join()}}` : none },
       ...(disks.some((first) => first?.log.length) ? [{ name: 'log', value: entries }] : []),
     ],
   };
@@ -78,17 +78,17 @@ function flightsOf(moves: readonly Move[], { ids, nodes, copies }: History): Fli
 function groupsOf(moves: readonly Move[], { ids, nodes }: History): Group[] {
   const digitOf = (node: number): number => (ids.every((id) => id < 10) ? ids[node]! : node);
   const onNodes = moves.filter((move) => 'node' in move);
-  const timers = onNodes
-    .filter(({ verb }) => verb === 'fire')
-    .map(({ name, node }) => {
-      const { role, term } = nodes[node]!.memory!;
-      return {
-        lane: node,
-        title: `Node ${ids[node]}`,
-        detail: role === 'Leader' ? 'heartbeat timer' : `election timer, for term ${term + 1}`,
-        offers: [{ move: name, label: 'Fire', key: `${digitOf(node)}` }],
-      };
-    });
+  // A node without a timer keeps its row, so that the other buttons stay where they are.
+  const timers = nodes.map(({ memory }, node) => {
+    const row = { lane: node, title: `Node ${ids[node]}` };
+    const fire = onNodes.find((move) => move.verb === 'fire' && move.node === node);
+    if (!fire || !memory) return { ...row, detail: memory ? 'has no timer' : 'is down', offers: [] };
+    return {
+      ...row,
+      detail: memory.role === 'Leader' ? 'heartbeat timer' : `election timer, for term ${memory.term + 1}`,
+      offers: [{ move: fire.name, label: 'Fire', key: `${digitOf(node)}` }],
+    };
+  });
   const crashes = onNodes
     .filter(({ verb }) => verb !== 'fire')
     .map(({ name, verb, node }) => {

@@ -63,6 +63,8 @@ function wordsOf(event: NodeEvent, ids: Ids): Words {
       return { title: 'timer fires', detail: isIdle(event) ? 'nothing changes' : effect };
     }
     case 'receive': {
+      if (was?.term === is.term && was.vote !== -1 && is.vote === -1)
+        return { title: reactionOf(event, ids), detail: 'forgets its vote' };
       const hasChanged = was?.role !== is.role || was.term !== is.term;
       return { title: reactionOf(event, ids), ...(hasChanged && { detail: standing(is) }) };
     }

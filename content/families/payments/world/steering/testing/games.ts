@@ -34,7 +34,8 @@ const isDistinct = (values: readonly unknown[]): boolean => new Set(values).size
 export function expectSound(position: Position): void {
   steeredSchema.parse({ kind: 'position', position });
   const { lanes, marks, lines, flights, groups, told, breaches } = position;
-  const others = groups.flatMap(({ choices }) => choices.flatMap(({ offers }) => offers));
+  const choices = groups.flatMap((group) => group.choices);
+  const othersOn = (own: number | null) => choices.flatMap(({ lane = own, offers }) => (lane === own ? offers : []));
   const letters = flights.map(({ letter }) => letter);
   const holds = {
     lanes: marks.every(({ lane }) => lane === null || lane < lanes.length),
@@ -51,8 +52,11 @@ export function expectSound(position: Position): void {
       lines.flatMap(({ endedAt }, line) => (endedAt === null ? line : [])).join() ===
       flights.map(({ line }) => line).join(),
     names: isDistinct(offeredIn(position)),
-    keys: flights.every(({ offers }) =>
-      isDistinct([...letters, ...[...offers, ...others].flatMap(({ key }) => key ?? [])]),
+    keys: flights.every(({ offers, line }) =>
+      isDistinct([
+        ...letters,
+        ...[...offers, ...othersOn(marks[lines[line]!.sentAt]!.lane)].flatMap(({ key }) => key ?? []),
+      ]),
     ),
     breaches: breaches.every((one) => one.marks.every((mark, index) => mark < (one.marks[index + 1] ?? marks.length))),
   };
