@@ -137,6 +137,27 @@ test('the server plays if the worker fails, and a win that could not be sent is 
   expect(await recorded()).toBe(1);
 });
 
+test('coming back to a level keeps its game, unless a clock has started meanwhile', async ({
+  signedIn: page,
+  database,
+  account,
+}) => {
+  const comeBack = () => page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+  await openLevel(page, 'raft-election/1');
+  await page.keyboard.type('0h');
+  await Promise.all([page.waitForResponse(/raft-election\/1\?_rsc/), comeBack()]);
+  await page.keyboard.press('1');
+  await expectDrawn(page, 2);
+  await expect(page.getByText('Hint 1 of 3.')).toBeVisible();
+  const clock = { limitSeconds: 3600, startedAt: new Date(), deadlineAt: new Date(Date.now() + 3_600_000) };
+  await database.attempt.create({
+    data: { accountId: account.id, kata: 'raft-election', number: 9, mode: 'timed', contentHash: '', ...clock },
+  });
+  await comeBack();
+  await expect(page).toHaveURL(/\/break-it$/);
+  await expect(page.locator('.game')).toHaveCount(0);
+});
+
 test('a forged win is refused and not recorded', async ({ signedIn: page, database, account }) => {
   await page.route('**/wins', (route) => route.continue({ postData: { moves: ['fire 0'] } }));
   await openLevel(page, 'raft-election/1');

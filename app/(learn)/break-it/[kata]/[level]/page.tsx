@@ -2,6 +2,7 @@ import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { requireActor } from '../../../../_server/account/session.ts';
 import { findLevel } from '../../../../_server/level/queries.ts';
+import { KeepFresh } from '../../../../_ui/attempt/keep-fresh.tsx';
 import { notFoundTitle, titled } from '../../../../_ui/shell/titled.ts';
 import { LevelScreen } from './_level/level-screen.tsx';
 
@@ -23,6 +24,7 @@ export default async function LevelPage({ params }: LevelPageProps) {
   if (access.kind !== 'shown') redirect('/break-it');
   return (
     <div className="app">
+      <KeepFresh />
       <LevelScreen key={`${actor.id} ${kata} ${level}`} account={actor.id} level={shown} />
     </div>
   );
