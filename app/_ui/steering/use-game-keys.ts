@@ -9,11 +9,12 @@ const names = [...'abcdefghijklmnopqrstuvwxyz+=', 'Enter', 'Escape', 'ArrowUp', 
 /** The moves' letters that Shift changes. Any other may be typed as the capital that the page shows. */
 const shifted = 'knw';
 
-/** Names a key as an `Offer` does. Digits go by position, because Shift changes what they type. */
+/** Names a key as an `Offer` does. Digits go by position, because Shift changes what they type. A typed + wins. */
 export function gameKeyOf(press: KeyPress): string | undefined {
   const digit = /^Digit(\d)$/.exec(press.code)?.[1];
   const isPlain = !press.ctrlKey && !press.metaKey && !press.altKey && !press.getModifierState('AltGraph');
-  if (digit && isPlain && !isShortcut(press, '?')) return press.shiftKey ? `Shift+${digit}` : digit;
+  if (digit && isPlain && press.key !== '+' && !isShortcut(press, '?'))
+    return press.shiftKey ? `Shift+${digit}` : digit;
   const name = shortcutOf(press, [...names, ...'0123456789']);
   if (name === '=') return '+';
   if (name?.length !== 1) return name;
