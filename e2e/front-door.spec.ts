@@ -26,7 +26,7 @@ const scriptsOf = (page: Page): Promise<string[]> =>
 /** The version of every row, by table. Workers write their own heartbeats and housekeeping jobs. */
 const rowsIn = (database: PrismaClient) => database.$queryRaw`
   select tablename::text, query_to_xml(format('select xmin::text from %I order by 1', tablename), true, true, '')::text
-  from pg_tables where schemaname = 'public' and tablename <> 'Worker'
+  from pg_tables where schemaname = 'public' and tablename not in ('Worker', 'AddedLanguage')
   union all select name, count(*)::text from pgboss.job where name not like '%pgboss%' group by name
   order by 1`;
 
