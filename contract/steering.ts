@@ -70,7 +70,10 @@ const offerSchema = z.object({
   move: z.string(),
   /** For its button: "Deliver", "Crash 0". */
   label: z.string(),
-  /** "Enter", "X", "+", "L", "K", "N", "W", or a digit; perhaps after "Shift+". */
+  /**
+   * "Enter", "X", "+", "L", "K", "N", "W", or a digit; perhaps after "Shift+". Lanes may share a key, which then goes
+   * to the chosen flight's sender, or else to the first.
+   */
   key: z.string().optional(),
 });
 export type Offer = z.infer<typeof offerSchema>;
