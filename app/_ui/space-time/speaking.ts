@@ -35,8 +35,12 @@ export function placeWords(plan: Plan, telling: Telling | null) {
   const rounds = trace.events.length > manyEvents ? 1 : mostRounds;
   for (let round = 1; ; round++) {
     const { marks } = laidOut;
-    const { labels, crowded } = speak(plan, marks, telling, round <= 4 && trace.events.length <= fewEvents);
     const pierced = round < rounds && trace.events.length <= untangledEvents ? piercedBy(marks) : [];
+    const everyCause = round <= 4 && trace.events.length <= fewEvents;
+    // Labels are most of a round's cost. They can wait if another round is certain and none of them may ask for room.
+    const mayAsk = everyCause || plan.broken !== undefined || marks.events.some(({ badge }) => badge !== undefined);
+    const canWait = pierced.length > 0 && !options.height && !mayAsk;
+    const { labels, crowded } = canWait ? { labels: [], crowded: [] } : speak(plan, marks, telling, everyCause);
     if (round >= rounds || crowded.length + pierced.length === 0 || options.height) {
       const spoken = { ...laidOut, labels };
       return options.tight && trace.events.length <= tightenedEvents ? tightened(plan, telling, room, spoken) : spoken;
