@@ -3,7 +3,7 @@
  * A run's interactive trace. Pointing at an event, in the diagram or the table, shows its past, its future and the
  * concurrent events. A click or ↵ pins the event; pointing at a second one, or tapping it, then compares the two.
  */
-import { type SyntheticEvent, useMemo, useState } from 'react';
+import { type SyntheticEvent, useDeferredValue, useMemo, useState } from 'react';
 import type { Trace } from '../../../contract/trace.ts';
 import { causality, relationsTo } from '../space-time/happened-before.ts';
 import { SpaceTime } from '../space-time/space-time.tsx';
@@ -40,6 +40,8 @@ export function RunTrace({ trace, pairs, heading }: RunTraceProps) {
   const relations = useMemo(() => (event === null ? [] : relationsTo(direct, event)), [direct, event]);
   const second = pair ? pair[1] : pointed === event ? null : pointed;
   const other = second ?? held[1] ?? null;
+  // The table takes as long to draw as the diagram, and stands below it.
+  const hasTable = useDeferredValue(true, false);
   const toggle = ({ target }: SyntheticEvent) => {
     const index = (target as Element).closest('[data-event]')?.getAttribute('data-event');
     if (index) setHeld((before) => heldAfter(before, Number(index)));
@@ -68,13 +70,15 @@ export function RunTrace({ trace, pairs, heading }: RunTraceProps) {
       {pairs && <ConcurrentPairs pairs={pairs} onPoint={setPair} />}
       <h3 className="quiet-h">{heading}</h3>
       <div className="scroll-sideways" tabIndex={0} role="region" aria-label="Events, as a table">
-        <EventTable
-          caption="Events of your run"
-          trace={trace}
-          marked={new Set([event, other].filter((index) => index !== null))}
-          relations={relations}
-          onPoint={setPointed}
-        />
+        {hasTable && (
+          <EventTable
+            caption="Events of your run"
+            trace={trace}
+            marked={new Set([event, other].filter((index) => index !== null))}
+            relations={relations}
+            onPoint={setPointed}
+          />
+        )}
       </div>
     </div>
   );

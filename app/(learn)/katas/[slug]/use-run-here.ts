@@ -1,6 +1,6 @@
 'use client';
 /** Decides which of the workbench's runs play in this browser, and keeps a worker ready for them. */
-import { useEffect, useRef } from 'react';
+import { useEffect, useEffectEvent, useRef } from 'react';
 import type { Kata } from '../../../../content/kata.ts';
 import type { Mode } from '../../../../contract/attempt.ts';
 import { languageRecords } from '../../../../contract/languages.ts';
@@ -17,14 +17,17 @@ export type RunHere = (request: JobRequest) => Promise<RunState | null>;
 export function useRunHere(
   { slug: kata, fromMemory }: Kata,
   mode: Mode | undefined,
-  { language, draft }: Solution,
+  { language, starter, draft }: Solution,
 ): RunHere {
   const runs = useRef<Runs | null>(null);
   const part = mode === 'from-memory' ? fromMemory?.part : undefined;
   // The worker starts on its own thread while the editor loads, so that the first run need not wait for it.
   const isWanted = mode !== undefined && languageRecords[language].engine.kind === 'javascript';
+  // A worker's first run takes several times as long as its next, so the starter goes first.
+  const rehearse = useEffectEvent(() => void runs.current?.play({ language, source: starter }));
   useEffect(() => {
     if (isWanted && !savesData()) runs.current = openRuns(kata, part);
+    rehearse();
     return () => {
       runs.current?.close();
       runs.current = null;
