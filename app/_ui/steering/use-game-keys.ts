@@ -2,7 +2,7 @@
 /** A game's keys. `useKeys` would take Enter and the arrows from a focused control, and knows no Shift with a digit. */
 import { useEffectEvent, useLayoutEffect } from 'react';
 import { isWriting } from '../shell/keys.ts';
-import { isShortcut, type KeyPress, shortcutOf } from '../shell/shortcut.ts';
+import { type KeyPress, shortcutOf } from '../shell/shortcut.ts';
 
 const names = [...'abcdefghijklmnopqrstuvwxyz+=', 'Enter', 'Escape', 'ArrowUp', 'ArrowDown', 'ArrowRight'];
 
@@ -13,8 +13,7 @@ const shifted = 'knw';
 export function gameKeyOf(press: KeyPress): string | undefined {
   const digit = /^Digit(\d)$/.exec(press.code)?.[1];
   const isPlain = !press.ctrlKey && !press.metaKey && !press.altKey && !press.getModifierState('AltGraph');
-  if (digit && isPlain && press.key !== '+' && !isShortcut(press, '?'))
-    return press.shiftKey ? `Shift+${digit}` : digit;
+  if (digit && isPlain && !shortcutOf(press, ['+', '?'])) return press.shiftKey ? `Shift+${digit}` : digit;
   const name = shortcutOf(press, [...names, ...'0123456789']);
   if (name === '=') return '+';
   if (name?.length !== 1) return name;
