@@ -9,7 +9,9 @@ import { database } from '../database.ts';
 import { siteNews } from '../event-stream/site-news.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { listening, statesOf } from '../testing/streams.ts';
-import { listHeardCohorts } from './heard-cohorts.ts';
+import type { HeardCohort } from '../../../contract/announcements.ts';
+import { Prisma } from '../../../prisma/generated/client.ts';
+import { heardCohorts } from './heard-cohorts.ts';
 import { someClass } from './testing/class.ts';
 
 withServerDatabase();
@@ -22,6 +24,12 @@ async function watch(reader: Actor, attempt?: string) {
   const id = attempt ?? (await someAttempt(database(), reader.id)).id;
   const states = statesOf(await attemptEvents(sessionFor(reader), id, new Request('http://dojo.test/')));
   return { heard: async () => ((await states.next()) as AttemptNews).cohorts, close: () => states.close() };
+}
+
+async function listHeardCohorts(accountId: string, kata: string) {
+  const [{ heard }] = await database().$queryRaw<[{ heard: HeardCohort[] }]>`
+    select ${heardCohorts(Prisma.sql`${accountId}::uuid`, Prisma.sql`${kata}`)} as heard`;
+  return heard;
 }
 
 it('sends a notice to an open attempt as it is posted, changed and removed, even from memory', async () => {
@@ -63,13 +71,13 @@ it('tells a whole class without one read by their streams, and what it tells agr
   await Promise.all(streams.map(({ close }) => close()));
 });
 
-it('takes one statement for the stream of a learner without a cohort', async () => {
-  const actor = await someActor();
+it.each(['with', 'without'])('takes one statement for the stream of a learner %s a cohort', async (kind) => {
+  const actor = kind === 'with' ? await (await someClass()).admit() : await someActor();
   const { id } = await someAttempt(database(), actor.id);
   await listening();
   const statements = await statementsOf(async () => {
     const stream = await watch(actor, id);
-    expect(await stream.heard()).toBeUndefined();
+    expect((await stream.heard())?.length).toBe(kind === 'with' ? 1 : undefined);
     await stream.close();
   });
   expect(statements).toHaveLength(1);

@@ -2,7 +2,7 @@
 import { Prisma } from '../../../prisma/generated/client.ts';
 
 /** A query for the open cohorts in which this account learns. */
-export const ownCohorts = (accountId: string): Prisma.Sql => Prisma.sql`
+export const ownCohorts = (accountId: string | Prisma.Sql): Prisma.Sql => Prisma.sql`
   select c.* from "Membership" m join "Cohort" c on c.id = m."cohortId"
   where m."accountId" = ${accountId}::uuid and m.role = 'learner' and m."leftAt" is null and c."closedAt" is null`;
 
@@ -14,5 +14,5 @@ export const hasJoined = (accountId: Prisma.Sql): Prisma.Sql => Prisma.sql`exist
   select from "Membership" where "accountId" = ${accountId} and role = 'learner' and "leftAt" is null)`;
 
 /** Whether this account has an open from-memory attempt at any kata. A note on one kata may give away another. */
-export const isFromMemory = (accountId: string): Prisma.Sql => Prisma.sql`exists (
+export const isFromMemory = (accountId: string | Prisma.Sql): Prisma.Sql => Prisma.sql`exists (
   select from "Attempt" where "accountId" = ${accountId}::uuid and mode = 'from-memory' and "endedAt" is null)`;

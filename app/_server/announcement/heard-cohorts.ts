@@ -1,11 +1,10 @@
 /** What an attempt's stream says about its learner's cohorts, and how an announcement changes that. */
 import type { Announcement, HeardCohort, Notice } from '../../../contract/announcements.ts';
 import { Prisma } from '../../../prisma/generated/client.ts';
-import { database } from '../database.ts';
-import { isFromMemory, ownCohorts } from './audience.ts';
+import { hasJoined, isFromMemory, ownCohorts } from './audience.ts';
 
 /** An expression for `HeardCohort.notesMark`. */
-export const notesMark = (cohortId: Prisma.Sql, kata: string): Prisma.Sql => Prisma.sql`(
+export const notesMark = (cohortId: Prisma.Sql, kata: string | Prisma.Sql): Prisma.Sql => Prisma.sql`(
   select coalesce(md5(string_agg(rule || extract(epoch from "savedAt") || length(text), ' ' order by rule)), '')
   from "RuleNote" where "cohortId" = ${cohortId} and kata = ${kata})`;
 
@@ -17,17 +16,15 @@ export interface StoredNotice {
 export const noticeOf = ({ notice, noticeAt }: StoredNotice): Notice | null =>
   notice === null || noticeAt === null ? null : { text: notice, at: noticeAt.getTime() };
 
-type Row = Omit<HeardCohort, 'notice'> & StoredNotice;
-
-/** The open cohorts in which this account learns, by name. Checks no session. */
-export async function listHeardCohorts(accountId: string, kata: string): Promise<HeardCohort[]> {
-  const rows = await database().$queryRaw<Row[]>`
-    select id, name, notice, "noticeAt",
-      case when not ${isFromMemory(accountId)} then ${notesMark(Prisma.sql`own.id`, kata)} end as "notesMark"
-    from (${ownCohorts(accountId)}) as own
-    order by name, id`;
-  return rows.map((row) => ({ id: row.id, name: row.name, notice: noticeOf(row), notesMark: row.notesMark }));
-}
+/** An expression for the `HeardCohort`s in which this account learns, by name. Null if it has joined none. */
+export const heardCohorts = (accountId: Prisma.Sql, kata: Prisma.Sql): Prisma.Sql => Prisma.sql`
+  case when ${hasJoined(accountId)} then (
+    select coalesce(json_agg(json_build_object('id', own.id, 'name', name,
+      'notice', case when notice is not null and "noticeAt" is not null
+        then json_build_object('text', notice, 'at', (extract(epoch from "noticeAt") * 1000)::bigint) end,
+      'notesMark', case when not ${isFromMemory(accountId)} then ${notesMark(Prisma.sql`own.id`, kata)} end
+    ) order by name, own.id), '[]')
+    from (${ownCohorts(accountId)}) as own) end`;
 
 /** The cohort after its announcement, for an attempt at `kata`. */
 export function afterAnnouncement(cohort: HeardCohort, announced: Announcement, kata: string): HeardCohort {

@@ -7,7 +7,7 @@ import type { AttemptNews } from '../../../contract/attempt-events.ts';
 import type { PieceOfNews } from '../../../contract/queue.ts';
 import { actorOf, sessionHolds, type Actor } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
-import { afterAnnouncement, listHeardCohorts } from '../announcement/heard-cohorts.ts';
+import { afterAnnouncement } from '../announcement/heard-cohorts.ts';
 import { now } from '../../../records/clock.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { listUnread } from '../conversation/lists.ts';
@@ -77,7 +77,7 @@ export async function attemptEvents(session: Session | null, given: string, requ
       const { row, news } = found;
       kata = row.kata;
       if (row.accountId !== session.accountId) return news;
-      const cohorts = row.hasJoined ? await listHeardCohorts(row.accountId, kata) : undefined;
+      const cohorts = row.cohorts ?? undefined;
       return { ...news, cohorts, unread: row.hasUnread ? await listUnread(row.accountId) : undefined };
     },
     // An expired attempt continues in overtime, and another may follow it. Only the other two ends close the stream.
