@@ -3,11 +3,8 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import type { Body } from './admit-body.ts';
-import { chooseEncoding } from './choose-encoding.ts';
+import { chooseEncoding, compressedBytesMin } from './choose-encoding.ts';
 import type { Exchange } from './turn-away.ts';
-
-/** A smaller answer fits in one packet anyway. */
-const compressedBytesMin = 1024;
 
 export async function answerHot(
   route: (request: Request) => Promise<Response>,

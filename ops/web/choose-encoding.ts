@@ -2,6 +2,9 @@
 
 export type Compression = 'br' | 'gzip';
 
+/** A smaller answer fits in one packet anyway. */
+export const compressedBytesMin = 1024;
+
 /** The client's favourite among `offered`, and of equals the first. Null if the answer should stay as it is. */
 export function chooseEncoding(header: string | undefined, offered: readonly Compression[]): Compression | null {
   const weights = new Map<string, number>();

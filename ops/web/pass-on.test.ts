@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { Agent, createServer, type RequestListener } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { text } from 'node:stream/consumers';
+import { gunzipSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { PageProcess } from './page-processes.ts';
 import { newSocketPath, removeSocket } from './page-socket.ts';
@@ -91,6 +92,41 @@ test.each(['before', 'during'])('a page learns that its client has left %s the a
   await (when === 'during' ? answerTo(sent) : once(inner, 'request'));
   sent.destroy();
   expect(await left.promise).toBe(false);
+});
+
+describe('a client that accepts gzip', () => {
+  const accepting = { headers: { 'accept-encoding': 'gzip' } };
+  const html = { 'Content-Type': 'text/html; charset=utf-8', Vary: 'rsc' };
+
+  test.each([0, 30, 3000])('gets a page of %i pieces compressed, and other clients get it plain', async (count) => {
+    const pieces = Array.from({ length: count }, (_, nth) => `é${nth}`.repeat(50));
+    const { ask } = await site((_request, response) => {
+      response.writeHead(404, html);
+      for (const piece of pieces) response.write(piece);
+      response.end();
+    });
+    const { status, headers, bytes } = await ask('/', accepting);
+    expect([status, headers['content-encoding'], headers.vary]).toEqual([404, 'gzip', 'rsc, Accept-Encoding']);
+    expect(String(gunzipSync(bytes))).toBe(pieces.join(''));
+    expect(await ask('/')).toMatchObject({ text: pieces.join(''), headers: { vary: 'rsc, Accept-Encoding' } });
+  });
+
+  test.each([
+    { 'Content-Type': 'image/png' },
+    { 'Content-Type': 'text/event-stream' },
+    { 'Content-Length': 4 },
+    { 'Content-Encoding': 'br' },
+  ])('gets an answer with %o unchanged', async (own) => {
+    const { ask } = await site((_request, response) => response.writeHead(200, { ...html, ...own }).end('same'));
+    expect((await ask('/', accepting)).text).toBe('same');
+  });
+
+  test('gets the start of a long download early, and notices if it breaks off', async () => {
+    const { begin, inner } = await site((_request, response) => response.writeHead(200, html).write('x'.repeat(1e6)));
+    const answer = await answerTo(begin('/', accepting).end());
+    inner.closeAllConnections();
+    await expect(text(answer)).rejects.toThrow('aborted');
+  });
 });
 
 describe('if the page process dies', () => {

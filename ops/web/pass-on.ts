@@ -4,6 +4,7 @@ import { connect } from 'node:net';
 import { type Duplex, pipeline } from 'node:stream';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Body } from './admit-body.ts';
+import { sendCompressed } from './compress-answer.ts';
 import { choose, end, type PageProcess, type PageProcesses } from './page-processes.ts';
 import { headerBytesMax } from './page-socket.ts';
 import { pagesAway } from './refusal.ts';
@@ -84,9 +85,7 @@ function relay(answer: IncomingMessage, response: ServerResponse): void {
   // The front's own headers stand. After a form's redirect, Next repeats those of the page that it fetched.
   for (const [name, value] of Object.entries(endToEnd(answer.headers)))
     if (!response.hasHeader(name)) response.setHeader(name, value!);
-  response.writeHead(answer.statusCode!);
-  // A page that breaks off must not look complete.
-  answer.once('error', () => response.destroy()).pipe(response);
+  sendCompressed(answer, response);
 }
 
 /** Headers about one connection (RFC 9110, section 7.6.1), and Expect, which the front has answered. */
