@@ -31,9 +31,12 @@ export const actorOf = async (session: Session | null): Promise<Actor | null> =>
   session && actorOfSession(siteDatabase(), session);
 
 /** `actorOfSession` as an SQL condition, for a statement that checks the session and does its work in one. */
-export const sessionHolds = (session: Session): Prisma.Sql =>
+export const sessionHolds = (session: Session | SessionColumns): Prisma.Sql =>
   Prisma.sql`exists (select from "Account" where ${ownsSession(session)})`;
 
-const ownsSession = ({ id, accountId, version }: Session): Prisma.Sql => Prisma.sql`
+/** For a statement that checks many sessions. */
+type SessionColumns = Record<'id' | 'accountId' | 'version', Prisma.Sql>;
+
+const ownsSession = ({ id, accountId, version }: Session | SessionColumns): Prisma.Sql => Prisma.sql`
   id = ${accountId}::uuid and "sessionVersion" = ${version}::int and "removedAt" is null and not exists (
     select from "Session" where id = ${id}::uuid and "accountId" = "Account".id and "endedAt" is not null)`;

@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
 import type { PieceOfNews } from '../../../contract/queue.ts';
-import { actorOf, sessionHolds, type Actor } from '../account/actor.ts';
+import { actorOf, type Actor } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { afterAnnouncement } from '../announcement/heard-cohorts.ts';
 import { now } from '../../../records/clock.ts';
@@ -26,7 +26,7 @@ export async function selectAttemptNews(actor: Actor, id: string): Promise<Attem
 
 /** Also null if the session has ended. For a learner's own open attempt, it takes one statement. */
 async function selectSessionNews(session: Session, id: string): Promise<{ row: NewsRow; news: AttemptNews } | null> {
-  const row = await selectNewsRow(id, sessionHolds(session));
+  const row = await selectNewsRow(id, session);
   if (row === null) return null;
   if (isOwnAndOpen(session.accountId, row)) return { row, news: await newsOf(id, row) };
   const actor = await actorOf(session);

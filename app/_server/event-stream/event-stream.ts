@@ -25,10 +25,12 @@ export interface Watched<State> {
   signal: AbortSignal;
   /** The last id that a reconnecting browser has seen. */
   lastEventId?: number;
-  heartbeatMs?: number;
   /** The delay for `soon`. All requests within it share one read. */
   soonMs?(state: State | null): number;
 }
+
+/** At most 15 s. Streams beat on the second, so that they can share a read. */
+const untilHeartbeatMs = (): number => 15_000 - (Date.now() % 1000);
 
 const headers = {
   'Content-Type': 'text/event-stream; charset=utf-8',
@@ -50,7 +52,6 @@ export function eventStream<State>(watched: Watched<State>): Response {
 
 /** Feeds the stream until it is done, aborted or cancelled; the returned function ends it. */
 function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaultController<Uint8Array>): () => void {
-  const { heartbeatMs = 15_000 } = watched;
   let id = watched.lastEventId ?? 0;
   let last: { state: State; text: string } | undefined;
   let phase: 'idle' | 'reading' | 'ended' = 'idle';
@@ -65,18 +66,21 @@ function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaul
     if (amended === undefined) ask(watched.concern(news, last?.state ?? null));
     else show(amended);
   });
-  const heartbeat = setInterval(() => {
+  let heartbeat = setTimeout(beat, untilHeartbeatMs());
+  let release: (() => void) | undefined;
+  watched.signal.addEventListener('abort', end, { once: true });
+
+  function beat(): void {
+    heartbeat = setTimeout(beat, untilHeartbeatMs());
     send(': still here\n\n');
     // The heartbeat makes up for news lost with a connection, so a page is never out of date for longer than this.
     ask('now');
-  }, heartbeatMs);
-  let release: (() => void) | undefined;
-  watched.signal.addEventListener('abort', end, { once: true });
+  }
 
   function end(): void {
     if (phase === 'ended') return;
     phase = 'ended';
-    clearInterval(heartbeat);
+    clearTimeout(heartbeat);
     clearTimeout(later);
     unsubscribe();
     release?.();

@@ -9,7 +9,7 @@ import { answerNothing, answerWithStream, type Streamed } from './answer-with-st
 /** Waiting pages all learn their places on the second, so that they share one read of the queue. */
 const tickMs = 1000;
 /** Just under the stream's heartbeat, so that a moving queue never puts off the check of who may watch. */
-const checkMs = 14_000;
+const checkMs = 13_000;
 
 /** The wait for the next place. Far back in a long queue it is longer, because each message costs a little. */
 const placeDelayMs = (ahead: number): number => Math.max(1, Math.ceil(ahead / 4)) * tickMs - (Date.now() % tickMs);
