@@ -136,6 +136,10 @@ const positionSchema = z.object({
 });
 export type Position = z.infer<typeof positionSchema>;
 
+/** Every possible move. */
+export const offeredIn = ({ flights, groups }: Position): string[] =>
+  [...flights, ...groups.flatMap(({ choices }) => choices)].flatMap(({ offers }) => offers.map(({ move }) => move));
+
 export const steeredSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('position'), position: positionSchema }),
   /** The move at this index was not on offer. */

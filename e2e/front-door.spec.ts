@@ -61,7 +61,8 @@ test('a visitor steps through a counterexample and its fix by keyboard, then goe
 
 test('on a phone the front door fits, keeps Sign in in view, and leads to a kata through sign-in', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await open(page, '/?from=a-friend#fixed');
+  await open(page, '/?from=a-friend');
+  await fix(page).check();
   await expect(page.getByRole('figure')).toContainText('One leader');
   await fix(page).uncheck();
   await expect(page.getByRole('figure')).toContainText('Two leaders');

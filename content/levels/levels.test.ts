@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest';
+import { offeredIn } from '../../contract/steering.ts';
 import { puzzleSchema } from '../../contract/level.ts';
 import { solutionsOf } from '../testing/solutions.ts';
 import { levelCounts } from './counts.ts';
 import { playLevel } from './play.ts';
 import { levelSets } from './sets.ts';
-import { offeredIn, playerOf, positionIn } from './testing/games.ts';
+import { playerOf, positionIn } from './testing/games.ts';
 import { lessonOf, puzzleOf } from './texts.ts';
 
 test('the public counts match the levels', () => {

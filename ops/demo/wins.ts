@@ -2,6 +2,7 @@
 import type { Level, LevelSet } from '../../content/levels/level.ts';
 import { playLevel } from '../../content/levels/play.ts';
 import { levelSets } from '../../content/levels/sets.ts';
+import { offeredIn } from '../../contract/steering.ts';
 import { randomOf } from '../../grader/sim/random.ts';
 import { minuteMs } from './calendar.ts';
 import type { Rows } from './rows.ts';
@@ -36,8 +37,7 @@ export async function waysToWin(set: LevelSet, level: Level): Promise<string[][]
   const isWon = async (moves: string[]) =>
     (await positionAfter(moves))?.breaches.some(({ check }) => check === level.goal);
   const [start, last] = [level.shortest.slice(0, -1), level.shortest.at(-1)!];
-  const { flights, groups } = (await positionAfter(start))!;
-  for (const { move } of [...flights, ...groups.flatMap(({ choices }) => choices)].flatMap(({ offers }) => offers)) {
+  for (const move of offeredIn((await positionAfter(start))!)) {
     const longer = [...start, move, last];
     if ((await isWon(longer)) && !(await isWon([...start, move]))) return [[...level.shortest], longer];
   }

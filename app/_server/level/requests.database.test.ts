@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { levelSets } from '../../../content/levels/sets.ts';
 import { puzzleSchema, winSchema } from '../../../contract/level.ts';
-import { movesMax, steeredSchema, type Position } from '../../../contract/steering.ts';
+import { movesMax, steeredSchema, offeredIn, type Position } from '../../../contract/steering.ts';
 import { waysToWin } from '../../../ops/demo/wins.ts';
 import { withClock } from '../../../records/clock.ts';
 import type { Actor } from '../account/actor.ts';
@@ -94,9 +94,8 @@ describe.each(levelSets)('a forged win of $name', ({ kata, levels }) => {
   it('is refused if it plays on after the goal', async () => {
     const actor = await player(kata);
     const response = await answerPosition(actor, { kata, level: '1' }, post({ moves: shortest }));
-    const { flights, groups } = (steeredSchema.parse(await response.json()) as { position: Position }).position;
-    const [further] = [...flights, ...groups.flatMap(({ choices }) => choices)].flatMap(({ offers }) => offers);
-    await expectRefusal(claim(actor, kata, 1, [...shortest, further!.move]), 422, 'its last move');
+    const [further] = offeredIn((steeredSchema.parse(await response.json()) as { position: Position }).position);
+    await expectRefusal(claim(actor, kata, 1, [...shortest, further!]), 422, 'its last move');
     expect(await winsOf(actor)).toEqual([]);
   });
 });

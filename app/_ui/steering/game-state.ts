@@ -1,5 +1,5 @@
 /** A game as the page knows it, and what a player's click or key means in it. Pure. */
-import { type Breach, type Flight, movesMax, type Offer, type Position } from '../../../contract/steering.ts';
+import { type Breach, type Flight, movesMax, type Offer, offeredIn, type Position } from '../../../contract/steering.ts';
 
 export interface GameState {
   moves: readonly string[];
@@ -42,18 +42,16 @@ export function offerFor({ position, chosen }: GameState, key: string): Offer | 
 /** The moves to play, or null if the intent changes none. */
 export function movesAfter(state: GameState, intent: Intent): readonly string[] | null {
   const { moves, position } = state;
-  const making = (offer: Offer | undefined) => (offer && canMove(state) ? [...moves, offer.move] : null);
+  const making = (move: string | undefined) => (move && canMove(state) ? [...moves, move] : null);
   switch (intent.kind) {
     case 'undo':
       return moves.length > 0 ? moves.slice(0, -1) : null;
     case 'start-over':
       return moves.length > 0 ? [] : null;
     case 'key':
-      return making(offerFor(state, intent.key));
-    case 'move': {
-      const offers = [...position.flights.flatMap((flight) => flight.offers), ...groupOffers(position)];
-      return making(offers.find(({ move }) => move === intent.move));
-    }
+      return making(offerFor(state, intent.key)?.move);
+    case 'move':
+      return making(offeredIn(position).find((move) => move === intent.move));
   }
 }
 

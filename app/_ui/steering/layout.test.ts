@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { positionIn } from '../../../content/levels/testing/games.ts';
 import { overlap, grown } from '../space-time/geometry.ts';
 import { labelOf } from './labels.ts';
 import { bendOf, columnsOf, coneOf, layOut } from './layout.ts';
-import { levelNamed, levels, positionIn } from './testing/levels.ts';
+import { levelNamed, levels } from './testing/levels.ts';
 
 const desk = { width: 660, height: 560 };
 const phone = { width: 390, height: 240 };

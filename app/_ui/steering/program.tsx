@@ -4,7 +4,7 @@ import { memo, useEffect, useId, useMemo, useRef } from 'react';
 import type { Language } from '../../../contract/languages.ts';
 import type { Puzzle } from '../../../contract/level.ts';
 import { Button } from '../button.tsx';
-import { Coloured, hangingIndent, useColours } from '../listing/coloured.tsx';
+import { Listing } from '../listing/listing.tsx';
 import { WithCode } from '../prose/with-code.tsx';
 import { Modal } from '../shell/modal.tsx';
 
@@ -20,26 +20,12 @@ export interface Program {
 
 const Source = memo(function Source({ source, language, excerpt, marked }: Omit<Program, 'title'>) {
   const lines = useMemo(() => source.trimEnd().split(/\r\n|\r|\n/), [source]);
-  const tokens = useColours(lines, language);
   const { from, to } = excerpt ?? { from: 1, to: lines.length };
   const listing = useRef<HTMLElement>(null);
   useEffect(() => {
     listing.current?.querySelector('mark')?.scrollIntoView({ block: 'nearest' });
   }, [marked]);
-  return (
-    <code ref={listing} className="listing" translate="no">
-      {lines.slice(from - 1, to).map((line, offset) => {
-        const number = from + offset;
-        const Line = marked?.includes(number) ? 'mark' : 'span';
-        return (
-          <Line key={number} data-line={number} style={hangingIndent(line)}>
-            <Coloured text={line} tokens={tokens?.[number - 1]} />
-            {'\n'}
-          </Line>
-        );
-      })}
-    </code>
-  );
+  return <Listing ref={listing} {...{ lines, language, marked }} excerpt={{ first: from, last: to }} />;
 });
 
 interface ProgramPaneProps {

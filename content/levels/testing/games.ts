@@ -13,6 +13,3 @@ export function playerOf(steer: Steer, source: string): (game: Game) => Promise<
   const guest = inProcessGuest(source, { inSteps: true });
   return async (game) => positionIn(await inTime(steered(steer, guest, game)));
 }
-
-export const offeredIn = ({ flights, groups }: Position): string[] =>
-  [...flights, ...groups.flatMap(({ choices }) => choices)].flatMap(({ offers }) => offers.map(({ move }) => move));

@@ -1,6 +1,6 @@
 /** Steps through the example, and switches between the wrong line and its fix. It never plays by itself. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Button } from '../../../_ui/button.tsx';
 import { smallIcon } from '../../../_ui/icon.ts';
 import { useKeys } from '../../../_ui/shell/use-keys.ts';
@@ -24,7 +24,6 @@ export default function Player({ wrong, fixed }: Record<'wrong' | 'fixed', Versi
   const last = wrong.steps.length - 1;
   const [index, setIndex] = useState(last);
   const [isFixed, setFixed] = useState(false);
-  useEffect(() => setFixed(location.hash === '#fixed'), []);
   const awake = useAwake();
 
   const back = () => setIndex(Math.max(0, index - 1));

@@ -1,7 +1,6 @@
 /** Real positions for the board's tests. */
 import { playLevel } from '../../../../content/levels/play.ts';
 import { levelSets } from '../../../../content/levels/sets.ts';
-import type { Position, Steered } from '../../../../contract/steering.ts';
 
 export const levels = levelSets.flatMap((set) =>
   set.levels.map((level, index) => ({
@@ -12,8 +11,3 @@ export const levels = levelSets.flatMap((set) =>
 );
 
 export const levelNamed = (wanted: string) => levels.find(({ name }) => name === wanted)!;
-
-export function positionIn(steered: Steered): Position {
-  if (steered.kind !== 'position') throw new Error(`No position: ${JSON.stringify(steered)}`);
-  return steered.position;
-}

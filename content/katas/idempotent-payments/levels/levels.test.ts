@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Position } from '../../../../contract/steering.ts';
+import { offeredIn, type Position } from '../../../../contract/steering.ts';
 import { byDepth, isFull } from '../../../../contract/testing/depth.ts';
-import { offeredIn, playerOf } from '../../../levels/testing/games.ts';
+import { playerOf } from '../../../levels/testing/games.ts';
 import { wrongProgram } from '../../../levels/texts.ts';
 import { solutionsOf } from '../../../testing/solutions.ts';
 import { judge } from '../suite/testing/judge-in-process.ts';

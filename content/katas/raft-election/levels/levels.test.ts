@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import { offeredIn } from '../../../../contract/steering.ts';
 import { byDepth, sample } from '../../../../contract/testing/depth.ts';
 import { judge } from '../../../../grader/sandbox/testing/shared-judge.ts';
-import { offeredIn, playerOf } from '../../../levels/testing/games.ts';
+import { playerOf } from '../../../levels/testing/games.ts';
 import { wrongProgram } from '../../../levels/texts.ts';
 import set from './index.ts';
 

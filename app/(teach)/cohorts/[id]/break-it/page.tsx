@@ -1,14 +1,13 @@
 /** Who in a cohort has won which levels of Break it, and the way to play one in class. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { visibleText } from '../../../../../content/words/visible-text.ts';
 import { selectManagedCohort } from '../../../../_server/cohort/managed.ts';
 import { selectCohortWins } from '../../../../_server/level/cohort-wins.ts';
 import { requireTeacher } from '../../../../_server/review/teaching.ts';
 import { KeepFresh } from '../../../../_ui/attempt/keep-fresh.tsx';
-import { Link } from '../../../../_ui/link.tsx';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
+import { SubpageHead } from '../../_cohort/subpage-head.tsx';
 import { ByLearner, ByLevel } from './win-tables.tsx';
 
 export async function generateMetadata({ params }: { params: Promise<{ id: string }> }): Promise<Metadata> {
@@ -25,12 +24,7 @@ export default async function CohortWinsPage({ params }: { params: Promise<{ id:
       <TopBar person={actor} />
       <KeepFresh />
       <main id="main" tabIndex={-1} className="page outline-none">
-        <p className="text-13">
-          <Link href={`/cohorts/${cohort.id}`}>
-            <bdi>{visibleText(cohort.name)}</bdi>
-          </Link>
-        </p>
-        <h1 className="mt-1">Levels won</h1>
+        <SubpageHead cohort={cohort} title="Levels won" />
         <p className="mt-1 max-w-[68ch] text-ink-2">
           In Break it, learners who have passed a kata play the network against programs with one bug each. To play a
           level together, open it and choose Show in class. Its program is nearly a solution.

@@ -1,15 +1,14 @@
 /** The concepts that a cohort misses in the spotting drill, and what it mistakes them for. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { visibleText } from '../../../../../content/words/visible-text.ts';
 import { listMissedConcepts } from '../../../../_server/cohort/concepts.ts';
 import { listSharing, selectManagedCohort } from '../../../../_server/cohort/managed.ts';
 import { requireTeacher } from '../../../../_server/review/teaching.ts';
 import { EmptyRing } from '../../../../_ui/empty-ring.tsx';
-import { Link } from '../../../../_ui/link.tsx';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
 import { MissedTable } from '../../../../_ui/spotting/missed-table.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
+import { SubpageHead } from '../../_cohort/subpage-head.tsx';
 
 export async function generateMetadata({ params }: { params: Promise<{ id: string }> }): Promise<Metadata> {
   return cohortTitle((await params).id, 'Concepts missed');
@@ -24,12 +23,7 @@ export default async function CohortConceptsPage({ params }: { params: Promise<{
     <>
       <TopBar person={actor} />
       <main id="main" tabIndex={-1} className="page outline-none">
-        <p className="text-13">
-          <Link href={`/cohorts/${cohort.id}`}>
-            <bdi>{visibleText(cohort.name)}</bdi>
-          </Link>
-        </p>
-        <h1 className="mt-1">Concepts missed</h1>
+        <SubpageHead cohort={cohort} title="Concepts missed" />
         <p className="mt-1 max-w-[68ch] text-ink-2">
           Results from the spotting drill, where learners read a short outage story and name the concept behind it.
         </p>

@@ -1,15 +1,14 @@
 /** A cohort's course: its katas with their points and dates, and its languages. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { visibleText } from '../../../../../content/words/visible-text.ts';
 import { isOffered } from '../../../../_server/account/offered-languages.ts';
 import { plannedKatas } from '../../../../_server/assignment/plan-form.ts';
 import { clockOf, selectOptionalPlan } from '../../../../_server/assignment/select-plan.ts';
 import { findZone } from '../../../../_server/assignment/zones.ts';
 import { requireTeacher } from '../../../../_server/review/teaching.ts';
-import { Link } from '../../../../_ui/link.tsx';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
+import { SubpageHead } from '../../_cohort/subpage-head.tsx';
 import { CourseForm } from './_dates/course-form.tsx';
 
 interface CoursePageProps {
@@ -33,12 +32,7 @@ export default async function CoursePage({ params, searchParams }: CoursePagePro
     <>
       <TopBar person={actor} />
       <main id="main" tabIndex={-1} className="page outline-none">
-        <p className="text-13 wrap-anywhere">
-          <Link href={`/cohorts/${cohort.id}`}>
-            <bdi>{visibleText(cohort.name)}</bdi>
-          </Link>
-        </p>
-        <h1 className="mt-1">Course</h1>
+        <SubpageHead cohort={cohort} title="Course" />
         <p className="mt-1 max-w-[80ch] text-ink-2">
           {cohort.archived
             ? 'This cohort is archived. Until you restore it, learners don’t see this course, and it locks nothing.'

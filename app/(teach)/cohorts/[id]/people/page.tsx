@@ -1,18 +1,17 @@
 /** Who is invited to a cohort: their roster, and a link for each of them. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { visibleText } from '../../../../../content/words/visible-text.ts';
 import { showJoinCode } from '../../../../../records/cohort/join-code.ts';
 import { selectOptionalPulse } from '../../../../_server/cohort/pulse.ts';
 import { selectOptionalCohort } from '../../../../_server/cohort/queries.ts';
 import { requireTeacher } from '../../../../_server/review/teaching.ts';
 import { listPeople } from '../../../../_server/roster/queries.ts';
 import { signUpSetting } from '../../../../_server/settings.ts';
-import { Link } from '../../../../_ui/link.tsx';
 import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { JoinCode } from '../../_cohort/join-code.tsx';
 import { LiveCohort } from '../../_cohort/live-cohort.tsx';
+import { SubpageHead } from '../../_cohort/subpage-head.tsx';
 import { LinksTable } from './_people/links-table.tsx';
 import { PeopleDesk } from './_people/people-desk.tsx';
 
@@ -33,12 +32,7 @@ export default async function PeoplePage({ params }: { params: Promise<{ id: str
     <>
       <TopBar person={actor} />
       <main id="main" tabIndex={-1} className="page outline-none">
-        <p className="text-13">
-          <Link href={`/cohorts/${cohort.id}`}>
-            <bdi>{visibleText(cohort.name)}</bdi>
-          </Link>
-        </p>
-        <h1 className="mt-1">People</h1>
+        <SubpageHead cohort={cohort} title="People" />
         <p className="mt-1 mb-4 max-w-[68ch] text-ink-2">
           {learners.length > 0 && `${joined} of ${learners.length} have joined. `}
           This site doesn’t send email. Everyone gets a personal link for you to send them.{' '}

@@ -1,6 +1,7 @@
 /** The record of a steered execution. Each happening becomes one mark of the diagram, under the same index. */
 import type { Flight, StepKind } from '../../../../../grader/sim/world/schedule.ts';
 import type { RaftDisk, RaftMessage } from '../protocol.ts';
+import type { Role } from '../turn.ts';
 
 export type Sent = Flight<RaftMessage, RaftDisk>;
 
@@ -8,7 +9,7 @@ export interface Memory {
   term: number;
   /** An id, or -1 for null. */
   vote: number;
-  role: 'Follower' | 'Candidate' | 'Leader';
+  role: Role;
 }
 
 export interface NodeState {

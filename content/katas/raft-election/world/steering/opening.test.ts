@@ -1,11 +1,11 @@
 import { parse } from 'node:path';
 import { expect, test } from 'vitest';
-import { steeredSchema } from '../../../../../contract/steering.ts';
+import { offeredIn, steeredSchema } from '../../../../../contract/steering.ts';
 import { sample } from '../../../../../contract/testing/depth.ts';
 import type { Counterexample } from '../../../../../contract/verdict.ts';
 import { inProcessGuest } from '../../../../../grader/kit/testing/in-process-guest.ts';
 import { judged } from '../../../../../grader/kit/testing/replaying.ts';
-import { offeredIn, playerOf } from '../../../../levels/testing/games.ts';
+import { playerOf } from '../../../../levels/testing/games.ts';
 import { mutantOf, mutantsOf } from '../../../../testing/mutants.ts';
 import { program } from '../../levels/program.ts';
 import suite from '../../suite/index.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { steeredSchema } from '../../../../../contract/steering.ts';
+import { offeredIn, steeredSchema } from '../../../../../contract/steering.ts';
 import { byDepth } from '../../../../../contract/testing/depth.ts';
 import { randomOf } from '../../../../../grader/sim/random.ts';
-import { offeredIn, playerOf } from '../../../../levels/testing/games.ts';
+import { playerOf } from '../../../../levels/testing/games.ts';
 import { solutionsOf } from '../../../../testing/solutions.ts';
 import { program } from '../../levels/program.ts';
 import steer from './index.ts';

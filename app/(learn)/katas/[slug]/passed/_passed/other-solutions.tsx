@@ -6,7 +6,7 @@ import type { KataSolution } from '../../../../../_server/solution/queries.ts';
 import { Link } from '../../../../../_ui/link.tsx';
 import { WithCode } from '../../../../../_ui/prose/with-code.tsx';
 import { excerptOf, linesOf, linesWith } from './excerpt.ts';
-import { Listing } from './listing.tsx';
+import { Listing } from '../../../../../_ui/listing/listing.tsx';
 import type { Compared } from './load-passed.ts';
 import { SolutionList } from './solution-list.tsx';
 

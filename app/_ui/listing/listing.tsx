@@ -1,22 +1,23 @@
 'use client';
 /** Numbered source lines, some of them marked. The text comes with the page and the colours follow. */
-import type { Language } from '../../../../../../contract/languages.ts';
-import { Coloured, hangingIndent, useColours } from '../../../../../_ui/listing/coloured.tsx';
-import type { Excerpt } from './excerpt.ts';
+import type { Ref } from 'react';
+import type { Language } from '../../../contract/languages.ts';
+import { Coloured, hangingIndent, useColours } from './coloured.tsx';
 
 interface ListingProps {
   /** The whole file: colours depend on what comes before the excerpt. */
   lines: readonly string[];
   language: Language;
-  marked: readonly number[];
-  excerpt: Excerpt;
+  marked: readonly number[] | undefined;
+  excerpt: { first: number; last: number };
+  ref?: Ref<HTMLElement>;
 }
 
-export function Listing({ lines, language, marked, excerpt: { first, last } }: ListingProps) {
+export function Listing({ lines, language, marked, excerpt: { first, last }, ref }: ListingProps) {
   const tokens = useColours(lines, language);
   const marks = new Set(marked);
   return (
-    <code className="listing" translate="no">
+    <code ref={ref} className="listing" translate="no">
       {lines.slice(first - 1, last).map((line, offset) => {
         const number = first + offset;
         const Line = marks.has(number) ? 'mark' : 'span';
