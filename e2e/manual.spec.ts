@@ -71,7 +71,9 @@ test('Help shows the tutorial with its pictures, except during an attempt from m
     mode: 'from_memory',
     startedAt: new Date(),
   });
-  expect(await statusOf('tutorial/tutorial-run.png')).toBe(404);
+  for (const path of ['tutorial/tutorial-run.png', 'executions/viewer.png', 'teaching/rule.png'])
+    expect(await statusOf(path), path).toBe(404);
+  expect(await (await page.request.get('/help/executions')).text()).not.toContain('viewer.png');
 });
 
 // Each of these commands has a database test of its own.

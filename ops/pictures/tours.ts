@@ -88,6 +88,8 @@ export const tours: readonly Tour[] = [
     as: 'instructor',
     stops: {
       async 'break-it'(page) {
+        // Everyone can read Help, so the program must not show. In a small window it is behind a tab.
+        await page.setViewportSize({ width: 1200, height: 860 });
         await page.goto('/break-it/raft-election/2');
         // Two candidates and a crash, which spoil nothing of the win.
         const keys = ['0', 'Enter', '2', 'Shift+Digit1'];
@@ -96,6 +98,7 @@ export const tours: readonly Tour[] = [
           await page.keyboard.press(key);
           await untilMoves(page, made + 1);
         }
+        await page.locator('.game-source').waitFor({ state: 'hidden' });
       },
     },
   },

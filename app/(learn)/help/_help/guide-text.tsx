@@ -29,10 +29,11 @@ const components: Components = {
   },
 };
 
-export async function renderGuide(guide: Guide): Promise<ReactElement> {
+export async function renderGuide(guide: Guide, { withPictures = true } = {}): Promise<ReactElement> {
   const markdown = await readGuide(guide);
   const pictures = await Promise.all(picturesIn(markdown).map(readPicture));
   const img: Components['img'] = ({ src, alt }) => {
+    if (!withPictures) return null;
     const picture = pictures.find(({ file }) => src === `pictures/${file}`);
     if (picture === undefined) return alt;
     const { file, width, height } = picture;

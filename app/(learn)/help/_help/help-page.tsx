@@ -10,7 +10,7 @@ import { addressOf, guides, isGuide, quotesRules, type Guide } from './guides.ts
 
 export async function HelpPage({ guide }: { guide: Guide }) {
   const actor = await requireActor();
-  const hidden = quotesRules(guide) && (await listHidings(actor)).length > 0;
+  const fromMemory = (await listHidings(actor)).length > 0;
   const unlisted: string[] = optionalLanguages.filter((one) => one !== guide && !isOffered(actor, one));
   return (
     <>
@@ -36,13 +36,13 @@ export async function HelpPage({ guide }: { guide: Guide }) {
             ))}
         </nav>
         <article className="prose prose-close max-w-none wrap-break-word max-wide:[&_td]:wrap-anywhere">
-          {hidden ? (
+          {fromMemory && quotesRules(guide) ? (
             <>
               <h1>{guides[guide]}</h1>
               <p>This page quotes some of the katas’ rules, so it is hidden while your from-memory attempt is open.</p>
             </>
           ) : (
-            await renderGuide(guide)
+            await renderGuide(guide, { withPictures: !fromMemory })
           )}
         </article>
       </main>

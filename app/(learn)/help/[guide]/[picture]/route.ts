@@ -1,16 +1,14 @@
-/** A picture of the manual, for those who may read its page. */
+/** A picture of the manual, unless an attempt from memory is open: most pictures show a rule or a trap. */
 import { requireActor } from '../../../../_server/account/session.ts';
 import { listHidings } from '../../../../_server/attempt/hiding.ts';
 import { picturesIn, readGuide, readPicture } from '../../../../_server/help/read-guide.ts';
-import { isGuide, quotesRules } from '../../_help/guides.ts';
+import { isGuide } from '../../_help/guides.ts';
 
 export async function GET(_request: Request, { params }: { params: Promise<{ guide: string; picture: string }> }) {
   const actor = await requireActor();
   const { guide, picture } = await params;
   const exists = isGuide(guide) && picturesIn(await readGuide(guide)).includes(picture);
-  if (!exists || (quotesRules(guide) && (await listHidings(actor)).length > 0))
-    return new Response('Picture not found.', { status: 404 });
+  if (!exists || (await listHidings(actor)).length > 0) return new Response('Picture not found.', { status: 404 });
   const { bytes } = await readPicture(picture);
-  const caching = quotesRules(guide) ? 'no-store' : 'private, max-age=3600';
-  return new Response(bytes, { headers: { 'Content-Type': 'image/png', 'Cache-Control': caching } });
+  return new Response(bytes, { headers: { 'Content-Type': 'image/png', 'Cache-Control': 'no-store' } });
 }
