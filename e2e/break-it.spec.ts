@@ -126,9 +126,8 @@ test('the server plays if the worker fails, and a win that could not be sent is 
   await Promise.all([page.waitForResponse('**/positions'), openLevel(page, 'raft-election/1')]);
   await page.keyboard.type(firstRaftWin);
   await expect(unsent).toBeVisible();
-  await page.keyboard.press('r');
-  await expectDrawn(page, 0);
   await page.reload();
+  await expectDrawn(page, 0);
   await expect(unsent).toBeVisible();
   expect(await recorded()).toBe(0);
   await page.unroute('**/wins');

@@ -69,7 +69,7 @@ export function Board({ game, program, breach, bar, goal, children, onward, onHi
 
   const tools = (
     <>
-      <Button look="ghost" aria-disabled={!state?.moves.length} onClick={undo}>
+      <Button look="ghost" aria-disabled={!state?.moves.length && !state?.cleared} onClick={undo}>
         <Undo2 {...smallIcon} /> Undo <kbd translate="no">U</kbd>
       </Button>
       {onHint && !isWon && (

@@ -3,6 +3,8 @@ import { type Breach, type Flight, movesMax, type Offer, offeredIn, type Positio
 
 export interface GameState {
   moves: readonly string[];
+  /** What the player has just cleared by starting over. Undo brings it back. */
+  cleared: readonly string[] | null;
   position: Position;
   /** The position before the last move, unless the game came here another way. */
   before: Position | null;
@@ -45,7 +47,7 @@ export function movesAfter(state: GameState, intent: Intent): readonly string[] 
   const making = (move: string | undefined) => (move && canMove(state) ? [...moves, move] : null);
   switch (intent.kind) {
     case 'undo':
-      return moves.length > 0 ? moves.slice(0, -1) : null;
+      return moves.length > 0 ? moves.slice(0, -1) : state.cleared;
     case 'start-over':
       return moves.length > 0 ? [] : null;
     case 'key':
@@ -77,8 +79,10 @@ export function arrived(old: GameState | null, moves: readonly string[], positio
     flights.find(({ offers }) => offers.some(({ move }) => move === undone)) ??
     flights.find(({ letter }) => letter === old?.chosen?.letter) ??
     flights.at(-1);
-  const before = old && old.moves.length < moves.length ? old.position : null;
-  const state = { moves, position, before, chosen, won: breaches.find(({ check }) => check === goal), said: '' };
+  const before = old && old.moves.length + 1 === moves.length ? old.position : null;
+  const cleared = old && old.moves.length > 1 && moves.length === 0 ? old.moves : null;
+  const won = breaches.find(({ check }) => check === goal);
+  const state = { moves, cleared, position, before, chosen, won, said: '' };
   return old ? { ...state, said: announcement(state, goal) } : state;
 }
 

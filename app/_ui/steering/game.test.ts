@@ -31,6 +31,13 @@ test('the choice stays while its message flies, and then goes to the newest', as
   expect((await type('ArrowDown')).chosen?.letter).toBe('A');
 });
 
+test('Undo takes back Start over, and otherwise stops at the start', async () => {
+  const { act, type } = open('Raft 6', ['fire 0', 'fire 1']);
+  await act({ kind: 'start-over' });
+  expect((await type('U')).moves).toEqual(['fire 0', 'fire 1']);
+  expect((await type('U U U')).moves).toEqual([]);
+});
+
 test('a request stays chosen from one call to its next', async () => {
   expect((await open('Payments 1').type('N A Enter Enter')).moves).toEqual(['retry', 'effect A', 'effect A']);
 });

@@ -35,7 +35,7 @@ export function MoveLine({ move, y, width, broken }: { move: number; y: number; 
       <path className={broken ? 'rule' : 'tick'} d={`M${axisWidth} ${y}H${width}`} />
       {broken && <path className="flag" d={`M6 ${y - 10}h24l8 10l-8 10h-24z`} />}
       <text className={broken ? 'flag-text' : 'axis'} x={20} y={y + 4} textAnchor="middle">
-        {move}
+        {move > 0 && move}
       </text>
     </>
   );

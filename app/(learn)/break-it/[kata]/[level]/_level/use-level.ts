@@ -26,7 +26,8 @@ export function useLevel(account: string, level: LevelName, puzzle: Puzzle) {
     ({ moves, won }) => {
       if (moves === known.current) return;
       known.current = moves;
-      kept.write(moves);
+      // A won level reopens at its start, so that an instructor's rehearsal spoils nothing in class.
+      kept.write(won ? [] : moves);
       if (won) void wins.add(moves);
     },
   );
