@@ -70,5 +70,5 @@ function count(voter: Voter, turn: TurnOf, ids: readonly number[]): void {
 }
 
 /** Whether a RequestVote stands for its sender's own vote. One from a follower's leftover timer does not. */
-export const asksAsCandidate = ({ role, term }: TurnOf, request: RaftMessage): boolean =>
+export const asksAsCandidate = ({ role, term }: Pick<TurnOf, 'role' | 'term'>, request: RaftMessage): boolean =>
   role !== 'Follower' && request.term === term;

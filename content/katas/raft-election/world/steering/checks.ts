@@ -1,6 +1,7 @@
-/** The goals of a game. They are public, and owe nothing to the suite's rules. No moves make a right node fail one. */
+/** The goals of a game. They are public, and independent of the suite's rules. A correct node never fails one. */
 import type { Breach } from '../../../../../contract/steering.ts';
 import type { RaftDisk } from '../protocol.ts';
+import { asksAsCandidate } from '../votes-cast.ts';
 import { type History, isVote, type NodeEvent, wins } from './history.ts';
 
 type Found = { sentence: string; events: NodeEvent[] } | undefined;
@@ -44,13 +45,15 @@ function twoLeaders(events: readonly NodeEvent[], { ids }: History): Found {
   return undefined;
 }
 
-/** A node that asks for votes has voted for itself. */
+/** A candidate that asks for votes has voted for itself. */
 function twoVotes(events: readonly NodeEvent[], { ids }: History): Found {
   const ballots = new Map<string, { candidate: number; event: NodeEvent }>();
   for (const event of events)
     for (const sent of event.sent) {
       const { type, term } = sent.message;
-      if (type !== 'RequestVote' && !isVote(sent)) continue;
+      const { memory } = event.after;
+      const stands = type === 'RequestVote' && memory && asksAsCandidate(memory, sent.message);
+      if (!stands && !isVote(sent)) continue;
       const candidate = isVote(sent) ? sent.to : sent.from;
       const first = ballots.get(`${event.node} ${term}`) ?? { candidate, event };
       ballots.set(`${event.node} ${term}`, first);

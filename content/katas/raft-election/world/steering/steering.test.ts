@@ -25,6 +25,13 @@ test('each move is told with its effect', async () => {
   expect(lanes.map(({ status }) => status)).toEqual(['Leader', 'Follower', 'Follower']);
 });
 
+test('a follower’s stray request is not a second vote', async () => {
+  const source = program.replace('this.answerVote(from, ok);', '$& this.askForVotes();');
+  const { flights, breaches } = await after(election.slice(0, 2), source);
+  expect(flights.at(-1)).toMatchObject({ title: 'Vote request', detail: 'node 1 → 2, term 1' });
+  expect(breaches).toEqual([]);
+});
+
 test('a node that is down has no timer, and its messages wait for it', async () => {
   const concerning1 = async (moves: string[]) => offeredIn(await after(moves)).filter((move) => /[ >]1\b/.test(move));
   expect(await concerning1(['fire 0', 'crash 1'])).toEqual([
