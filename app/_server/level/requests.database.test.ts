@@ -108,7 +108,7 @@ describe('a win', () => {
     await expectRefusal(claim(await player(), kata, 1, moves), 422, 'must reach the goal');
   });
 
-  it('is counted by the server, whatever else the browser claims', async () => {
+  it('gets its number of moves from the server, not from the browser', async () => {
     const response = await answerWin(await player(), first, post({ moves, moveCount: 1, best: 1, source: '' }));
     const told = { moves: moves.length, best: moves.length, lesson: { bug: level.bug } };
     expect(winSchema.parse(await response.json())).toMatchObject(told);

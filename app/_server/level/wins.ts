@@ -23,7 +23,7 @@ export async function keepWin(accountId: string, kata: string, level: string, mo
   return moveCount;
 }
 
-/** Every level of today, for each account id, from one query. */
+/** Each account's score on every current level, from one query. */
 export async function listScores(ids: readonly string[]): Promise<Map<string, KataScores[]>> {
   const wins = await database().win.findMany({
     where: { accountId: { in: [...ids] } },

@@ -9,7 +9,7 @@ import type { Decision } from '../../../records/decision.ts';
 export const maySee = (actor: Actor, owned: { accountId: string }, { shared }: { shared: boolean }): Decision =>
   shared || owned.accountId === actor.id ? allowed : denied('Submission not found.');
 
-/** Taking over runs the code in the actor's browser, so only its author may, whoever else may read it. */
+/** Taking over runs the code in the actor's browser, so only its author may do it. */
 export const mayTakeOver = (actor: Actor, { owner }: { owner: string }): Decision =>
   owner === actor.id ? allowed : denied('Only the code’s author can take over.');
 

@@ -91,7 +91,7 @@ export function isWriting(target: EventTarget | null): boolean {
 }
 
 export const game: readonly KeyHelp[] = [
-  { keys: ['↑', '↓'], does: 'Choose a message or call, as its letter does' },
+  { keys: ['↑', '↓'], does: 'Choose a message or call, or type its letter' },
   { keys: ['↵'], does: 'Let the chosen one through. Other moves show their keys on their buttons' },
   { keys: ['U'], does: 'Undo' },
   { keys: ['R'], does: 'Start over' },

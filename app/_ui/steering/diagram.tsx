@@ -19,7 +19,7 @@ interface DiagramProps {
 
 export function Diagram({ state: { position, moves, chosen }, breach, layout, act }: DiagramProps) {
   const flying = layout.lines.filter((line) => line.fate === 'flying');
-  const name = `Space-time diagram of ${counted(moves.length, 'move')}. The list of your moves tells the same.`;
+  const name = `Space-time diagram of ${counted(moves.length, 'move')}. “Your moves” lists them as text.`;
   return (
     <svg className="st" width={layout.width} height={layout.height} role="img" aria-label={name}>
       {flying.map(({ letter, from, to }) => {

@@ -17,9 +17,10 @@ interface EmptyExecutionProps {
 
 export function EmptyExecution({ execution, rule, crumbs, attempt, path }: EmptyExecutionProps) {
   const { copied, copyLink } = useCopyLink(() => new URL(path ?? '', window.location.href).href);
+  const onCopy = path === null ? undefined : copyLink;
   return (
     <div className="app viewer">
-      <ViewerBar crumbs={crumbs} attempt={attempt} title="Execution" copied={copied} onCopy={copyLink}>
+      <ViewerBar crumbs={crumbs} attempt={attempt} title="Execution" copied={copied} onCopy={onCopy}>
         {null}
       </ViewerBar>
       <Claim execution={execution} rule={rule} onPick={() => undefined} />

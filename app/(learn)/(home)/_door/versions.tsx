@@ -20,7 +20,7 @@ export const wrongVersion = (): Version => ({
   ),
   verdict: (
     <>
-      <p className="text-13 text-ink-2">The judge: “{rule}” is broken.</p>
+      <p className="text-13 text-ink-2">Rule broken: “{rule}”.</p>
       <p className="prose mt-2 *:mt-0">
         {citedParts(wrong.message, wrong).map((part) =>
           part.kind === 'text' ? (
@@ -44,7 +44,7 @@ export const fixedVersion = (): Version => ({
   outcome: <Held>One leader</Held>,
   verdict: (
     <>
-      <p className="text-13 text-ink-2">The judge: “{rule}” held.</p>
+      <p className="text-13 text-ink-2">Rule held: “{rule}”.</p>
       <p className="prose mt-2 *:mt-0">
         The same schedule. Node 1 wins as before&nbsp;
         <CauseNumber number={1} broken={false} />. But <code translate="no">voters</code> is a Set, so the copy of node

@@ -27,7 +27,7 @@ export function* playSchedule(store: Store, schedule: Schedule, subject: Subject
 export const mayBeHeldUp = (run: Run): boolean => run.end.kind === 'unanswered' && hasPolled(run);
 
 /**
- * Is asked before each step, and returns true if it has planned that step or ended the world, in the schedule's place.
+ * Runs before each step, and returns true if it has planned that step or ended the world, in the schedule's place.
  * It calls `planNext` after a step in which no handler runs.
  */
 export type Pilot = (deeds: Deeds, servers: Servers, planNext: () => void) => boolean;

@@ -36,7 +36,7 @@ export const answerLevels: readonly Level[] = [
     hints: [
       'Can `create` throw although the money has moved?',
       'Let the processor charge the card, but keep the handler from hearing of it.',
-      'Let A’s `insert` take effect. Lose the answer to its charge. Let its `update` take effect.',
+      'Let A’s `insert` take effect. Choose “Charge, no answer”. Let its `update` take effect.',
     ],
     shortest: ['effect A', 'lose A', 'effect A'],
     bug: 'a timeout counts as a decline',
@@ -69,6 +69,6 @@ export const answerLevels: readonly Level[] = [
     ],
     shortest: ['effect A', 'effect A', 'effect A', 'other', 'effect B', 'effect B'],
     bug: 'the saved answer goes to anyone with the key',
-    text: 'Clients choose their keys, and may use one twice by mistake or on purpose. A saved answer is true only of the request that produced it. Compare first, and repeat afterwards:',
+    text: 'Clients choose their keys, and may use one twice by mistake or on purpose. A saved answer is true only of the request that produced it. Compare the hashes before you replay the answer:',
   },
 ];

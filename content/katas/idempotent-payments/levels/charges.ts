@@ -16,7 +16,7 @@ export const chargeLevels: readonly Level[] = [
     hints: [
       'Would the processor recognise a second attempt at this payment?',
       'Make A give up its claim although the money has moved. Then try again.',
-      'Let A’s `insert` take effect, lose the answer to its charge, and let its `delete` take effect. Send a retry, and let B’s `insert` and charge take effect.',
+      'Let A’s `insert` take effect, choose “Charge, no answer”, and let its `delete` take effect. Send a retry, and let B’s `insert` and charge take effect.',
     ],
     shortest: ['effect A', 'lose A', 'effect A', 'retry', 'effect B', 'effect B'],
     bug: 'each attempt has a key of its own',

@@ -95,7 +95,7 @@ function* chargeFaults(helm: Helm, call: Call): Generator<Fate> {
   if (!helm.isLevel)
     yield {
       move: 'time-out',
-      label: 'Time out unpaid',
+      label: 'Time out, no charge',
       told: `Time out ${callName(call)}`,
       trouble: failing('CHARGE_TIMEOUT'),
     };

@@ -47,7 +47,7 @@ export const statusText = (status: number): string =>
 export function endText(end: End | null): string {
   if (end?.kind === 'answered') return `answers ${statusText(end.response.status)}`;
   if (end?.kind === 'rejected') return 'throws an error';
-  return end?.kind === 'misanswered' ? 'answers unreadably' : 'runs out of time';
+  return end?.kind === 'misanswered' ? 'gives a bad answer' : 'runs out of time';
 }
 
 export function entryText(entry: Entry | null): string {

@@ -63,7 +63,7 @@ function servers(helm: Helm): MoveGroup {
     lane: run.index,
     offers: [...serverMoves(helm, run)],
   }));
-  return { title: 'Servers', note: busy.length > 0 ? 'a killed one never answers' : 'none is at work', choices };
+  return { title: 'Servers', note: busy.length > 0 ? 'a killed one never answers' : 'none is running', choices };
 }
 
 function* serverMoves(helm: Helm, { index: request }: Run): Generator<Move> {
