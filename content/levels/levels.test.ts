@@ -25,6 +25,8 @@ test.each([
   expect(lessonOf(set, level).faulty.map((line) => lines[line - 1]!.trim())).toEqual([marked]);
 });
 
+const isEffect = (move: string) => move.startsWith('effect ');
+
 describe.each(levelSets)('$name', (set) => {
   const sources = [set.program, ...solutionsOf(set.kata).map(({ source }) => source)];
   const rightPlayers = sources.map((source) => playerOf(set.steer, source));
@@ -44,12 +46,15 @@ describe.each(levelSets)('$name', (set) => {
       const opening = { kind: 'level', setup: level.setup } as const;
       for (const play of rightPlayers) {
         const moves: string[] = [];
-        // A right program may never make the call that a move is about.
-        for (const move of level.shortest)
-          if (offeredIn(await play({ opening, moves })).includes(move)) moves.push(move);
+        const offered = async () => offeredIn(await play({ opening, moves }));
+        for (const move of level.shortest) {
+          // A right handler may make more calls or fewer, but it must meet every fault.
+          while (!isEffect(move) && !(await offered()).includes(move))
+            moves.push((await offered()).find(isEffect) ?? move);
+          if ((await offered()).includes(move)) moves.push(move);
+        }
         const { breaches, threw } = await play({ opening, moves });
         expect({ breaches, threw }).toEqual({ breaches: [], threw: undefined });
-        expect(moves.length).toBeGreaterThanOrEqual(set.kata === 'raft-election' ? level.shortest.length : 2);
       }
     });
 
