@@ -68,6 +68,14 @@ test('the server silently takes a run if the worker is missing or broken', async
     expect(await placeOfRun(workbench, 'ran')).toBe('server');
     await expect(workbench.verdict.getByRole('alert')).toHaveCount(0);
   }
+
+  await test.step('the page soon gives up on a frame that a proxy blocks', async () => {
+    const blocked = { contentType: 'text/html', headers: { 'X-Frame-Options': 'DENY' } };
+    await workbench.page.route('**/static/editor/frame-*', (route) => route.fulfill(blocked));
+    expect(await placeOfRun(workbench, 'ran')).toBe('server');
+    // The limit for a worker's start would also remove it, but only after 20 s.
+    await expect(workbench.page.locator('iframe')).toHaveCount(0, { timeout: 10_000 });
+  });
 });
 
 test('the server takes a run if the browser cannot keep the draft through a crash', async ({ workbench }) => {

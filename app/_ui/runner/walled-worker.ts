@@ -14,6 +14,8 @@ export interface WalledWorker {
 
 /** The judge's limit for a trace, and room for console output. */
 const answerUnitsMax = 5 * 2 ** 20;
+/** The frame greets before it has loaded, but the two events may change places on their way. */
+const greetingMs = 1000;
 const failed = { kind: 'failed' } as const;
 
 /** The script's first message brings a port, on which it answers each request with JSON. */
@@ -22,9 +24,16 @@ export function startWalledWorker(script: string): WalledWorker {
   const frame = Object.assign(document.createElement('iframe'), { hidden: true, title: 'Runner' });
   frame.sandbox.add('allow-scripts');
   frame.src = addressOf('frame.html');
-  // An opaque origin has no name to address.
-  const start = () => frame.contentWindow?.postMessage(script, '*', [talk.port2, alarm.port2]);
-  frame.addEventListener('load', start, { once: true });
+  // A frame that a proxy's headers have blocked loads like any other, but never greets.
+  const greeting = new AbortController();
+  const start = ({ source }: MessageEvent): void => {
+    if (source === null || source !== frame.contentWindow) return;
+    greeting.abort();
+    // An opaque origin has no name to address.
+    frame.contentWindow?.postMessage(script, '*', [talk.port2, alarm.port2]);
+  };
+  window.addEventListener('message', start, { signal: greeting.signal });
+  frame.addEventListener('load', () => setTimeout(() => greeting.signal.aborted || settle(failed), greetingMs));
   document.body.append(frame);
 
   let onReply: ((reply: Reply) => void) | undefined;
@@ -35,6 +44,7 @@ export function startWalledWorker(script: string): WalledWorker {
     if (reply.kind === 'answered') return;
     // A browser ends a worker with its document, even in an endless loop.
     frame.remove();
+    greeting.abort();
     talk.port1.close();
     alarm.port1.close();
   };
