@@ -8,6 +8,7 @@ import { buffer } from 'node:stream/consumers';
 import { finished } from 'node:stream/promises';
 import { brotliDecompressSync, gunzipSync, zstdDecompressSync } from 'node:zlib';
 import { returnedBy } from './dialect.ts';
+import { discard } from './discard.ts';
 
 /** A GET request. */
 export interface Fetch {
@@ -82,7 +83,7 @@ export function openBrowser(url: string, cookie: string, onSend?: (sent: Sent) =
       if (kept === null) return;
       const asked = kept === undefined ? headers : { ...headers, 'if-none-match': kept };
       const response = await send({ method: 'GET', path, headers: asked });
-      await finished(response.on('data', (piece: Buffer) => (receivedBytes += piece.length)));
+      await finished(response.on('data', (piece: Buffer) => (receivedBytes += discard(piece))));
       const { 'cache-control': control = '', etag } = response.headers;
       if (control.includes('no-store')) return;
       if (/\bmax-age=[1-9]/.test(control) && !control.includes('no-cache')) cache.set(path, null);

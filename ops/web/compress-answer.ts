@@ -13,6 +13,9 @@ const textual = /^(?:text\/(?!event-stream)|application\/(?:json|javascript))/;
 /** Nearly every page fits, and a long download still streams. */
 const pieceBytes = 256 * 1024;
 
+/** The usual level takes about twice as long, to save a tenth. */
+const quickly = { level: 3, chunkSize: 32 * 1024 };
+
 /** Sends the answer's status and body. `response` already has its headers. */
 export function sendCompressed(answer: IncomingMessage, response: ServerResponse): void {
   const { 'content-type': type = '', 'content-length': length = Infinity, 'content-encoding': coding } = answer.headers;
@@ -22,7 +25,7 @@ export function sendCompressed(answer: IncomingMessage, response: ServerResponse
   if (isCompressed) response.setHeader('Content-Encoding', 'gzip').removeHeader('Content-Length');
   response.writeHead(answer.statusCode!);
   // Either way, a page that breaks off must not look complete.
-  if (isCompressed) pipeline(answer, gather(), createGzip({ chunkSize: 32 * 1024 }), response, () => {});
+  if (isCompressed) pipeline(answer, gather(), createGzip(quickly), response, () => {});
   else answer.once('error', () => response.destroy()).pipe(response);
 }
 
