@@ -57,9 +57,6 @@ export function Board({ game, program, breach, bar, goal, children, onward, onHi
   useEffect(() => {
     if (document.activeElement === document.body) rest();
   });
-  useEffect(() => {
-    if (isWon) deck.current?.querySelector('h3')?.scrollIntoView({ block: 'end' });
-  }, [isWon]);
   useGameKeys((key) => {
     rest();
     const own: BoardProps['keys'] = { U: undo, R: startOver, H: hint, S: () => setShowsSource(true), ...keys };

@@ -25,7 +25,6 @@ export function ExecutionPane({ state, breach, act }: Playing & { breach: Breach
   } as CSSProperties;
   return (
     <section className="pane game-execution" aria-label="Execution" style={style}>
-      {state.moves.length === 0 && position.marks.length < 2 && <FirstMove state={state} />}
       <div className="game-columns game-names" aria-hidden="true">
         <span>move</span>
         {position.lanes.map(({ name }) => (
@@ -34,6 +33,7 @@ export function ExecutionPane({ state, breach, act }: Playing & { breach: Breach
       </div>
       <div ref={figure} className="game-figure" tabIndex={0} role="group" aria-label="Diagram">
         {layout && <Diagram state={state} breach={breach} layout={layout} act={act} />}
+        {state.moves.length === 0 && position.marks.length < 2 && <FirstMove state={state} />}
       </div>
       <LaneState position={position} before={before} roomy={columns.lane >= 100} />
       {canMove(state) && <LaneOffers state={state} act={act} />}

@@ -1,6 +1,6 @@
 'use client';
 /** The messages or calls in flight. On a phone, the chosen one's buttons stand under the thumb. */
-import { useLayoutEffect, useRef } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 import { Button } from '../button.tsx';
 import { usualOffer } from './game-state.ts';
 import { aboutOf, Buttons, type Playing } from './offers.tsx';
@@ -17,33 +17,35 @@ export function ChosenOffers({ state, act }: Playing) {
   );
 }
 
-/** What a phone's list has room for. */
-const inViewMax = 6;
-
 export function Flights({ state, act }: Playing) {
   const { position, chosen } = state;
   const { flights, flightsTitle } = position;
   const list = useRef<HTMLUListElement>(null);
+  const [overflows, setOverflows] = useState(false);
   useLayoutEffect(() => {
     // `scrollIntoView` would also scroll a phone's diagram out of sight.
     const [all, row] = [list.current, list.current?.querySelector<HTMLElement>('[data-chosen=true]')];
     if (!all || !row) return;
+    // Not every browser shows a scrollbar.
+    setOverflows(all.scrollHeight > all.clientHeight + 8);
     all.scrollTop = Math.min(
       row.offsetTop,
       Math.max(all.scrollTop, row.offsetTop + row.offsetHeight - all.clientHeight),
     );
-  });
+  }, [flights, chosen]);
   return (
     <>
       <div className="game-heading game-flights-heading">
         <h3>
           {flightsTitle}: {flights.length}
         </h3>
-        {chosen && <span className="max-wide:hidden">choose by click, letter or ↑ ↓</span>}
-        {chosen && (
-          <span className="wide:hidden">
-            {flights.length > inViewMax ? 'scroll for more' : 'tap one, then act below'}
-          </span>
+        {chosen && overflows ? (
+          <span>scroll for more</span>
+        ) : (
+          <>
+            <span className="max-wide:hidden">choose by click, letter or ↑ ↓</span>
+            <span className="wide:hidden">tap one, then act below</span>
+          </>
         )}
       </div>
       <ul ref={list} className="game-flights" aria-label={flightsTitle}>

@@ -2,7 +2,7 @@
 /** A level whose puzzle has arrived. */
 import { Lightbulb, Presentation } from 'lucide-react';
 import { useRouter } from 'next/navigation';
-import { useEffect, useRef, useState } from 'react';
+import { useDeferredValue, useEffect, useRef, useState } from 'react';
 import type { Puzzle } from '../../../../../../contract/level.ts';
 import { Button } from '../../../../../_ui/button.tsx';
 import { smallIcon } from '../../../../../_ui/icon.ts';
@@ -30,6 +30,8 @@ export function LevelGame({ account, level, puzzle, inClass, toggleClass }: Leve
   const [hint, setHint] = useState(0);
   const { state, act } = game;
   const won = state?.won;
+  // The winning move shows first. The result brings new fonts, and takes as long again to lay out.
+  const hasResult = useDeferredValue(won !== undefined);
   const moves = state?.moves.length ?? 0;
   const path = onwardPath(level, inClass);
   const lesson = won && confirmed?.lesson;
@@ -48,7 +50,9 @@ export function LevelGame({ account, level, puzzle, inClass, toggleClass }: Leve
       goal={
         <Goal title={title} role={role} moves={moves} par={par} best={inClass ? null : (confirmed ?? level).best} />
       }
-      onward={<Onward level={level} path={path} moves={moves} onAgain={() => act({ kind: 'start-over' })} />}
+      onward={
+        hasResult && <Onward level={level} path={path} moves={moves} onAgain={() => act({ kind: 'start-over' })} />
+      }
       onHint={won ? undefined : () => setHint((shown) => (shown + 1) % (hints.length + 1))}
       keys={{
         F: teaches ? toggleClass : undefined,
@@ -69,7 +73,7 @@ export function LevelGame({ account, level, puzzle, inClass, toggleClass }: Leve
       }
     >
       {state && won ? (
-        <Result state={state} won={won} par={par} lesson={lesson} trouble={unrecorded} />
+        hasResult && <Result state={state} won={won} par={par} lesson={lesson} trouble={unrecorded} />
       ) : (
         <>
           {unrecorded}

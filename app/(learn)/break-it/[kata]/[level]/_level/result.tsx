@@ -27,11 +27,13 @@ function parWords(moves: number, par: number): string {
     : `Par is ${par}: you beat the shortest win that we know.`;
 }
 
+const reveal = (heading: HTMLElement | null): void => void heading?.scrollIntoView({ block: 'nearest' });
+
 export function Result({ state: { moves, position }, won, par, lesson, trouble }: ResultProps) {
   const others = position.breaches.filter((breach) => breach !== won);
   return (
     <>
-      <h3 className="pt-4 text-20">
+      <h3 ref={reveal} className="pt-4 text-20">
         <Status tone="met" glyph={Check} className="items-baseline whitespace-normal [&>svg]:flex-none">
           {won.harm}, in {counted(moves.length, 'move')}
         </Status>
