@@ -55,3 +55,9 @@ test('no listener compares a key with a character itself, which would fail on ot
 test('no page is streamed behind a placeholder, which would never go away without JavaScript', () => {
   expect(files.map(({ path }) => path).filter((path) => path.endsWith('loading.tsx'))).toEqual([]);
 });
+
+test('no selector makes the browser search a whole page, or the siblings of every element', () => {
+  const costly = /(html|:root):has\((?!>)| ~ (\*|:is\()/;
+  const sheets = globSync('**/*.css', { cwd: app });
+  expect(sheets.filter((path) => costly.test(readFileSync(join(app, path), 'utf8')))).toEqual([]);
+});
