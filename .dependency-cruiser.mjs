@@ -136,6 +136,7 @@ export default {
     may('^app/_server/solution/', solutionFiles),
     packages(server, 'zod', 'next', 'next-auth', 'react', 'pg', 'pg-boss', 'rate-limiter-flexible', 'papaparse'),
     packages('^app/_server/account/', 'bowser'),
+    packages('^app/_server/attempt/', 'dataloader'),
     packages('^app/_server/assignment/', 'temporal-polyfill'),
     packages('^app/_server/installation/', 'prom-client'),
     packages('^app/_server/roster/reading/', 'iconv-lite', 'parse5', 'read-excel-file', 'fflate'),

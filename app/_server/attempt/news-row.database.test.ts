@@ -13,10 +13,10 @@ test('reads that come together share one statement, and each gets its own answer
   const [hers, his] = [await someAttempt(database(), ada.id), await someAttempt(database(), bob.id)];
   const statements = await statementsOf(async () => {
     const rows = await Promise.all([
-      selectNewsRow(randomUUID(), sessionFor(ada)),
-      selectNewsRow(his.id, sessionFor(bob)),
-      selectNewsRow(hers.id, { ...sessionFor(ada), version: -1 }),
-      selectNewsRow(hers.id, sessionFor(ada)),
+      selectNewsRow(randomUUID(), sessionFor(ada)!),
+      selectNewsRow(his.id, sessionFor(bob)!),
+      selectNewsRow(hers.id, { ...sessionFor(ada)!, version: -1 }),
+      selectNewsRow(hers.id, sessionFor(ada)!),
       selectNewsRow(his.id),
     ]);
     expect(rows.map((row) => row && row.accountId)).toEqual([null, bob.id, null, ada.id, bob.id]);

@@ -11,7 +11,6 @@ import { draw } from '../../../../../../grader/sim/world/draw.ts';
 import onTable from '../../../../../katas/idempotent-payments/world/steering/index.ts';
 import onDynamo from '../../../../../katas/payments-on-dynamodb/world/steering/index.ts';
 import onRedis from '../../../../../katas/payments-on-redis/world/steering/index.ts';
-import { offeredIn } from '../../../../../levels/testing/games.ts';
 import { asData } from '../../schedule.ts';
 import { firstRequest } from '../opening.ts';
 
