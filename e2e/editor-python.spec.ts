@@ -1,3 +1,4 @@
+import { isFull } from '../contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';
@@ -85,12 +86,14 @@ test('the editor checks, completes, indents, counts and formats Python, and find
   for (const key of ['Escape', 'Control+/']) await keyboard.press(key);
   await expect(text).toContainText('# return await');
   await keyboard.press('Control+/');
+  await expectAccessible(page, false);
 
+  // This starts a second checker, and editor.spec.ts switches languages too.
+  if (!isFull) return;
   await workbench.choose('typescript');
   await expect(editor.locator('[data-types]')).toHaveText(/^TypeScript/);
   await expect(text).toContainText('// offline// in TypeScript');
   await workbench.choose('python');
   await workbench.untilTyped(/^Python ready/);
   await expect(editor).toContainText('3 of 29 lines');
-  await expectAccessible(page, false);
 });

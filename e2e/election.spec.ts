@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { mutantsOf } from '../content/testing/mutants.ts';
+import { isFull } from '../contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';
@@ -8,7 +9,7 @@ const kata = 'election-on-etcd';
 const correct = readFileSync(new URL(`../content/katas/${kata}/solutions/polling.js`, import.meta.url), 'utf8');
 const leadsOn = (await mutantsOf(kata)).find(({ file }) => file === 'waits-for-the-renewal.js')!;
 
-test('a learner sees a leader outlive its lease, steps through it, and then passes', async ({ signedIn: page }) => {
+test('a learner sees a leader outlive its lease, steps through it, and runs a fix', async ({ signedIn: page }) => {
   test.slow();
   const workbench = new Workbench(page);
   await workbench.open(`/katas/${kata}`);
@@ -34,6 +35,9 @@ test('a learner sees a leader outlive its lease, steps through it, and then pass
   await page.keyboard.press("Control+'");
   await expect(await workbench.expectRun('ran')).toContainText('The resource refused a stale write from node A.');
   await takeScreenshots(page, 'election-run');
+
+  // payment-variants.spec.ts passes a variant too.
+  if (!isFull) return;
   await workbench.submit();
   const passed = await workbench.expectVerdict('passed');
   await expect(

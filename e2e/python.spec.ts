@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { mutantOf } from '../content/testing/mutants.ts';
+import { isFull } from '../contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';
@@ -13,9 +14,11 @@ const start = '    def start(self) -> None:\n';
 const throwing = correct.replace(start, `${start}        raise ValueError("too soon")\n`);
 const thrownAt = throwing.split('\n').findIndex((line) => line.includes('too soon')) + 1;
 
-test('a learner writes, runs, fails, steps through and passes Raft in Python', async ({ signedIn: page }) => {
+test('a learner writes, runs, submits and steps through Raft in Python', async ({ signedIn: page }) => {
   const workbench = new Workbench(page);
   const main = page.getByRole('main');
+  const asked: string[] = [];
+  page.on('request', (request) => asked.push(request.url()));
 
   await test.step('the chosen language opens with its starter', async () => {
     await page.goto('/katas/raft-election');
@@ -37,6 +40,7 @@ test('a learner writes, runs, fails, steps through and passes Raft in Python', a
     await workbench.paste(correct);
     await page.keyboard.press(`Control+'`);
     await workbench.expectRun('ran');
+    expect(asked.filter((url) => /editor\/(runner|world|frame)/.test(url))).toEqual([]);
   });
 
   await test.step('a mistake fails, and the viewer uses Python’s names', async () => {
@@ -55,6 +59,8 @@ test('a learner writes, runs, fails, steps through and passes Raft in Python', a
     await page.keyboard.press('Escape');
   });
 
+  // go.spec.ts passes a kata in another language, and the content tests pass this solution.
+  if (!isFull) return;
   await test.step('a pass leads to Python solutions, and the next kata offers Python', async () => {
     await workbench.judge(correct, 'passed');
     await workbench.endPassed();

@@ -88,12 +88,3 @@ test('the server takes a run if the browser cannot keep the draft through a cras
   expect(await placeOfRun(workbench, 'ran')).toBe('server');
   await expect(workbench.page.locator('iframe')).toHaveCount(0);
 });
-
-test('a Python learner downloads nothing of the runner', async ({ signedIn: page }) => {
-  const asked: string[] = [];
-  page.on('request', (request) => asked.push(request.url()));
-  const workbench = new Workbench(page);
-  await workbench.open('/katas/raft-election?language=python');
-  expect(await placeOfRun(workbench, 'ran')).toBe('server');
-  expect(asked.filter((url) => /editor\/(runner|world|frame)/.test(url))).toEqual([]);
-});

@@ -8,6 +8,7 @@ import { wrongProgram } from '../content/levels/texts.ts';
 import type { Program } from '../content/testing/solutions.ts';
 import type { RunReport } from '../contract/run-report.ts';
 import type { Game } from '../contract/steering.ts';
+import { sample } from '../contract/testing/depth.ts';
 import { corners, oddPrograms, rejections, uncertain, usualPrograms } from '../grader/browser/testing/programs.ts';
 import { judge } from '../grader/sandbox/testing/shared-judge.ts';
 import { runnerIn } from './harness/runner.ts';
@@ -38,7 +39,9 @@ test('browser and judge give the same report for every solution and starter', as
   for (const { slug, fromMemory } of judgedKatas) {
     // A part's starters lack the other exports of the whole kata.
     expect(await compare(runner, usualPrograms(slug), slug)).toEqual(fromMemory ? ['memory.js', 'memory.ts'] : []);
-    if (fromMemory) expect(await compare(runner, usualPrograms(slug), slug, fromMemory.part)).toEqual([]);
+    if (!fromMemory) continue;
+    const some = sample(usualPrograms(slug), ['memory.ts', 'class-and-loops.ts'], ({ file }) => file);
+    expect(await compare(runner, some, slug, fromMemory.part)).toEqual([]);
   }
 
   await test.step('they agree in the corners of the language, or the browser declines', async () => {

@@ -9,6 +9,7 @@ import { expect, test } from 'vitest';
 import { findRule } from '../kata-files/read-rules.ts';
 import { readSolutions } from '../solution-files/read-solutions.ts';
 import { fileNameIn } from '../../contract/languages.ts';
+import { isFull } from '../../contract/testing/depth.ts';
 import { judge } from '../../grader/sandbox/testing/shared-judge.ts';
 import { catalogue } from '../catalogue.ts';
 import type { Kata } from '../kata.ts';
@@ -104,7 +105,8 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     expected.passes(solution),
   );
 
-  const sampled = sampleOf(mutants);
+  // Variants share most of their shrinking and their diagrams with their family.
+  const sampled = sampleOf(mutants).slice(0, kata.variantOf && !isFull ? 2 : undefined);
   test.each(sampled)(
     'kills $file for the invariant it names, in at most twice the shortest known, and shows it legibly',
     timeout,

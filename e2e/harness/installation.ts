@@ -25,7 +25,13 @@ export interface InstallationUnderTest {
 const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-e2e-'));
 const port = await choosePort();
 const url = `http://127.0.0.1:${port}`;
-const settings = readSettings({ PORT: String(port), PUBLIC_URL: url, DATA_DIR: join(folder, 'data') });
+// One test uses it at a time, and each further slot would load and warm all the suites again.
+const settings = readSettings({
+  PORT: String(port),
+  PUBLIC_URL: url,
+  DATA_DIR: join(folder, 'data'),
+  JUDGE_CHILDREN: '1',
+});
 const workerPidFile = join(folder, 'worker.pid');
 
 // Adding Go without its toolchain would raise a warning.

@@ -9,7 +9,14 @@ import { isPromising } from '../../sandbox/guest-module.ts';
 import { createRandomness } from '../../sandbox/realm/randomness.ts';
 import { unhandled } from './in-time.ts';
 
-type Instantiate = (module: { exports: Record<string, unknown> }) => void;
+type Evaluate = (math: Math, console: object) => Record<string, unknown>;
+
+/** esbuild lists a module's exports at its end. Its CommonJS wrapper would cost a tenth of a suite's time. */
+const returningExports = (code: string): string =>
+  code.replace(
+    /^export (\{[^}]*\});\s*$/m,
+    (_, list: string) => `return ${list.replace(/(\S+) as ([\w$]+)/g, '$2: $1')};`,
+  );
 
 const describe: Guest['describe'] = (thrown) => ({
   error: thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : 'something else',
@@ -20,12 +27,8 @@ const describe: Guest['describe'] = (thrown) => ({
  * `inSteps` if the caller runs microtasks between steps, so that the suite may wait for a handler's promises.
  */
 export function inProcessGuest(source: string, { inSteps = false } = {}): Guest {
-  const { code } = transformSync(source, { loader: 'ts', format: 'cjs', target: 'es2024' });
-  const evaluate = new Function('module', 'Math', 'console', `const exports = module.exports;\n${code}`) as (
-    module: { exports: Record<string, unknown> },
-    math: Math,
-    console: object,
-  ) => ReturnType<Instantiate>;
+  const { code } = transformSync(source, { loader: 'ts', format: 'esm', target: 'es2024' });
+  const evaluate = new Function('Math', 'console', `${returningExports(code)}\nreturn {};`) as Evaluate;
   const virtualMath = Object.create(Math) as Math;
   const randomness = createRandomness();
   virtualMath.random = randomness.next;
@@ -34,11 +37,7 @@ export function inProcessGuest(source: string, { inSteps = false } = {}): Guest 
   const console = { log, info: log, warn: log, error: log, debug: log };
   return {
     promising: inSteps && isPromising(code),
-    instantiate() {
-      const module = { exports: {} };
-      evaluate(module, virtualMath, console);
-      return module.exports;
-    },
+    instantiate: () => evaluate(virtualMath, console),
     handOver: (value) => value,
     Error,
     describe,
