@@ -13,6 +13,7 @@ import { layoutSpaceTime } from './layout.ts';
 import { PinnedHeads } from './pinned-heads.tsx';
 import { PointedAt } from './pointed-at.tsx';
 import { useWidth } from './use-width.ts';
+import { within } from './window.ts';
 
 export interface SpaceTimeProps {
   trace: Trace;
@@ -39,6 +40,8 @@ export interface SpaceTimeProps {
   list?: boolean;
   /** Whether to keep to the first screen: the diagram is drawn tightly, and a tall one scrolls to the violation. */
   fits?: boolean;
+  /** For a quick first frame: draws only this many pixels from the top, and nothing to point at. */
+  sketched?: number;
 }
 
 /** Pixels that stay in view around an event, for its label and its messages. */
@@ -57,6 +60,7 @@ export function SpaceTime({
   onActive,
   list = true,
   fits = false,
+  sketched,
 }: SpaceTimeProps) {
   const id = useId();
   const [box, width] = useWidth<HTMLDivElement>(size === 'mini' ? 376 : 760);
@@ -65,6 +69,8 @@ export function SpaceTime({
     () => layoutSpaceTime(trace, { size, width, violatedAt, causes, rule, arrivesLater, tight: fits }),
     [trace, size, width, violatedAt, causes, rule, arrivesLater, fits],
   );
+  const drawn = within(layout, { from: 0, to: sketched ?? Infinity });
+  const targets = sketched ? [] : layout.events;
   const direct = useMemo(() => causality(trace), [trace]);
   const here = own ?? active ?? null;
   const pointed = held ?? here;
@@ -118,8 +124,8 @@ export function SpaceTime({
           >
             <title id={`${id}-title`}>{title}</title>
             <desc id={`${id}-desc`}>{describeTrace(trace, violatedAt)} Arrow keys move from event to event.</desc>
-            <Drawing layout={layout} id={id} relations={relations} heads={!fits} />
-            {layout.events.map(({ index, x, y }) => (
+            <Drawing layout={drawn} id={id} relations={relations} heads={!fits} />
+            {targets.map(({ index, x, y }) => (
               <circle
                 key={index}
                 className="target"

@@ -23,6 +23,9 @@ function heldAfter([first, second]: Held, clicked: number): Held {
   return second === clicked ? [first] : [first, clicked];
 }
 
+/** Pixels of the diagram that a laptop shows under the report's head. */
+const firstScreen = 720;
+
 interface RunTraceProps {
   trace: Trace;
   /** The submission's answer to "which events are concurrent", if the kata asks. */
@@ -40,8 +43,8 @@ export function RunTrace({ trace, pairs, heading }: RunTraceProps) {
   const relations = useMemo(() => (event === null ? [] : relationsTo(direct, event)), [direct, event]);
   const second = pair ? pair[1] : pointed === event ? null : pointed;
   const other = second ?? held[1] ?? null;
-  // The table takes as long to draw as the diagram, and stands below it.
-  const hasTable = useDeferredValue(true, false);
+  // Most of a run lies below the first screen, and can follow a moment later.
+  const isWhole = useDeferredValue(true, false);
   const toggle = ({ target }: SyntheticEvent) => {
     const index = (target as Element).closest('[data-event]')?.getAttribute('data-event');
     if (index) setHeld((before) => heldAfter(before, Number(index)));
@@ -66,11 +69,12 @@ export function RunTrace({ trace, pairs, heading }: RunTraceProps) {
         held={pair ? pair[0] : (held[0] ?? null)}
         onActive={setPointed}
         list={false}
+        sketched={isWhole ? undefined : firstScreen}
       />
-      {pairs && <ConcurrentPairs pairs={pairs} onPoint={setPair} />}
+      {pairs && isWhole && <ConcurrentPairs pairs={pairs} onPoint={setPair} />}
       <h3 className="quiet-h">{heading}</h3>
       <div className="scroll-sideways" tabIndex={0} role="region" aria-label="Events, as a table">
-        {hasTable && (
+        {isWhole && (
           <EventTable
             caption="Events of your run"
             trace={trace}
