@@ -37,7 +37,9 @@ function watchFor(selector: string): { waitedMs: Promise<number> } {
       if (!found || found === old) return;
       observer.disconnect();
       done.abort();
-      requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - pressedAt)));
+      // A timer would also wait for work that the page has put off until after the frame.
+      const stop = () => resolve(performance.now() - pressedAt);
+      requestAnimationFrame(() => void scheduler.postTask(stop, { priority: 'user-blocking' }));
     }).observe(document.body, { subtree: true, childList: true, attributes: true });
   });
   return { waitedMs };
