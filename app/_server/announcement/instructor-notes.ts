@@ -2,7 +2,6 @@
  * The only way from a note on a rule to a learner. A note may give the answer away, so a learner gets it only with a
  * submission of their own that breaks the rule, and never while they work from memory.
  */
-import { z } from 'zod';
 import { breaksRules, type InstructorNote } from '../../../contract/announcements.ts';
 import type { SubmissionState } from '../../../contract/progress.ts';
 import { Prisma } from '../../../prisma/generated/client.ts';
@@ -10,6 +9,7 @@ import { sessionHolds } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { database } from '../database.ts';
 import { answerNothing } from '../event-stream/answer-with-stream.ts';
+import { isUuid } from '../uuid.ts';
 import { isFromMemory, ownCohorts } from './audience.ts';
 
 /** Null unless the submission is this account's and `condition` holds. It unpacks the verdict only if there are notes. */
@@ -46,7 +46,7 @@ export async function withInstructorNotes(
 
 /** Answers GET /api/submissions/:id/notes. 401 if signed out; 404 unless the submission is the caller's own. */
 export async function answerInstructorNotes(session: Session | null, id: string): Promise<Response> {
-  const isAsked = session !== null && z.uuid().safeParse(id).success;
+  const isAsked = session !== null && isUuid(id);
   const notes = isAsked ? await selectNotes(session.accountId, id, sessionHolds(session)) : null;
   return notes ? Response.json(notes, { headers: { 'Cache-Control': 'no-store' } }) : answerNothing(session);
 }

@@ -2,7 +2,6 @@
  * News for an attempt's open page, by stream or on request: granted time, the end, and drafts saved by other tabs. The
  * stream adds what the learner's instructors announce, and their unread comments.
  */
-import { z } from 'zod';
 import type { AttemptNews } from '../../../contract/attempt-events.ts';
 import type { PieceOfNews } from '../../../contract/queue.ts';
 import { actorOf, type Actor } from '../account/actor.ts';
@@ -17,6 +16,7 @@ import { listHidings } from './hiding.ts';
 import { selectNewsRow, type NewsRow } from './news-row.ts';
 import { maySeeAttempt, maySeeOldWork } from './policy.ts';
 import { attemptState, takesWork } from '../../../records/attempt/state.ts';
+import { isUuid } from '../uuid.ts';
 
 /** Null if the actor may not see such an attempt now. */
 export async function selectAttemptNews(actor: Actor, id: string): Promise<AttemptNews | null> {
@@ -62,7 +62,7 @@ async function newsOf(id: string, row: NewsRow): Promise<AttemptNews> {
   };
 }
 
-const known = (id: string): string | null => (z.uuid().safeParse(id).success ? id.toLowerCase() : null);
+const known = (id: string): string | null => (isUuid(id) ? id.toLowerCase() : null);
 
 /** Answers GET /api/attempts/:id/events. 401 if signed out; 404 if the actor may see no such attempt. */
 export async function attemptEvents(session: Session | null, given: string, request: Request): Promise<Response> {

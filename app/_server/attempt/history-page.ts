@@ -7,6 +7,7 @@ import type { Actor } from '../account/actor.ts';
 import { listWritings } from '../review/queries.ts';
 import type { WritingRow } from '../review/queries.ts';
 import { standpointOf } from '../review/standpoint.ts';
+import { isUuid } from '../uuid.ts';
 import { listHidings } from './hiding.ts';
 import { listAttempts } from './history.ts';
 import type { AttemptCursor, AttemptRow } from './history.ts';
@@ -37,7 +38,7 @@ const cursorSchema = z
     const [ms, id] = text.split('.') as [string, string];
     return { startedAt: new Date(Number(ms)), id };
   })
-  .refine(({ id }) => z.uuid().safeParse(id).success);
+  .refine(({ id }) => isUuid(id));
 
 const cursorOf = ({ startedAt, id }: AttemptCursor): string => `${startedAt.getTime()}.${id}`;
 

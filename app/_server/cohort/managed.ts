@@ -1,7 +1,7 @@
 /** The little that a cohort's subpages need to know about it, for its managers. */
-import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
+import { isUuid } from '../uuid.ts';
 import { mayManageCohort } from './policy.ts';
 import { sharing } from './sharing.ts';
 
@@ -18,7 +18,7 @@ export interface SharingLearner {
 
 /** Returns null unless the cohort exists and the actor manages it. */
 export async function selectManagedCohort(actor: Actor, id: string): Promise<ManagedCohort | null> {
-  if (!z.uuid().safeParse(id).success) return null;
+  if (!isUuid(id)) return null;
   const cohort = await database().cohort.findUnique({
     where: { id },
     select: {

@@ -1,8 +1,8 @@
 /** A short fingerprint of everything that a cohort's page shows. The page changes only if the fingerprint does. */
-import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
 import { now } from '../../../records/clock.ts';
 import { database } from '../database.ts';
+import { isUuid } from '../uuid.ts';
 import { mayManageCohort } from './policy.ts';
 
 /** Inactivity makes a learner stuck but triggers no event, so the page checks for it at this interval. */
@@ -30,7 +30,7 @@ interface Counts {
  * only counts index entries. That is enough because records are only ever added.
  */
 export async function selectOptionalPulse(actor: Actor, cohortId: string): Promise<string | null> {
-  if (!z.uuid().safeParse(cohortId).success) return null;
+  if (!isUuid(cohortId)) return null;
   const membership = { where: { accountId: actor.id, leftAt: null }, select: { role: true } };
   const cohort = await database().cohort.findUnique({
     where: { id: cohortId },

@@ -1,9 +1,9 @@
 /** Cohort queries for pages. */
 import { cache } from 'react';
-import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
 import { storedZone } from '../assignment/time-zone.ts';
 import { database } from '../database.ts';
+import { isUuid } from '../uuid.ts';
 import { ms } from './bulk-sql.ts';
 import { mayManageCohort } from './policy.ts';
 import type { Role } from './policy.ts';
@@ -69,7 +69,7 @@ export async function listCohorts(actor: Actor, id?: string): Promise<CohortRow[
 
 /** Returns a cohort with all its members, or null unless the actor manages it. Read once per page. */
 export const selectOptionalCohort = cache(async (actor: Actor, id: string): Promise<CohortDetail | null> => {
-  if (!z.uuid().safeParse(id).success) return null;
+  if (!isUuid(id)) return null;
   const [cohort] = await listCohorts(actor, id);
   if (cohort === undefined || mayManageCohort(actor, cohort.role).kind === 'denied') return null;
   const members = await database().$queryRaw<(Omit<Member, 'joinedAt'> & { joinedMs: number })[]>`

@@ -1,11 +1,11 @@
 /** Where a reader stands towards the conversations on a submission. Every read and every change starts here. */
-import { z } from 'zod';
 import type { Discussion, Side } from '../../../contract/conversation.ts';
 import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import { listOwnCohorts } from '../cohort/own-memberships.ts';
 import { sharing } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
+import { isUuid } from '../uuid.ts';
 
 export interface Standpoint {
   submission: { id: string; accountId: string; kata: string };
@@ -18,7 +18,7 @@ export interface Standpoint {
 
 /** Null if there is no such submission, or its author shares nothing with the actor. `id` may be any string. */
 export async function selectStandpoint(actor: Actor, id: string): Promise<Standpoint | null> {
-  if (!z.uuid().safeParse(id).success) return null;
+  if (!isUuid(id)) return null;
   const submission = await database().submission.findUnique({
     where: { id },
     select: { id: true, accountId: true, kata: true },

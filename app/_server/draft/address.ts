@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { leisureTextSchema, type LeisureText } from '../../../contract/draft.ts';
 import { missing } from '../refusal.ts';
+import { isUuid } from '../uuid.ts';
 import type { DraftTarget } from './save.ts';
 import { refused, type Refused } from './store.ts';
 
@@ -29,5 +30,5 @@ export function targetOf(address: DraftAddress, body: unknown): DraftTarget | Re
   const { attempt } = address;
   const unknown = refused('unknown', missing.attempt);
   if (attempt === 'practice') return kataSchema.safeParse(body).data ?? unknown;
-  return z.uuid().safeParse(attempt).success ? { attempt: attempt.toLowerCase() } : unknown;
+  return isUuid(attempt) ? { attempt: attempt.toLowerCase() } : unknown;
 }

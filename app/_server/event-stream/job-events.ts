@@ -1,9 +1,9 @@
 /** The event stream of a job: a submission or a run. */
-import { z } from 'zod';
 import { judgingKinds, type JudgingJob } from '../../../contract/queue.ts';
 import type { Session } from '../account/session-token.ts';
 import { placeOf } from '../submission/line.ts';
 import { selectJobState, type JobState } from '../submission/watched-job.ts';
+import { isUuid } from '../uuid.ts';
 import { answerNothing, answerWithStream, type Streamed } from './answer-with-stream.ts';
 
 /** Waiting pages all learn their places on the second, so that they share one read of the queue. */
@@ -24,7 +24,7 @@ export async function jobEvents(
   id: string,
   request: Request,
 ): Promise<Response> {
-  if (session === null || !z.uuid().safeParse(id).success) return answerNothing(session);
+  if (session === null || !isUuid(id)) return answerNothing(session);
   return answerWithStream(session, request, watching(session, { kind, id: id.toLowerCase() }));
 }
 
