@@ -106,7 +106,7 @@ test('a learner wins a payments level by touch at 390 px', async ({ browser, ins
   await tap(/^Take effect: store.insert/);
   await tap(/^Take effect: store.get/);
   await expect(page.getByText('That is par')).toBeInViewport();
-  await expect(lessonOn(page)).toBeVisible();
+  await expect(lessonOn(page)).toBeInViewport();
   await expect(page.locator('svg.st .badge-broken')).toBeInViewport();
   await expectAccessible(page, false);
   await takeScreenshots(page, 'break-it-payments-won');

@@ -42,10 +42,10 @@ export function Flights({ state, act }: Playing) {
         {chosen && overflows ? (
           <span>scroll for more</span>
         ) : (
-          <>
+          <span className={chosen ? undefined : 'invisible'}>
             <span className="max-wide:hidden">choose by click, letter or ↑ ↓</span>
             <span className="wide:hidden">tap one, then act below</span>
-          </>
+          </span>
         )}
       </div>
       <ul ref={list} className="game-flights" aria-label={flightsTitle}>
