@@ -1,8 +1,7 @@
 /**
  * Decides whose job is judged next. Everyone gets one job running before anyone gets two. Within a turn, pressing jobs
- * go first: submissions against the clock, and other jobs that have waited long enough. Among equals, the account whose
- * last job started longest ago goes first. So nobody waits behind another person's second job, however many that person
- * sent.
+ * go first: submissions against the clock, and other jobs that have waited long enough. Among equals, the oldest job
+ * goes first, unless its account has just had a turn. So one person's many jobs do not hold the others up.
  *
  * The site and the workers read this order from the queue with the same query, so it holds for any number of workers,
  * even after one dies. A worker that lacks a job's language orders the queue as if that job were not there.
@@ -19,6 +18,12 @@ export const budgetMs = 20_000;
  * submission's time, so letting it in sooner costs them little.
  */
 export const givesWayMs = { run: 30_000, submission: 120_000 } as const;
+
+/**
+ * After a job begins, its account's next one gives way to all that arrive within this time. Without a limit, a learner
+ * who ran their code once would wait for as long as newcomers kept coming.
+ */
+const afterTurnMs = 30_000;
 
 /** Overtime has no clock. The deadline's own submission is dated at the deadline, so it has. */
 const isTimed = `coalesce(submission."createdAt" <= submission."deadlineAt" + interval '${graceMs} ms', false)`;
@@ -51,7 +56,8 @@ export const lackedByAll = `array(
 export const lineSql = (lacked: string): string => `
   select id, account, "inHand", lacks, turn, "overBudget",
     (row_number() over (
-      order by "inHand" desc, lacks is not null, "overBudget", turn, pressing desc, "begunAt" nulls first, "createdAt", id
+      order by "inHand" desc, lacks is not null, "overBudget", turn, pressing desc,
+        greatest("createdAt", "begunAt" + interval '${afterTurnMs} ms'), "createdAt", id
     ) - 1)::int as ahead
   from (
     select unfinished.*, share."begunAt",

@@ -127,6 +127,19 @@ describe('a learner who sends a lot', () => {
   });
 });
 
+it.each([
+  [1, ['newcomer', 'x']],
+  [31, ['x', 'newcomer']],
+])('a learner whose last job began %i s ago gives way to newcomers only for 30 s', async (seconds, order) => {
+  const [x, newcomer] = [await learner('x'), await learner('newcomer')];
+  await database.judgingShare.create({
+    data: { accountId: x.accountId, begunAt: new Date(Date.now() - seconds * 1000) },
+  });
+  await send(x);
+  await send(newcomer);
+  expect(await next(2)).toEqual(order);
+});
+
 it('everybody’s own jobs are judged in the order in which they came', async () => {
   const x = await learner('x');
   const sent = [await send(x), await send(x, 'run'), await send(x)];
