@@ -87,6 +87,7 @@ test('a learner who joins and breaks the same rule again and again turns up as s
   await takeScreenshots(page, 'cohort', expectAccessible, { bothLooks: true });
 
   await page.getByRole('button', { name: 'Stuck 1' }).click();
+  await expect(row.getByRole('link')).toHaveAttribute('href', /show=stuck$/);
   await row.getByRole('link').press('Enter');
   await expect(page).toHaveURL(`/cohorts/${cohort}/learners/${other.id}?show=stuck`);
   await page.goBack();

@@ -65,6 +65,7 @@ test('the kata’s solutions are refused before a pass and during timed and from
   await test.step('the clock closes them again, also for the Back button', async () => {
     await main.getByRole('link', { name: 'Back to the kata' }).click();
     await expect(workbench.start.getByRole('link', { name: 'Write the explanation' })).toBeVisible();
+    await expect(page).toHaveTitle(/Quorum Dojo/);
     await takeScreenshots(page, 'start-leads-on', expectAccessible);
     await workbench.begin('timed');
     await expectServed(false);

@@ -31,6 +31,8 @@ export function openTerminal(): Terminal {
   async function run({ line, exitCode }: Command): Promise<string> {
     const env = {
       ...process.env,
+      // Playwright forces colours, and Node.js warns if it finds both settings.
+      NO_COLOR: undefined,
       DATA_DIR: dataDir,
       DATABASE_URL: '',
       BACKUP_DIR: '',
