@@ -13,7 +13,7 @@ const textual = /^(?:text\/(?!event-stream)|application\/(?:json|javascript))/;
 /** Nearly every page fits, and a long download still streams. */
 const pieceBytes = 256 * 1024;
 
-/** The usual level takes about twice as long, to save a tenth. */
+/** A page is compressed for every request, so speed matters more than its last few bytes. */
 const quickly = { level: 3, chunkSize: 32 * 1024 };
 
 /** Sends the answer's status and body. `response` already has its headers. */
