@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { createLanes } from './lanes.ts';
 
 /** An action that ends when the test says so. */
@@ -19,6 +19,23 @@ test('a lane is opened when those before it are busy, and not sooner', async () 
   expect(lanes.opened).toHaveLength(1);
   await Promise.all([1, 2].map(() => lanes.use(async () => undefined)));
   expect(lanes.opened).toHaveLength(2);
+});
+
+test.each([
+  [999, 1],
+  [1000, 2],
+])('a text that may wait 1,000 ms, behind one that takes %i ms, leaves %i lanes open', async (ms, opened) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const lanes = createLanes(3, () => ({}), 1000);
+  const [slow, next] = [held(), vi.fn(async () => undefined)];
+  const both = Promise.all([lanes.use(() => slow.promise), lanes.use(next)]);
+  await vi.advanceTimersByTimeAsync(ms);
+  expect(next).toHaveBeenCalledTimes(opened - 1);
+  slow.resolve();
+  await both;
+  await vi.runAllTimersAsync();
+  expect(lanes.opened).toHaveLength(opened);
 });
 
 test('texts wait in arrival order if all lanes are busy', async () => {

@@ -7,19 +7,27 @@ export interface Lanes<Lane> {
   opened: readonly Lane[];
 }
 
-/** Calls `open` only when all existing lanes are busy, because each lane costs a process and its memory. */
-export function createLanes<Lane>(count: number, open: () => Lane): Lanes<Lane> {
+/**
+ * Calls `open` only when all existing lanes are busy, because each lane costs a process and its memory. If a lane takes
+ * longer to open than to come free, `patienceMs` says how long to wait for a busy one first.
+ */
+export function createLanes<Lane>(count: number, open: () => Lane, patienceMs = 0): Lanes<Lane> {
   const opened: Lane[] = [];
   const idle: Lane[] = [];
   const waiting: ((lane: Lane) => void)[] = [];
 
-  const openNext = (): Lane | undefined => {
-    if (opened.length === count) return undefined;
+  const openNext = (): void => {
+    if (opened.length === count) return;
     const lane = open();
     opened.push(lane);
-    return lane;
+    give(lane);
   };
-  const take = (): Lane | Promise<Lane> => idle.pop() ?? openNext() ?? new Promise((resolve) => waiting.push(resolve));
+  const take = (): Lane | Promise<Lane> => {
+    if (idle.length === 0 && (opened.length === 0 || patienceMs === 0)) openNext();
+    if (idle.length > 0) return idle.pop()!;
+    const timer = setTimeout(openNext, patienceMs);
+    return new Promise<Lane>((resolve) => waiting.push(resolve)).finally(() => clearTimeout(timer));
+  };
   const give = (lane: Lane): void => {
     const next = waiting.shift();
     if (next) next(lane);

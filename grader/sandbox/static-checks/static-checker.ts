@@ -22,12 +22,19 @@ export interface StaticChecker {
   close(): Promise<void>;
 }
 
+/** A process takes seconds to start, and a check a small part of one. */
+const patienceMs = 1000;
+
 /**
  * `file` is the absolute path of a module that default-exports `StaticChecks`. `lanes` is the most processes, and so
  * the most submissions checked at once. Each starts on demand.
  */
 export function createStaticChecker(file: string, open = openStaticProcess, lanes = 1): StaticChecker {
-  const helpers = createLanes(lanes, () => createHelper<Submitted, StaticFinding[], StaticProcess>(() => open(file)));
+  const helpers = createLanes(
+    lanes,
+    () => createHelper<Submitted, StaticFinding[], StaticProcess>(() => open(file)),
+    patienceMs,
+  );
   return {
     async invariants() {
       const process = await (helpers.opened[0]?.ready() ?? helpers.use((helper) => helper.ready()));
