@@ -29,7 +29,7 @@ export async function cohortEvents(session: Session | null, given: string, reque
     },
     isDone: (pulse) => pulse === 'archived',
     // Finding out whose news it is would take a query, and reading the pulse also takes just one.
-    concern: (piece) => (piece?.kind === 'run' || piece?.draft || piece?.progress ? 'no' : 'soon'),
+    concern: (piece) => (piece?.kind === 'run' || piece?.progress ? 'no' : 'soon'),
     soonMs,
   });
 }

@@ -61,3 +61,17 @@ it('tells a listener for one id nothing about others', async () => {
   await eventually(() => expect(heard).toEqual([null, own]));
   await news.close();
 });
+
+it('tells a draft to its attempt’s listeners, and not to every waiting page', async () => {
+  const news = createNews(databaseUrl());
+  const ended = { kind: 'attempt', id: randomUUID() };
+  const saved = { ...ended, draft: { revision: 1, tab: randomUUID(), savedAt: 0 } };
+  const [own, general]: [unknown[], unknown[]] = [[], []];
+  news.subscribe((piece) => own.push(piece), ended.id);
+  news.subscribe((piece) => general.push(piece));
+  await eventually(() => expect(own).toEqual([null]));
+  for (const piece of [saved, ended]) await tell(JSON.stringify(piece));
+  await eventually(() => expect(own).toEqual([null, saved, ended]));
+  expect(general).toEqual([null, ended]);
+  await news.close();
+});

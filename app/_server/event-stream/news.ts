@@ -11,7 +11,7 @@ export type Listener = (news: PieceOfNews | null) => void;
 
 export interface News {
   /**
-   * Calls `listener` on every piece of news, or only on those `about` one id, until the returned function is called.
+   * Calls `listener` on the news `about` one id, or else on all general news, until the returned function is called.
    * An announcement reaches every listener, because only the listener knows its cohorts.
    * Connects on the first subscription.
    */
@@ -20,6 +20,9 @@ export interface News {
 }
 
 const retryMsMax = 10_000;
+
+/** A draft or an inspection concerns only those who listen for its id. */
+const isGeneral = ({ kind, draft }: PieceOfNews): boolean => kind !== 'inspection' && draft === undefined;
 
 /**
  * Reconnects every time the database goes away. Do not connect through a transaction pooler: LISTEN needs a session.
@@ -33,8 +36,7 @@ export function createNews(databaseUrl: string, log: (line: string) => void = co
   let retry: NodeJS.Timeout | undefined;
 
   const tell = (news: PieceOfNews | null): void => {
-    // An inspection concerns only the request that waits for it.
-    const general = news?.kind === 'inspection' ? undefined : listeners.get(undefined);
+    const general = news && isGeneral(news) ? listeners.get(undefined) : undefined;
     const groups = news === null || news.announced ? [...listeners.values()] : [general, listeners.get(news.id)];
     for (const listener of groups.flatMap((group) => [...(group ?? [])])) listener(news);
   };
