@@ -2,13 +2,22 @@ import './globals.css';
 import type { Metadata, Viewport } from 'next';
 import { cookies } from 'next/headers';
 import type { ReactNode } from 'react';
+import { sessionCookie } from './_server/account/session-cookie.ts';
 import { publicUrl } from './_server/settings.ts';
 import { NoScriptsBar } from './_ui/shell/no-scripts.tsx';
 import { fontVariables } from './_ui/theme/fonts.ts';
 import { readTheme, themeCookie } from './_ui/theme/theme.ts';
 
+/** Next adds each page's own title and description. A page that sets `openGraph` replaces all of this. */
+const preview: Metadata['openGraph'] = {
+  type: 'website',
+  siteName: 'Quorum Dojo',
+  locale: 'en_GB',
+  images: { url: '/preview.png', width: 1200, height: 630, alt: 'Quorum Dojo: timed katas in distributed systems' },
+};
+
 /** A function, because link previews need the site's address, which is not known when the site is built. */
-export function generateMetadata(): Metadata {
+export async function generateMetadata(): Promise<Metadata> {
   return {
     metadataBase: URL.parse(publicUrl()),
     title: { default: 'Quorum Dojo', template: '%s · Quorum Dojo' },
@@ -16,13 +25,8 @@ export function generateMetadata(): Metadata {
       'Practise distributed systems patterns with timed code katas, judged on replayable executions with injected faults.',
     icons: { icon: { url: '/icon.svg', type: 'image/svg+xml' }, apple: '/apple-touch-icon.png' },
     manifest: '/manifest.webmanifest',
-    // Next adds each page's own title and description. A page that sets `openGraph` replaces all of this.
-    openGraph: {
-      type: 'website',
-      siteName: 'Quorum Dojo',
-      locale: 'en_GB',
-      images: { url: '/preview.png', width: 1200, height: 630, alt: 'Quorum Dojo: timed katas in distributed systems' },
-    },
+    // No previewer is signed in, and Next copies all of this for every segment of every page.
+    openGraph: (await cookies()).has(sessionCookie().name) ? null : preview,
   };
 }
 

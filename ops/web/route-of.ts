@@ -37,14 +37,16 @@ function kindOf(name: string): Route['kind'] {
 
 const isId = (text: string): boolean => /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(text);
 
+const file: Route = { name: 'static', path: 'static', kind: 'routine' };
+
 export function routeOf(url: string): Route {
+  // Most of a first visit's requests.
+  if (url.startsWith('/_next/')) return file;
   const pathname = url.split('?')[0]!;
   const asked = pathname.split('/');
   const route = known.find(({ segments }) => fits(segments, asked));
   if (route === undefined)
-    return /^\/_next\/|\.[a-z0-9]+$/.test(pathname)
-      ? { name: 'static', path: 'static', kind: 'routine' }
-      : { name: 'unknown', path: 'unknown', kind: 'ordinary' };
+    return /\.[a-z0-9]+$/.test(pathname) ? file : { name: 'unknown', path: 'unknown', kind: 'ordinary' };
   const shown = route.segments.map((segment, index) =>
     !['[token]', '[code]'].includes(segment) && isId(asked[index]!) ? asked[index] : segment,
   );

@@ -50,6 +50,7 @@ export function pastedPercentOf(source: string, given: readonly string[], texts:
     if (isFasterThanTyping(lengthOf(fresh), unsavedMs)) pieces.push(gramsOf(fresh));
     addGrams(seen, changed);
   }
+  if (pieces.length === 0) return 0;
   const written = runsWithout(starter, bare(source));
   const all = lengthOf(written);
   const left = (piece: Set<string>): number => lengthOf(written.flatMap((run) => runsWithout(piece, run)));

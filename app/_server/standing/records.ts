@@ -11,7 +11,7 @@ import type {
   SubmissionRecord,
   WritingRecord,
 } from '../../../content/standing/standing-record.ts';
-import type { Writing } from '../../../prisma/generated/client.ts';
+import { Prisma, type Writing } from '../../../prisma/generated/client.ts';
 import { decodeWriting } from '../../../records/writing/texts.ts';
 import { database } from '../database.ts';
 import { endOf, modeOf } from '../../../records/attempt/mode.ts';
@@ -96,6 +96,10 @@ async function readAttempts(ids: readonly string[]): Promise<{ accountId: string
   }));
 }
 
+/** PostgreSQL plans anew for each array, which takes longer than reading one learner's rows. */
+const anyOf = (ids: readonly string[]): Prisma.Sql =>
+  ids.length === 1 ? Prisma.sql`${ids[0]}::uuid` : Prisma.sql`any(${[...ids]}::uuid[])`;
+
 type SubmissionRow = Omit<SubmissionRecord, 'kind' | 'attempt' | 'usedMs' | 'unfinished'> &
   Omit<Gist, 'outcome'> & { accountId: string; attemptId: string };
 
@@ -114,7 +118,7 @@ const readSubmissions = (ids: readonly string[]): Promise<SubmissionRow[]> =>
       schedules int, suite text, "traceHash" text, bonus text[]) on true
     cross join lateral (
       select coalesce(jsonb_path_query_first(v.violations, '$[*] ? (@.harm == true).invariant'), v.violations#>'{0,invariant}')#>>'{}' as rule) as opening
-    where s."accountId" = any(${[...ids]}::uuid[])
+    where s."accountId" = ${anyOf(ids)}
     order by s."createdAt", s.id`;
 
 function submissionRecord(
@@ -154,7 +158,7 @@ const readWritings = (ids: readonly string[]): Promise<WritingRow[]> =>
           'reasons', reasons, 'by', name, 'at', r."createdAt") order by r."createdAt", r.id), '[]')
         from "Review" r join "Account" on "Account".id = "reviewerId" where "writingId" = w.id) as reviews
     from "Writing" w
-    where "accountId" = any(${[...ids]}::uuid[])
+    where "accountId" = ${anyOf(ids)}
     order by "createdAt", id`;
 
 function sentenceOf(bytes: Uint8Array): string | null {
