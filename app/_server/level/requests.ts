@@ -8,6 +8,7 @@ import { lessonOf, puzzleOf } from '../../../content/levels/texts.ts';
 import type { Win } from '../../../contract/level.ts';
 import { movesMax, movesSchema, type Position } from '../../../contract/steering.ts';
 import type { Actor } from '../account/actor.ts';
+import { json } from '../json-answer.ts';
 import { overLimit, type LimitName } from '../limit/over-limit.ts';
 import { refused, signedOut } from '../refusal.ts';
 import { isSameOrigin } from '../same-origin.ts';
@@ -18,9 +19,6 @@ import { keepWin } from './wins.ts';
 export type LevelAddress = Record<'kata' | 'level', string>;
 
 type Opened = AskedLevel & { accountId: string };
-
-const json = (status: number, body: object): Response =>
-  Response.json(body, { status, headers: { 'Cache-Control': 'no-store' } });
 
 /** Answers with the level's `Puzzle`. */
 export const answerPuzzle = (actor: Actor | null, address: LevelAddress): Promise<Response> =>

@@ -6,13 +6,11 @@ import { now } from '../../../records/clock.ts';
 import { actorOf } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { plain } from '../event-stream/stream-request.ts';
+import { json } from '../json-answer.ts';
 import { missing, refused, signedOut, signInFirst } from '../refusal.ts';
 import { isSameOrigin } from '../same-origin.ts';
 import { handInFrom } from './hand-in.ts';
 import { listSubmissions } from './queries.ts';
-
-const json = (status: number, body: object): Response =>
-  Response.json(body, { status, headers: { 'Cache-Control': 'no-store' } });
 
 function statusOf(answer: HandedIn): number {
   if (answer.kind === 'accepted') return 202;
