@@ -1,72 +1,26 @@
 import { randomUUID } from 'node:crypto';
-import { PgBoss } from 'pg-boss';
-import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { createPrisma } from '../prisma/client.ts';
-import type { PrismaClient } from '../prisma/generated/client.ts';
-import { someAttempt } from '../prisma/testing/attempt.ts';
-import { withTestDatabase } from '../prisma/testing/database.ts';
-import { statementsOf } from '../prisma/testing/count-statements.ts';
-import { eventually } from '../prisma/testing/eventually.ts';
-import { internalErrorReport, internalErrorVerdict } from '../contract/internal-error.ts';
+import { describe, expect, it } from 'vitest';
+import { internalErrorReport } from '../contract/internal-error.ts';
 import { graceMs } from '../contract/attempt.ts';
 import { judgingQueue } from '../contract/queue.ts';
-import type { JudgingJob } from '../contract/queue.ts';
 import { budgetMs, givesWayMs } from '../contract/turns.ts';
 import { sendJob } from '../records/queue.ts';
-import { startSlots, type SlotContext } from './job-slots.ts';
 import { createRecords } from './records.ts';
-import { takeTurn } from './take-turn.ts';
-import type { Whose } from './take-turn.ts';
+import {
+  boss,
+  database,
+  flood,
+  type Learner,
+  learner,
+  owners,
+  send,
+  take,
+  withTestQueue,
+  workerId,
+} from './testing/queue.ts';
 
-let database: PrismaClient;
-let boss: PgBoss;
+withTestQueue();
 
-withTestDatabase({
-  async begun(databaseUrl) {
-    database = createPrisma(databaseUrl);
-    boss = new PgBoss({ connectionString: databaseUrl, max: 2, migrate: false, schedule: false, supervise: false });
-    await boss.start();
-  },
-  async ending() {
-    await boss.stop({ graceful: false });
-    await database.$disconnect();
-  },
-});
-
-beforeEach(async () => {
-  await boss.deleteAllJobs(judgingQueue);
-});
-
-interface Learner {
-  name: string;
-  accountId: string;
-  attemptId: string;
-}
-/** Each job's owner, by job id. */
-const owners = new Map<string, string>();
-
-async function learner(name: string): Promise<Learner> {
-  const data = { name, email: `${randomUUID()}@example.test`, passwordHash: '' };
-  const { id: accountId } = await database.account.create({ data });
-  return { name, accountId, attemptId: (await someAttempt(database, accountId)).id };
-}
-
-async function send({ name, accountId, attemptId }: Learner, kind: JudgingJob['kind'] = 'submission'): Promise<string> {
-  const data = { accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() };
-  const { id } = await (kind === 'submission'
-    ? database.submission.create({ data: { ...data, attemptId } })
-    : database.run.create({ data }));
-  await boss.send(judgingQueue, { kind, id }, { id });
-  owners.set(id, name);
-  return id;
-}
-/** Alternates runs and submissions. */
-async function flood(who: Learner, jobs: number): Promise<void> {
-  for (let job = 0; job < jobs; job += 1) await send(who, job % 2 === 0 ? 'run' : 'submission');
-}
-
-const workerId = randomUUID();
-const take = (whose: Whose = 'anybody') => takeTurn(whose, { database, workerId });
 /** Returns the owners of the next jobs. Each job finishes before the next starts, unless it is `kept`. */
 async function next(count: number, { kept = false } = {}): Promise<(string | undefined)[]> {
   const names = [];
@@ -261,119 +215,4 @@ describe('a learner who has used up a minute’s budget', () => {
     await spend(x, 0);
     expect(await database.judgingShare.count({ where: { accountId: x.accountId } })).toBe(0);
   });
-});
-
-describe('the slots of a worker', () => {
-  /** Judges nothing until it is told to. */
-  function held() {
-    const begun: string[] = [];
-    const ends: (() => void)[] = [];
-    const judge: SlotContext['judge'] = ({ id }) => {
-      begun.push(owners.get(id)!);
-      return new Promise((resolve) => ends.push(resolve));
-    };
-    return { begun, judge, endFirst: () => ends.shift()!() };
-  }
-  const slotsOf = (count: number, judge: SlotContext['judge']) =>
-    startSlots(count, { database, workerId, boss, judge, log: () => undefined });
-
-  it('let newcomers in beside one learner’s endless loops, after at most one loop per slot', async () => {
-    const [x, y, z] = [await learner('x'), await learner('y'), await learner('z')];
-    await flood(x, 12);
-    const { begun, judge, endFirst } = held();
-    const slots = slotsOf(2, judge);
-    await eventually(() => expect(begun).toEqual(['x', 'x']));
-    await send(y);
-    await eventually(() => expect(begun).toEqual(['x', 'x', 'y']));
-    await send(z);
-    endFirst();
-    await eventually(() => expect(begun).toEqual(['x', 'x', 'y', 'z']));
-    await slots.stop(0);
-  });
-
-  it('have room for an inspection only once no job is waiting', async () => {
-    await flood(await learner('x'), 2);
-    const { begun, judge, endFirst } = held();
-    const begunWhenIdle: number[] = [];
-    const onIdle = () => begunWhenIdle.push(begun.length);
-    const slots = startSlots(1, { database, workerId, boss, judge, onIdle, log: () => undefined });
-    for (const count of [1, 2]) {
-      await eventually(() => expect(begun).toHaveLength(count));
-      expect([slots.idleCount(), begunWhenIdle]).toEqual([0, []]);
-      endFirst();
-    }
-    await eventually(() => expect([slots.idleCount(), begunWhenIdle[0]]).toEqual([1, 2]));
-    await slots.stop(0);
-  });
-
-  it('let a newcomer in beside slow jobs, even if each has a different owner', async () => {
-    const [x, y] = [await learner('x'), await learner('y')];
-    await flood(x, 2);
-    const { begun, judge } = held();
-    const slots = slotsOf(1, judge);
-    await eventually(() => expect(begun).toEqual(['x']));
-    await send(y);
-    await eventually(() => expect(begun).toEqual(['x', 'y']));
-    await slots.stop(0);
-  });
-
-  it('spend one statement each on a job’s start, its progress and its end, however many are free', async () => {
-    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
-    onTestFinished(() => void vi.useRealTimers());
-    const id = await send(await learner('x'));
-    const records = createRecords(database, workerId);
-    const finished = Promise.withResolvers<void>();
-    const statements = await statementsOf(async () => {
-      const slots = slotsOf(4, async (job) => {
-        await records.progress(job, 1, 2);
-        await records.finish({ kind: 'submission', id, verdict: internalErrorVerdict(job) }, 5);
-        finished.resolve();
-      });
-      await finished.promise;
-      await new Promise(setImmediate);
-      await slots.stop(60_000);
-    });
-    expect(statements).toHaveLength(3);
-    expect(await boss.getJobById(judgingQueue, id)).toMatchObject({ state: 'completed' });
-  });
-
-  it('hand back unfinished jobs when the worker stops', async () => {
-    const x = await learner('x');
-    const id = await send(x);
-    const { begun, judge } = held();
-    const slots = slotsOf(1, judge);
-    await eventually(() => expect(begun).toEqual(['x']));
-    await slots.stop(0);
-    expect((await take())?.id).toBe(id);
-  });
-
-  it('retry a failed job, and carry on', async () => {
-    const [x, y] = [await learner('x'), await learner('y')];
-    await send(x);
-    await send(y);
-    const begun: string[] = [];
-    const judge: SlotContext['judge'] = async ({ id }) => {
-      begun.push(owners.get(id)!);
-      if (begun.length === 1) throw new Error('no memory');
-    };
-    const slots = slotsOf(1, judge);
-    await eventually(() => expect(begun).toEqual(['x', 'y', 'x']));
-    await slots.stop(60_000);
-    expect(await take()).toBeNull();
-  });
-});
-
-it('a job loses no retry, however often a worker stops while judging it', async () => {
-  const id = await send(await learner('x'));
-  const lines: string[] = [];
-  for (let stops = 0; stops < 5; stops += 1) {
-    const [begun, cut] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-    const judge = () => (begun.resolve(), cut.promise);
-    const slots = startSlots(1, { database, workerId, boss, judge, log: (line) => lines.push(line) });
-    await begun.promise;
-    await slots.stop(0);
-    cut.reject(new Error('The judge is closed.'));
-  }
-  expect(await take()).toMatchObject({ id, retryCount: 0 });
-  expect(lines).toEqual([]);
 });
