@@ -9,7 +9,9 @@ const startMsMax = 20_000;
 export interface Runner {
   /** Whether the worker has started. After a failure it tries again, unless the browser has proved unfit. */
   ready(): Promise<boolean>;
-  /** Requests wait their turn. Never rejects. */
+  /** Whether it has started, and has no request. */
+  isIdle(): boolean;
+  /** Requests wait their turn. An idle worker gets one at once, and works while the page renders. Never rejects. */
   ask(request: RunnerRequest, patienceMs: number): Promise<Reply>;
   close(): void;
 }
@@ -19,6 +21,8 @@ export function openRunner(file: WorldFile, purpose: Purpose): Runner {
   let worker: WalledWorker | undefined;
   let starting: Promise<boolean> | undefined;
   let last: Promise<unknown> = Promise.resolve();
+  let unanswered = 0;
+  let isStarted = false;
   let isClosed = false;
 
   async function start(): Promise<boolean> {
@@ -28,7 +32,7 @@ export function openRunner(file: WorldFile, purpose: Purpose): Runner {
     const reply = await worker.ask({ kind: 'open', purpose, world: scripts[1] } satisfies RunnerRequest, startMsMax);
     if (reply.kind !== 'answered') throw new Error('The runner did not start.');
     if (reply.value !== true) worker.end();
-    return reply.value === true;
+    return (isStarted = reply.value === true);
   }
   const ready = () =>
     (starting ??= start().catch(() => {
@@ -36,10 +40,10 @@ export function openRunner(file: WorldFile, purpose: Purpose): Runner {
       return false;
     }));
   async function ask(request: RunnerRequest, patienceMs: number): Promise<Reply> {
-    if (!(await ready())) return { kind: 'failed' };
+    if (!isStarted && !(await ready())) return { kind: 'failed' };
     const reply = await worker!.ask(request, patienceMs);
     if (reply.kind !== 'answered') {
-      starting = undefined;
+      [starting, isStarted] = [undefined, false];
       void ready();
     }
     return reply;
@@ -48,8 +52,11 @@ export function openRunner(file: WorldFile, purpose: Purpose): Runner {
   void ready();
   return {
     ready,
+    isIdle: () => isStarted && unanswered === 0,
     ask(request, patienceMs) {
-      const reply = last.then(() => ask(request, patienceMs));
+      const send = () => ask(request, patienceMs).finally(() => (unanswered -= 1));
+      unanswered += 1;
+      const reply = unanswered === 1 ? send() : last.then(send);
       last = reply;
       return reply;
     },

@@ -24,7 +24,7 @@ export function openRuns(kata: string, part?: string, waitMs = patienceMs): Runs
     async play({ language, source }) {
       if (new TextEncoder().encode(source).length > sourceLimitBytes) return null;
       const late = new Promise<false>((resolve) => setTimeout(resolve, waitMs, false));
-      if (!(await Promise.race([runner.ready(), late]))) return null;
+      if (!runner.isIdle() && !(await Promise.race([runner.ready(), late]))) return null;
       const reply = await runner.ask({ kind: 'run', kata, language, source }, waitMs);
       return reply.kind === 'answered' ? (runReportSchema.safeParse(reply.value).data ?? null) : null;
     },
