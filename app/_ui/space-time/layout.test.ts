@@ -37,6 +37,15 @@ describe('a diagram of three processes', () => {
     expect(heads.map((head) => head.text)).toEqual(['Process 0', 'Process 1', 'Process 2']);
   });
 
+  test('leaves out the labels below a first screen, and keeps those on it', () => {
+    const whole = layoutSpaceTime(threeProcesses, mini);
+    const { labels, events } = layoutSpaceTime(threeProcesses, { ...mini, labelledTo: whole.events[2]!.y });
+    expect(events).toHaveLength(6);
+    expect(labels.length).toBeLessThan(whole.labels.length);
+    expect(whole.labels.map(({ text }) => text)).toEqual(expect.arrayContaining(labels.map(({ text }) => text)));
+    expect(labels.length).toBeGreaterThanOrEqual(3);
+  });
+
   test('joins every send with its receive, always falling', () => {
     const { messages, events } = layoutSpaceTime(threeProcesses, mini);
     expect(messages.map(({ send, receive, fate }) => [send, receive, fate])).toEqual([

@@ -27,6 +27,8 @@ export interface SpaceTimeOptions {
   fill?: number;
   /** Whether to spend more work on a shorter diagram with as many words. */
   tight?: boolean;
+  /** Pixels along the time axis. Later events and messages get no labels, which are most of the work. */
+  labelledTo?: number;
   direction?: Direction;
   /** Index of the event at which the rule broke; without one nothing is faded. */
   violatedAt?: number;

@@ -66,8 +66,18 @@ export function SpaceTime({
   const [box, width] = useWidth<HTMLDivElement>(size === 'mini' ? 376 : 760);
   const [own, setOwn] = useState<number | null>(null);
   const layout = useMemo(
-    () => layoutSpaceTime(trace, { size, width, violatedAt, causes, rule, arrivesLater, tight: fits }),
-    [trace, size, width, violatedAt, causes, rule, arrivesLater, fits],
+    () =>
+      layoutSpaceTime(trace, {
+        size,
+        width,
+        violatedAt,
+        causes,
+        rule,
+        arrivesLater,
+        tight: fits,
+        labelledTo: sketched,
+      }),
+    [trace, size, width, violatedAt, causes, rule, arrivesLater, fits, sketched],
   );
   const drawn = within(layout, { from: 0, to: sketched ?? Infinity });
   const targets = sketched ? [] : layout.events;

@@ -85,14 +85,10 @@ function isAsClear(one: Spoken, other: Spoken): boolean {
 }
 
 /** `crowded` lists the events whose label, or whose message's label, did not fit. */
-function speak(
-  plan: Plan,
-  marks: Marks,
-  telling: Telling,
-  everyCause: boolean,
-): { labels: Label[]; crowded: number[] } {
+function speak(plan: Plan, all: Marks, telling: Telling, everyCause: boolean): { labels: Label[]; crowded: number[] } {
   const { trace, diagram, rivals, measures, options, broken, gap } = plan;
   const direction = options.direction ?? 'down';
+  const marks = options.labelledTo === undefined ? all : upTo(options.labelledTo, all);
   const obstacles = obstaclesOf(plan, marks);
   const brief = trace.events.length > manyEvents;
   const spaces = breakingSpaces(diagram.numberedNouns);
@@ -120,6 +116,13 @@ function speak(
     if (line && (line.lit || diagram.labelsEveryMessage)) crowded.push(line.receive ?? line.send!);
   }
   return { labels, crowded: [...new Set(crowded)] };
+}
+
+function upTo(y: number, marks: Marks): Marks {
+  const { events, messages } = marks;
+  // Labels name messages by their index.
+  const count = messages.findLastIndex(({ from }) => from.y <= y) + 1;
+  return { ...marks, events: events.filter((mark) => mark.y <= y), messages: messages.slice(0, count) };
 }
 
 function obstaclesOf({ measures, options }: Plan, marks: Marks): Obstacles {
