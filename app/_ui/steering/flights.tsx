@@ -78,7 +78,15 @@ export function Flights({ state, act }: Playing) {
             </li>
           );
         })}
-        {!chosen && <li className="game-none">What the program sends waits here until you decide its fate.</li>}
+        {!chosen && (
+          <li className="game-none">
+            What the program sends waits here until you decide its fate.
+            {/* Our font has no arrows. Finding another would take a fifth of the first move's time. */}
+            <span className="invisible absolute top-0 left-0">
+              <b>→</b> → <kbd translate="no">↵</kbd>
+            </span>
+          </li>
+        )}
       </ul>
     </>
   );

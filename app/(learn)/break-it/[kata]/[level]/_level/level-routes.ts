@@ -1,9 +1,10 @@
 /** A level's routes, as the page calls them. */
 import { z } from 'zod';
 import { type Puzzle, puzzleSchema, winSchema } from '../../../../../../contract/level.ts';
-import { offeredIn, steeredSchema } from '../../../../../../contract/steering.ts';
+import { steeredSchema } from '../../../../../../contract/steering.ts';
 import { openSteering } from '../../../../../_ui/runner/steering.ts';
 import type { Engine } from '../../../../../_ui/steering/game.ts';
+import { lookingAhead } from './look-ahead.ts';
 
 export interface LevelName {
   kata: string;
@@ -44,16 +45,15 @@ export const sendWin = ({ kata, number }: LevelName, moves: readonly string[]) =
 /** Plays in this browser. A level's program is ours, so once the worker fails in any way, the server plays instead. */
 export function openLevel({ kata, number }: LevelName, { source, setup }: Puzzle): Engine {
   const steering = openSteering({ kata, language: 'javascript', source });
-  const playHere = (moves: readonly string[]) =>
-    steering.play({ opening: { kind: 'level', setup }, moves }).catch(() => null);
+  const playHere = lookingAhead((moves) =>
+    steering.play({ opening: { kind: 'level', setup }, moves }).catch(() => null),
+  );
   let player: 'browser' | 'server' = 'browser';
   let isClosed = false;
   return {
     async play(moves) {
       if (player === 'browser') {
         const steered = await playHere(moves);
-        // Code runs several times slower the first time, so the worker tries a move while the player reads.
-        if (moves.length === 0 && steered?.kind === 'position') void playHere(offeredIn(steered.position).slice(0, 1));
         if (steered && steered.kind !== 'unplayable') return steered;
         if (isClosed) return { kind: 'unplayable', message: 'The game is closed.' };
         player = 'server';

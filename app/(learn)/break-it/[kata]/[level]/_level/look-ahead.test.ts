@@ -1,0 +1,30 @@
+import { expect, test, vi } from 'vitest';
+import { offeredIn, type Steered } from '../../../../../../contract/steering.ts';
+import { levels } from '../../../../../_ui/steering/testing/levels.ts';
+import { lookingAhead } from './look-ahead.ts';
+
+const level = levels[0]!;
+const offers = (steered: Steered | null) => (steered?.kind === 'position' ? offeredIn(steered.position) : []);
+
+test('a player who has had time to think gets each move without waiting for the worker', async () => {
+  const asked: string[] = [];
+  const play = lookingAhead((moves) => (asked.push(moves.join()), level.play(moves)));
+  const moves: string[] = [];
+  let steered = await play([]);
+  for (const move of level.shortest) {
+    await vi.waitFor(() => expect(asked).toContain([...moves, offers(steered).at(-1)].join()), { interval: 1 });
+    moves.push(move);
+    steered = await play([...moves]);
+    expect(steered).toEqual(await level.play(moves));
+    expect(asked.filter((game) => game === moves.join())).toHaveLength(1);
+  }
+});
+
+test('a quick player waits for one guess at most, and a failed worker gets no more', async () => {
+  const asked: (readonly string[])[] = [];
+  const play = lookingAhead(async (moves) => (asked.push(moves), moves.length < 2 ? level.play(moves) : null));
+  const [first, , third] = offers(await play([]));
+  const [next] = offers(await play([third!]));
+  expect(await play([third!, next!])).toBeNull();
+  expect(asked).toEqual([[], [first], [third], [third, next]]);
+});
