@@ -1,4 +1,4 @@
-/** Wins every level of Break it by keyboard, and times each move. */
+/** Wins every level of Break it by keyboard, and times each move. Then it times an Undo and a new start. */
 import type { Page } from '@playwright/test';
 import type { Level, LevelSet } from '../../content/levels/level.ts';
 import { playLevel } from '../../content/levels/play.ts';
@@ -22,6 +22,10 @@ export async function measureMoves({ site, context, accountId }: Visit): Promise
       for (const made of level.shortest.keys()) {
         const key = await prepare(page, set, level, made);
         timesMs.push(await timeKey(page, key, `.game[data-moves="${made + 1}"]`));
+      }
+      for (const [key, left] of Object.entries({ u: level.shortest.length - 1, r: 0 })) {
+        await page.waitForTimeout(restMs);
+        timesMs.push(await timeKey(page, key, `.game[data-moves="${left}"]`));
       }
     }
     if (fellBack) throw new Error(`The browser's worker failed, so the server played ${set.kata}.`);

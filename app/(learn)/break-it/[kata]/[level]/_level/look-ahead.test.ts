@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { offeredIn, type Steered } from '../../../../../../contract/steering.ts';
 import { levels } from '../../../../../_ui/steering/testing/levels.ts';
@@ -26,5 +27,13 @@ test('a quick player waits for one guess at most, and a failed worker gets no mo
   const [first, , third] = offers(await play([]));
   const [next] = offers(await play([third!]));
   expect(await play([third!, next!])).toBeNull();
-  expect(asked).toEqual([[], [first], [third], [third, next]]);
+  expect(asked).toEqual([[], [first], [third], [], [third, next]]);
+});
+
+test('a player who holds Undo costs the worker one game per step', async () => {
+  const lengths: number[] = [];
+  // A worker answers in a later task.
+  const play = lookingAhead((moves) => (lengths.push(moves.length), setImmediate().then(() => level.play(moves))));
+  for (const length of [3, 2, 1]) await play(level.shortest.slice(0, length));
+  expect(lengths).toEqual([3, 2, 1, 0]);
 });

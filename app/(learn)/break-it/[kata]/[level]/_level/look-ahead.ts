@@ -1,6 +1,6 @@
 /**
- * Plays the possible moves while the player thinks. After a key, Chromium holds a worker's answer back until it has
- * drawn a frame, so a move that is already known shows a frame sooner.
+ * Plays Undo and the possible moves while the player thinks. After a key, Chromium may hold a worker's answer back
+ * until it has drawn a frame, so a move that is already known shows a frame sooner.
  */
 import { offeredIn, type Steered } from '../../../../../../contract/steering.ts';
 
@@ -32,7 +32,8 @@ export function lookingAhead(play: Play): Play {
     const games = offeredIn(steered.position)
       .slice(0, triedMax)
       .map((move) => [...moves, move]);
-    void tryEach(games, own);
+    const undo = moves.length > 0 ? [moves.slice(0, -1)] : [];
+    void tryEach([...undo, ...games], own);
     return steered;
   };
 }
