@@ -1,10 +1,10 @@
 'use client';
 import { useRouter } from 'next/navigation';
 import { startTransition } from 'react';
-import { bodyTooLarge, isTooLarge } from '../contract/access/body-limits.ts';
-import { Button } from './_ui/button.tsx';
-import { OurFault } from './_ui/our-fault.tsx';
-import { StatePage } from './_ui/state-page.tsx';
+import { bodyTooLarge, isTooLarge } from '#contract/access/body-limits.ts';
+import { Button } from '#ui/button.tsx';
+import { OurFault } from '#ui/our-fault.tsx';
+import { StatePage } from '#ui/state-page.tsx';
 
 export default function ErrorPage({ error, reset }: { error: Error & { digest?: string }; reset: () => void }) {
   const router = useRouter();

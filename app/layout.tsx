@@ -2,11 +2,11 @@ import './globals.css';
 import type { Metadata, Viewport } from 'next';
 import { cookies } from 'next/headers';
 import type { ReactNode } from 'react';
-import { sessionCookie } from './_server/account/session-cookie.ts';
-import { publicUrl } from './_server/settings.ts';
-import { NoScriptsBar } from './_ui/shell/no-scripts.tsx';
-import { fontVariables } from './_ui/theme/fonts.ts';
-import { readTheme, themeCookie } from './_ui/theme/theme.ts';
+import { sessionCookie } from '#server/account/session-cookie.ts';
+import { publicUrl } from '#server/settings.ts';
+import { NoScriptsBar } from '#ui/shell/no-scripts.tsx';
+import { fontVariables } from '#ui/theme/fonts.ts';
+import { readTheme, themeCookie } from '#ui/theme/theme.ts';
 
 /** Next adds each page's own title and description. A page that sets `openGraph` replaces all of this. */
 const preview: Metadata['openGraph'] = {

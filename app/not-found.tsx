@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
-import { buttonClass } from './_ui/button.tsx';
-import { EmptyRing } from './_ui/empty-ring.tsx';
-import { Link } from './_ui/link.tsx';
-import { StatePage } from './_ui/state-page.tsx';
+import { buttonClass } from '#ui/button.tsx';
+import { EmptyRing } from '#ui/empty-ring.tsx';
+import { Link } from '#ui/link.tsx';
+import { StatePage } from '#ui/state-page.tsx';
 
 export const metadata: Metadata = { title: 'Page not found' };
 

@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
-import { someToken } from '../app/_server/token/testing/some-token.ts';
-import { findRule } from '../content/kata-files/read-rules.ts';
-import { levelSets } from '../content/levels/sets.ts';
-import { addresses, type Answer } from '../contract/access/addresses.ts';
-import { roles } from '../contract/access/roles.ts';
-import type { PrismaClient } from '../prisma/generated/client.ts';
-import { someAttempt } from '../prisma/testing/attempt.ts';
+import { someToken } from '#server/token/testing/some-token.ts';
+import { findRule } from '#content/kata-files/read-rules.ts';
+import { levelSets } from '#content/levels/sets.ts';
+import { addresses, type Answer } from '#contract/access/addresses.ts';
+import { roles } from '#contract/access/roles.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { makeAccount, removeAccount, sessionCookie, type TestAccount } from './harness/account.ts';
 import { cohortName, makeCohort, removeCohorts, written } from './harness/cohort.ts';
 import { brokenRule, failedVerdict } from './harness/failed-verdict.ts';

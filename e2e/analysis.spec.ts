@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { goodGithubAnalysis } from '../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import {
   answersOf,
   expectMarkable,

@@ -1,4 +1,4 @@
-import { someAttempt } from '../prisma/testing/attempt.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { signIn } from './harness/account.ts';
 import { cohortName, makeCohort, removeCohorts } from './harness/cohort.ts';
 import { brokenRule, failedVerdict } from './harness/failed-verdict.ts';

@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Validator } from '@seriousme/openapi-schema-validator';
-import { someToken } from '../app/_server/token/testing/some-token.ts';
-import { workLimit } from '../contract/access/body-limits.ts';
-import { fitTo } from '../contract/api/testing/fit.ts';
-import { blocksOf } from '../ops/manual/testing/pages.ts';
-import { someAttempt } from '../prisma/testing/attempt.ts';
+import { someToken } from '#server/token/testing/some-token.ts';
+import { workLimit } from '#contract/access/body-limits.ts';
+import { fitTo } from '#contract/api/testing/fit.ts';
+import { blocksOf } from '#ops/manual/testing/pages.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { makeCohort, removeCohorts } from './harness/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { correct } from './harness/sources.ts';

@@ -1,4 +1,4 @@
-import { byDepth } from '../contract/testing/depth.ts';
+import { byDepth } from '#contract/testing/depth.ts';
 import { newestOf } from './harness/attempts.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';

@@ -1,4 +1,4 @@
-import { findRule } from '../content/kata-files/read-rules.ts';
+import { findRule } from '#content/kata-files/read-rules.ts';
 import { signIn } from './harness/account.ts';
 import { cohortName, failedAnHourAgo, makeCohort, removeCohorts, written } from './harness/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';

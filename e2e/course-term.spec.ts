@@ -2,8 +2,8 @@
 import { readFile } from 'node:fs/promises';
 import Papa from 'papaparse';
 import writeExcelFile from 'write-excel-file/node';
-import { mutantsOf } from '../content/testing/mutants.ts';
-import type { PrismaClient } from '../prisma/generated/client.ts';
+import { mutantsOf } from '#content/testing/mutants.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import { removeAccount } from './harness/account.ts';
 import { makeCohort, removeCohorts } from './harness/cohort.ts';
 import { passCodingKatas, sentences } from './harness/completion.ts';

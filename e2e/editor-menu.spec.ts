@@ -1,4 +1,4 @@
-import type { PrismaClient } from '../prisma/generated/client.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 

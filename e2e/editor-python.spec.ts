@@ -1,4 +1,4 @@
-import { isFull } from '../contract/testing/depth.ts';
+import { isFull } from '#contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';

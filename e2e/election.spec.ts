@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { mutantsOf } from '../content/testing/mutants.ts';
-import { isFull } from '../contract/testing/depth.ts';
+import { mutantsOf } from '#content/testing/mutants.ts';
+import { isFull } from '#contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';

@@ -1,8 +1,8 @@
 /** Erasure, as the person and the operator see it. The database tests cover what it finds and what a restore does. */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeBackup } from '../prisma/backup/write.ts';
-import { addToLedger, ledgerIn } from '../records/erasure/ledger.ts';
+import { writeBackup } from '#prisma/backup/write.ts';
+import { addToLedger, ledgerIn } from '#records/erasure/ledger.ts';
 import { signIn } from './harness/account.ts';
 import { bringUp } from './harness/bring-up.ts';
 import { failedAnHourAgo, makeCohort, removeCohorts, written } from './harness/cohort.ts';

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { readSheet } from 'read-excel-file/node';
-import { internalErrorVerdict } from '../contract/internal-error.ts';
-import { someAttempt } from '../prisma/testing/attempt.ts';
+import { internalErrorVerdict } from '#contract/internal-error.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { makeCohort, removeCohorts, written } from './harness/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';

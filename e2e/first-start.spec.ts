@@ -1,4 +1,4 @@
-import { isFull } from '../contract/testing/depth.ts';
+import { isFull } from '#contract/testing/depth.ts';
 import { correct, mutant } from './harness/sources.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { started } from './harness/npm-start.ts';

@@ -1,8 +1,8 @@
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { example } from '../content/front-door/example.ts';
-import { instructorEmail } from '../ops/demo/names.ts';
-import type { PrismaClient } from '../prisma/generated/client.ts';
+import { example } from '#content/front-door/example.ts';
+import { instructorEmail } from '#ops/demo/names.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import { signIn } from './harness/account.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';

@@ -1,4 +1,4 @@
-import { mutantOf } from '../content/testing/mutants.ts';
+import { mutantOf } from '#content/testing/mutants.ts';
 import { readKataFile } from './harness/language-walk.ts';
 import { takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';

@@ -1,4 +1,4 @@
-import { isFull } from '../contract/testing/depth.ts';
+import { isFull } from '#contract/testing/depth.ts';
 import { expect, test } from './harness/test.ts';
 
 test('a browser that the tests use again keeps nothing of its last use', async ({ anotherBrowser }) => {

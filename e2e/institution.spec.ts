@@ -2,11 +2,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { startProvider, type TestProvider } from '../app/_server/sign-on/testing/provider.ts';
-import { isFull } from '../contract/testing/depth.ts';
-import { choosePort } from '../prisma/free-port.ts';
-import { allRows } from '../prisma/testing/tables.ts';
-import { type MailServer, startMailServer } from '../worker/mail/testing/mail-server.ts';
+import { startProvider, type TestProvider } from '#server/sign-on/testing/provider.ts';
+import { isFull } from '#contract/testing/depth.ts';
+import { choosePort } from '#prisma/free-port.ts';
+import { allRows } from '#prisma/testing/tables.ts';
+import { type MailServer, startMailServer } from '#worker/mail/testing/mail-server.ts';
 import { makeCohort } from './harness/cohort.ts';
 import { makeCertificate, startHttpsProxy } from './harness/https.ts';
 import { follow, press, signInThere } from './harness/sign-on.ts';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { goodResolverAnalysis } from '../content/katas/outage-postmortem/samples/good-cloudflare-1111-2023-10-04.ts';
-import { goodGithubAnalysis } from '../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { goodResolverAnalysis } from '#content/katas/outage-postmortem/samples/good-cloudflare-1111-2023-10-04.ts';
+import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { answersOf, expectMarkable, handInAnalysis, writeAnalysis } from './harness/analysis-desk.ts';
 import { argument, sentences } from './harness/completion.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { goodGithubAnalysis } from '../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
-import { byDepth } from '../contract/testing/depth.ts';
+import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { byDepth } from '#contract/testing/depth.ts';
 import { signIn } from './harness/account.ts';
 import {
   answersOf,

@@ -2,9 +2,9 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { hashInputs } from '../ops/input-hash.ts';
-import { actionSalt, site } from '../ops/products.ts';
-import { choosePort } from '../prisma/free-port.ts';
+import { hashInputs } from '#ops/input-hash.ts';
+import { actionSalt, site } from '#ops/products.ts';
+import { choosePort } from '#prisma/free-port.ts';
 import { removeAccount } from './harness/account.ts';
 import { runNpm } from './harness/npm-command.ts';
 import { startPlainProxy } from './harness/plain-proxy.ts';

@@ -1,14 +1,14 @@
 /** Runs the manual's commands and queries as they are written. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isFull } from '../contract/testing/depth.ts';
-import { commandsToRun } from '../ops/manual/testing/commands.ts';
-import { blocksOf, pages, textOf } from '../ops/manual/testing/pages.ts';
-import { withDatabase } from '../ops/reach-database.ts';
-import { readSettings } from '../ops/settings.ts';
-import { createPrisma } from '../prisma/client.ts';
-import type { PrismaClient } from '../prisma/generated/client.ts';
-import { someAttempt } from '../prisma/testing/attempt.ts';
+import { isFull } from '#contract/testing/depth.ts';
+import { commandsToRun } from '#ops/manual/testing/commands.ts';
+import { blocksOf, pages, textOf } from '#ops/manual/testing/pages.ts';
+import { withDatabase } from '#ops/reach-database.ts';
+import { readSettings } from '#ops/settings.ts';
+import { createPrisma } from '#prisma/client.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { makeAccount } from './harness/account.ts';
 import { breakVotes } from './harness/broken-vote.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';

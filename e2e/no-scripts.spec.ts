@@ -1,4 +1,4 @@
-import { someAttempt } from '../prisma/testing/attempt.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { signIn } from './harness/account.ts';
 import { expect, test } from './harness/test.ts';
 

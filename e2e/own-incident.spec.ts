@@ -1,4 +1,4 @@
-import { goodGithubAnalysis } from '../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { signIn } from './harness/account.ts';
 import { answersOf, handInAnalysis, writeAnalysis } from './harness/analysis-desk.ts';
 import { makeCohort, removeCohorts } from './harness/cohort.ts';

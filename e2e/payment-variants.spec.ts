@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { mutantsOf } from '../content/testing/mutants.ts';
+import { mutantsOf } from '#content/testing/mutants.ts';
 import { signIn } from './harness/account.ts';
 import { makeCohort, removeCohorts } from './harness/cohort.ts';
 import { passCodingKatas } from './harness/completion.ts';

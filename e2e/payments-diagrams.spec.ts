@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { mutantOf } from '../content/testing/mutants.ts';
+import { mutantOf } from '#content/testing/mutants.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';

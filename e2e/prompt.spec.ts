@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
-import { guidedRules } from '../content/kata-files/markers.ts';
-import { readKataTexts } from '../content/kata-files/read-kata.ts';
+import { guidedRules } from '#content/kata-files/markers.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';

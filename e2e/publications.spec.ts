@@ -1,5 +1,5 @@
-import { goodGithubAnalysis } from '../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
-import { byDepth } from '../contract/testing/depth.ts';
+import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { byDepth } from '#contract/testing/depth.ts';
 import { handInAnalysis, quotationOf, savedOf, startAnalysis, writeAnalysis } from './harness/analysis-desk.ts';
 import { signIn } from './harness/account.ts';
 import { makeCohort, removeCohorts } from './harness/cohort.ts';

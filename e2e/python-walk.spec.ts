@@ -1,6 +1,6 @@
 /** A learner's and an instructor's ways through the site, in Python. Other tests take each step in TypeScript. */
 import type { Page } from '@playwright/test';
-import { mutantOf } from '../content/testing/mutants.ts';
+import { mutantOf } from '#content/testing/mutants.ts';
 import { signIn } from './harness/account.ts';
 import { makeCohort, removeCohorts } from './harness/cohort.ts';
 import { argument, meetAllButOnePass } from './harness/completion.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { mutantOf } from '../content/testing/mutants.ts';
-import { isFull } from '../contract/testing/depth.ts';
+import { mutantOf } from '#content/testing/mutants.ts';
+import { isFull } from '#contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/workbench.ts';

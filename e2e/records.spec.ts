@@ -1,5 +1,5 @@
 import { mkdirSync } from 'node:fs';
-import { isFull } from '../contract/testing/depth.ts';
+import { isFull } from '#contract/testing/depth.ts';
 import { signIn } from './harness/account.ts';
 import { cohortName, makeCohort, removeCohorts, sentence } from './harness/cohort.ts';
 import { meetAllButOnePass } from './harness/completion.ts';

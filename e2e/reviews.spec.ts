@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { byDepth } from '../contract/testing/depth.ts';
+import { byDepth } from '#contract/testing/depth.ts';
 import { makeAccount, removeAccount } from './harness/account.ts';
 import { cohortName, makeCohort, removeCohorts, sentence, written } from './harness/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';

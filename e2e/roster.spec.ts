@@ -1,5 +1,5 @@
 import type { BrowserContext, Page } from '@playwright/test';
-import type { PrismaClient } from '../prisma/generated/client.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import { removeAccount } from './harness/account.ts';
 import { cohortName, makeCohort, removeCohorts } from './harness/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';

@@ -1,5 +1,5 @@
-import { sentenceCases } from '../content/testing/sentence-cases.ts';
-import { byDepth } from '../contract/testing/depth.ts';
+import { sentenceCases } from '#content/testing/sentence-cases.ts';
+import { byDepth } from '#contract/testing/depth.ts';
 import { expect, test } from './harness/test.ts';
 
 test('the page counts sentences as the server does', async ({ signedIn: page }) => {

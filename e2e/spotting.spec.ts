@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
-import { introduction } from '../content/spotting/introduction.ts';
-import { newPerDay } from '../content/spotting/next-vignettes.ts';
-import { findVignette } from '../content/spotting/vignettes.ts';
-import { conceptIds } from '../content/concepts/concept-ids.ts';
+import { introduction } from '#content/spotting/introduction.ts';
+import { newPerDay } from '#content/spotting/next-vignettes.ts';
+import { findVignette } from '#content/spotting/vignettes.ts';
+import { conceptIds } from '#content/concepts/concept-ids.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';
 

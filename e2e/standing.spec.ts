@@ -1,6 +1,6 @@
-import { internalErrorVerdict } from '../contract/internal-error.ts';
-import type { Verdict } from '../contract/verdict.ts';
-import type { PrismaClient } from '../prisma/generated/client.ts';
+import { internalErrorVerdict } from '#contract/internal-error.ts';
+import type { Verdict } from '#contract/verdict.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { TestAccount } from './harness/account.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { expect, test } from './harness/test.ts';

@@ -1,7 +1,7 @@
 /** A service manager knows only the `npm` process. Stopping or killing it must take down the whole installation. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { choosePort } from '../prisma/free-port.ts';
+import { choosePort } from '#prisma/free-port.ts';
 import { runNpm } from './harness/npm-command.ts';
 import { expectNothingLeft, started } from './harness/npm-start.ts';
 import { expect, test } from './harness/test.ts';

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { mutantOf } from '../content/testing/mutants.ts';
-import type { Language } from '../contract/languages.ts';
-import type { Verdict } from '../contract/verdict.ts';
-import { judge } from '../grader/sandbox/testing/shared-judge.ts';
-import { someAttempt } from '../prisma/testing/attempt.ts';
+import { mutantOf } from '#content/testing/mutants.ts';
+import type { Language } from '#contract/languages.ts';
+import type { Verdict } from '#contract/verdict.ts';
+import { judge } from '#grader/sandbox/testing/shared-judge.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { signIn } from './harness/account.ts';
 import { makeCohort, removeCohorts } from './harness/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';

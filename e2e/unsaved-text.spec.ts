@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { someAttempt } from '../prisma/testing/attempt.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { makeCohort, removeCohorts } from './harness/cohort.ts';
 import { brokenRule, failedVerdict } from './harness/failed-verdict.ts';
 import { takeScreenshots } from './harness/looks.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { findRule } from '../content/kata-files/read-rules.ts';
-import { isFull, sample } from '../contract/testing/depth.ts';
+import { findRule } from '#content/kata-files/read-rules.ts';
+import { isFull, sample } from '#contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { atLoad, correct, inLocalEvent, mutant } from './harness/sources.ts';
 import { expect, test } from './harness/test.ts';

@@ -1,5 +1,5 @@
-import { levelSets } from '../content/levels/sets.ts';
-import { waysToWin } from '../ops/demo/wins.ts';
+import { levelSets } from '#content/levels/sets.ts';
+import { waysToWin } from '#ops/demo/wins.ts';
 import { signIn } from './harness/account.ts';
 import { makeCohort, removeCohorts } from './harness/cohort.ts';
 import { passCodingKatas } from './harness/completion.ts';

@@ -6,17 +6,17 @@
  *     node ops/backup.ts restore FILE    fills an empty DATA_DIR or DATABASE_URL from it
  */
 import { resolve } from 'node:path';
-import { commandLine } from '../contract/command/command-line.ts';
-import { counted } from '../contract/text/counted.ts';
-import { verifyBackup } from '../prisma/backup/read.ts';
-import { type LastStep, refuseNewerBackup, restoreBackup } from '../prisma/backup/restore.ts';
-import { requireFreeName, writeBackup } from '../prisma/backup/write.ts';
-import { ownSchemaVersion } from '../prisma/schema-version.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import { counted } from '#contract/text/counted.ts';
+import { verifyBackup } from '#prisma/backup/read.ts';
+import { type LastStep, refuseNewerBackup, restoreBackup } from '#prisma/backup/restore.ts';
+import { requireFreeName, writeBackup } from '#prisma/backup/write.ts';
+import { ownSchemaVersion } from '#prisma/schema-version.ts';
 import { contentsOf, momentOf } from './backup/describe.ts';
 import { carryErasures } from './backup/erased-ids.ts';
 import { secretToKeep } from './backup/precautions.ts';
 import { restoreBuiltIn } from './backup/restore-built-in.ts';
-import { exitWith, OperatorError, runCommand } from '../contract/command/failure.ts';
+import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
 import { withUnchangedDatabase } from './reach-database.ts';
 import { readSettings } from './settings.ts';
 import { stopSignal } from './stop-signal.ts';

@@ -9,7 +9,7 @@
  * from other load on the machine.
  */
 import { readOptions } from './bench-load/options.ts';
-import { exitWith, runCommand } from '../contract/command/failure.ts';
+import { exitWith, runCommand } from '#contract/command/failure.ts';
 import { ensureGenerated } from './products.ts';
 
 const log = (line: string): void => console.error(line);

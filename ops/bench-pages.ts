@@ -7,7 +7,7 @@
  * It uses a temporary installation. It is not a test, because other load on the machine changes the result.
  */
 import { parseArgs } from 'node:util';
-import { runCommand } from '../contract/command/failure.ts';
+import { runCommand } from '#contract/command/failure.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 
 const { values } = parseArgs({ options: { json: { type: 'boolean', default: false } } });

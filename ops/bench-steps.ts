@@ -13,7 +13,7 @@ import { measureMoves } from './bench-steps/measure-moves.ts';
 import { measureRuns } from './bench-steps/measure-runs.ts';
 import { measureSteps, type StepFigures } from './bench-steps/measure-steps.ts';
 import type { WaitFigures } from './bench-steps/time-key.ts';
-import { OperatorError, runCommand } from '../contract/command/failure.ts';
+import { OperatorError, runCommand } from '#contract/command/failure.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 
 const { values } = parseArgs({ options: { only: { type: 'string' }, json: { type: 'boolean', default: false } } });

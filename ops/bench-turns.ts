@@ -13,11 +13,11 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { PgBoss } from 'pg-boss';
-import { judgingQueue } from '../contract/queue.ts';
-import { encodeText } from '../contract/text/codec.ts';
-import type { PrismaClient } from '../prisma/generated/client.ts';
-import { runCommand } from '../contract/command/failure.ts';
-import { tell } from '../records/queue.ts';
+import { judgingQueue } from '#contract/queue.ts';
+import { encodeText } from '#contract/text/codec.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
+import { runCommand } from '#contract/command/failure.ts';
+import { tell } from '#records/queue.ts';
 import { ensureGenerated } from './products.ts';
 
 const { values } = parseArgs({ options: { json: { type: 'boolean', default: false } } });
@@ -91,8 +91,8 @@ await runCommand(async () => {
   await ensureGenerated(log);
   // Imported late: they need the generated client.
   const { PgBoss } = await import('pg-boss');
-  const { createPrisma } = await import('../prisma/client.ts');
-  const { withScratchPostgres } = await import('../prisma/embedded/server.ts');
+  const { createPrisma } = await import('#prisma/client.ts');
+  const { withScratchPostgres } = await import('#prisma/embedded/server.ts');
   const { startInstallation } = await import('./installation.ts');
   const { readSettings } = await import('./settings.ts');
   const figures = await withScratchPostgres(async (databaseUrl) => {

@@ -19,9 +19,9 @@
  * It is not a test, because other load on the machine changes the result.
  */
 import { parseArgs } from 'node:util';
-import { suiteFiles } from '../content/kata-files/suite-files.ts';
-import { isGuest } from '../content/testing/solutions.ts';
-import { languages } from '../contract/languages.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { isGuest } from '#content/testing/solutions.ts';
+import { languages } from '#contract/languages.ts';
 import { measureAgainst } from './bench/against.ts';
 import { checkOut } from './bench/check-out.ts';
 import { measureExec } from './bench/exec.ts';
@@ -33,7 +33,7 @@ import * as speed from './bench/speed.ts';
 import { measureVariant } from './bench/variants.ts';
 import { searchShortest } from './bench/shortest-known.ts';
 import { tryBuildGo } from './go/try-go.ts';
-import { createJudge } from '../grader/judge.ts';
+import { createJudge } from '#grader/judge.ts';
 
 const flag = { type: 'boolean' } as const;
 const text = { type: 'string' } as const;

@@ -1,7 +1,7 @@
 /** Python's memory images, as a build product. A judge would otherwise build them on first use. */
-import { suiteFiles } from '../content/kata-files/suite-files.ts';
-import { OperatorError } from '../contract/command/failure.ts';
-import { ensureImages } from '../grader/sandbox/python/image/images.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { OperatorError } from '#contract/command/failure.ts';
+import { ensureImages } from '#grader/sandbox/python/image/images.ts';
 
 export async function ensurePython(log: (line: string) => void, signal?: AbortSignal): Promise<void> {
   const katas = suiteFiles().flatMap(({ python }) => python ?? []);

@@ -1,8 +1,8 @@
 /**
  * Makes everything that a first start would, and starts nothing: for an image that is built once and run many times.
  */
-import { runCommand } from '../contract/command/failure.ts';
-import { chooseBuild, thisMachine } from '../prisma/embedded/builds/choose-build.ts';
+import { runCommand } from '#contract/command/failure.ts';
+import { chooseBuild, thisMachine } from '#prisma/embedded/builds/choose-build.ts';
 import { ensurePython } from './build-python.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 

@@ -5,7 +5,7 @@
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { runCommand } from '../contract/command/failure.ts';
+import { runCommand } from '#contract/command/failure.ts';
 import { formatProblems } from './check-go/gofmt.ts';
 import { vetProblems } from './check-go/vet.ts';
 import { NoGo } from './go/find-go.ts';

@@ -5,7 +5,7 @@
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { formatWidth } from '../content/source/format-source.ts';
+import { formatWidth } from '#content/source/format-source.ts';
 import { loadRuff } from './check-python/ruff.ts';
 import { typeProblems } from './check-python/type-problems.ts';
 

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { startEmbedded } from '../prisma/embedded/server.ts';
+import { startEmbedded } from '#prisma/embedded/server.ts';
 import { noticeUnfinishedRestore } from './backup/unfinished-restore.ts';
 import { keepSecret, openDataDirectory, readNote, writeNote } from './data-directory.ts';
 import { keepPostgres, type Note } from './keep-postgres.ts';

@@ -6,7 +6,7 @@
  *
  * After a change to the worker, a hot route (app/_server/hot) or this command, stop it and start it again.
  */
-import { runCommand } from '../contract/command/failure.ts';
+import { runCommand } from '#contract/command/failure.ts';
 import { requireReachable, startInstallation } from './installation.ts';
 import { ensurePython } from './build-python.ts';
 import { renewAddedGo } from './go/added-go.ts';

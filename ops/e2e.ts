@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { requireChromium } from './chromium.ts';
-import { runCommand } from '../contract/command/failure.ts';
+import { runCommand } from '#contract/command/failure.ts';
 import { ensurePython } from './build-python.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 import { whyMissing } from './test-needs.ts';

@@ -2,7 +2,7 @@
  * Generates the Prisma client, the rule texts and the kata lists if their sources changed. Type checks, lint and tests
  * need them. With `--front-door`, the judge also plays the front door's example again.
  */
-import { runCommand } from '../contract/command/failure.ts';
+import { runCommand } from '#contract/command/failure.ts';
 import { ensureGenerated } from './products.ts';
 
 const log = (line: string): void => console.log(line);

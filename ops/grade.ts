@@ -1,11 +1,11 @@
 /** `npm run --silent grade -- <kata> <file>`: the site's judge in a terminal, with no database or server. */
-import { suiteFiles } from '../content/kata-files/suite-files.ts';
-import { exitWith, OperatorError } from '../contract/command/failure.ts';
-import { CannotReplay } from '../contract/replay.ts';
-import type { GradeRequest } from '../contract/request.ts';
-import type { Verdict } from '../contract/verdict.ts';
-import { createJudge } from '../grader/judge.ts';
-import { whyNoJudge } from '../grader/sandbox/why-no-judge.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { exitWith, OperatorError } from '#contract/command/failure.ts';
+import { CannotReplay } from '#contract/replay.ts';
+import type { GradeRequest } from '#contract/request.ts';
+import type { Verdict } from '#contract/verdict.ts';
+import { createJudge } from '#grader/judge.ts';
+import { whyNoJudge } from '#grader/sandbox/why-no-judge.ts';
 import { gradeExec } from './grade/exec.ts';
 import { exitCodeOf, exitCodes } from './grade/exit-code.ts';
 import { prepareLanguage } from './grade/prepare-language.ts';

@@ -2,8 +2,8 @@
  * Stores the text of a publisher's page, so that quotations can be checked against it. import-text/arguments.ts has the
  * usage.
  */
-import type { PrismaClient } from '../prisma/generated/client.ts';
-import { exitWith, runCommand } from '../contract/command/failure.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
+import { exitWith, runCommand } from '#contract/command/failure.ts';
 import { parseArguments, usage } from './import-text/arguments.ts';
 import { list, remove, show, store, undo } from './import-text/commands.ts';
 import { readReport } from './import-text/read-report.ts';
@@ -36,7 +36,7 @@ async function printFromDatabase(
   const settings = (await import('./settings.ts')).readSettings();
   const signal = stopSignal();
   await ensure(prismaClient, (line) => console.error(line), signal);
-  const { createPrisma } = await import('../prisma/client.ts');
+  const { createPrisma } = await import('#prisma/client.ts');
   const { withDatabase } = await import('./reach-database.ts');
   await withDatabase(settings, async (databaseUrl) => {
     const database = createPrisma(databaseUrl);

@@ -3,16 +3,16 @@
  * and down in order.
  */
 import { availableParallelism, totalmem } from 'node:os';
-import { createLog } from '../contract/log/log.ts';
-import { whyNoJudge } from '../grader/sandbox/why-no-judge.ts';
-import { tryPort } from '../prisma/free-port.ts';
-import { applyMigrations, requireDatabase } from '../prisma/migrate.ts';
+import { createLog } from '#contract/log/log.ts';
+import { whyNoJudge } from '#grader/sandbox/why-no-judge.ts';
+import { tryPort } from '#prisma/free-port.ts';
+import { applyMigrations, requireDatabase } from '#prisma/migrate.ts';
 import { startDailyBackups } from './backup/daily.ts';
 import { keepErased } from './backup/keep-erased.ts';
 import { precautions } from './backup/precautions.ts';
 import { writeNote } from './data-directory.ts';
 import { openDatabase } from './database.ts';
-import { OperatorError } from '../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { processEnvironment, type Settings } from './settings.ts';
 import { supervise, type Supervised } from './supervise.ts';
 import { pageProcessCount } from './web/page-process-count.ts';

@@ -1,6 +1,6 @@
 /** Keeps the built-in PostgreSQL running. The site and the worker wait for it, and reconnect by themselves. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { EmbeddedPostgres } from '../prisma/embedded/server.ts';
+import type { EmbeddedPostgres } from '#prisma/embedded/server.ts';
 import { backoffMs } from './supervise.ts';
 
 type Server = Pick<EmbeddedPostgres, 'ended' | 'stop'> & { startAgain(): Promise<Server> };

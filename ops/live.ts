@@ -1,5 +1,5 @@
 /** `npm run live -- <kata> <file>`: several processes of a solution against a real, throwaway server. */
-import { exitWith } from '../contract/command/failure.ts';
+import { exitWith } from '#contract/command/failure.ts';
 import { exitCodeOf, exitCodes } from './grade/exit-code.ts';
 import { UsageError } from './grade/usage-error.ts';
 import { electionTrial } from './live/election/trial.ts';

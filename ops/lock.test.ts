@@ -15,7 +15,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { OperatorError } from '../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { lockDataDirectory } from './lock.ts';
 
 let folder: string;

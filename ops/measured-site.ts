@@ -1,9 +1,9 @@
 /** A temporary site with an empty database, for a benchmark or the manual's pictures. Nobody else can reach it, and it leaves nothing behind. */
 import { encode } from 'next-auth/jwt';
-import { createPrisma } from '../prisma/client.ts';
-import { withScratchPostgres } from '../prisma/embedded/server.ts';
-import { choosePort } from '../prisma/free-port.ts';
-import type { PrismaClient } from '../prisma/generated/client.ts';
+import { createPrisma } from '#prisma/client.ts';
+import { withScratchPostgres } from '#prisma/embedded/server.ts';
+import { choosePort } from '#prisma/free-port.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import { type InstallationOptions, startInstallation } from './installation.ts';
 import { readSettings } from './settings.ts';
 

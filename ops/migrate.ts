@@ -5,9 +5,9 @@
  *     node ops/migrate.ts new NAME      writes a migration from the changes in schema.prisma
  *     node ops/migrate.ts check         exits 1 if schema.prisma and the migrations disagree
  */
-import { OperatorError, runCommand } from '../contract/command/failure.ts';
-import { applyMigrations, pendingSql } from '../prisma/migrate.ts';
-import { writeMigration } from '../prisma/migration-files.ts';
+import { OperatorError, runCommand } from '#contract/command/failure.ts';
+import { applyMigrations, pendingSql } from '#prisma/migrate.ts';
+import { writeMigration } from '#prisma/migration-files.ts';
 import { readSettings } from './settings.ts';
 
 async function main(): Promise<void> {

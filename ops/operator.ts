@@ -9,17 +9,17 @@
  *     npm run operator -- add-language go           builds and proves Go, then lets this machine's workers judge it
  *     npm run operator -- remove-language go        undoes that
  */
-import { isEmailAddress, plainEmail } from '../records/account/email-address.ts';
-import { makeOperator } from '../records/account/operators.ts';
-import { makePasswordLink } from '../records/account/password-link.ts';
-import { restoreAccount } from '../records/account/restore-account.ts';
-import { roleWords } from '../records/account/role-words.ts';
-import { commandLine } from '../contract/command/command-line.ts';
-import { mailEnvironment, readSmtpUrl } from '../contract/mail-settings.ts';
-import type { Account, PrismaClient } from '../prisma/generated/client.ts';
+import { isEmailAddress, plainEmail } from '#records/account/email-address.ts';
+import { makeOperator } from '#records/account/operators.ts';
+import { makePasswordLink } from '#records/account/password-link.ts';
+import { restoreAccount } from '#records/account/restore-account.ts';
+import { roleWords } from '#records/account/role-words.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import { mailEnvironment, readSmtpUrl } from '#contract/mail-settings.ts';
+import type { Account, PrismaClient } from '#prisma/generated/client.ts';
 import { closeAddresses } from './close-addresses.ts';
 import { readNote } from './data-directory.ts';
-import { OperatorError, runCommand } from '../contract/command/failure.ts';
+import { OperatorError, runCommand } from '#contract/command/failure.ts';
 import { ensure, prismaClient } from './products.ts';
 import { withExistingDatabase } from './reach-database.ts';
 import { readSettings, type Settings } from './settings.ts';
@@ -55,7 +55,7 @@ const changeEmailTo =
     if (email.length > 254 || !isEmailAddress(email))
       throw new OperatorError('the new email is not a valid address of at most 254 characters.');
     // Imported late: it needs the generated client.
-    const { changeEmail } = await import('../records/account/change-email.ts');
+    const { changeEmail } = await import('#records/account/change-email.ts');
     if (!(await changeEmail(database, id, email, 'terminal')))
       throw new OperatorError(`another account, possibly a removed one, already uses ${email}.`);
     return `${name} now has the email ${email}.`;
@@ -85,7 +85,7 @@ async function main(): Promise<void> {
   Object.assign(process.env, mailEnvironment(readSmtpUrl(settings.smtpUrl, settings.publicUrl)));
   await ensure(prismaClient, (line) => console.error(line), stopSignal());
   // Imported late: it needs the generated client.
-  const { createPrisma } = await import('../prisma/client.ts');
+  const { createPrisma } = await import('#prisma/client.ts');
   await withExistingDatabase(settings, async (databaseUrl) => {
     const database = createPrisma(databaseUrl);
     try {

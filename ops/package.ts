@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { OperatorError, runCommand } from '../contract/command/failure.ts';
+import { OperatorError, runCommand } from '#contract/command/failure.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 
 const root = join(import.meta.dirname, '..');

@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import next from 'next';
 import { collectDefaultMetrics, Registry } from 'prom-client';
-import { runCommand } from '../contract/command/failure.ts';
+import { runCommand } from '#contract/command/failure.ts';
 import { headerBytesMax, listenForFront, metricsMethod } from './web/page-socket.ts';
 import { isDevelopment, openSiteLog, stopWhenTold } from './web/site-process.ts';
 import { duringRequest } from './web/watch-requests.ts';

@@ -2,7 +2,7 @@
  * `npm run pictures [-- NAME]`: retakes the manual's pictures on a temporary installation with demo data. With a name,
  * it keeps only the pictures that have it in theirs.
  */
-import { OperatorError, runCommand } from '../contract/command/failure.ts';
+import { OperatorError, runCommand } from '#contract/command/failure.ts';
 import { ensurePython } from './build-python.ts';
 import { requireChromium } from './chromium.ts';
 import { pictureNames } from './pictures/tours.ts';

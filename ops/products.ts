@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { OperatorError } from '../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { hashInputs } from './input-hash.ts';
 
 const root = join(import.meta.dirname, '..');

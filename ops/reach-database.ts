@@ -1,18 +1,18 @@
 /** The installation's database for a command that runs beside it or without it. */
 import { lstatSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { commandLine } from '../contract/command/command-line.ts';
-import { withConnection } from '../prisma/connect.ts';
-import { role } from '../prisma/embedded/cluster.ts';
-import { findHolder } from '../prisma/embedded/orphan.ts';
-import { readPidFile } from '../prisma/embedded/pid-file.ts';
-import { applyMigrations } from '../prisma/migrate.ts';
-import { readSchemaVersion, refuseNewerDatabase } from '../prisma/schema-version.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import { withConnection } from '#prisma/connect.ts';
+import { role } from '#prisma/embedded/cluster.ts';
+import { findHolder } from '#prisma/embedded/orphan.ts';
+import { readPidFile } from '#prisma/embedded/pid-file.ts';
+import { applyMigrations } from '#prisma/migrate.ts';
+import { readSchemaVersion, refuseNewerDatabase } from '#prisma/schema-version.ts';
 import { precautions } from './backup/precautions.ts';
 import { readNote } from './data-directory.ts';
 import { openDatabase } from './database.ts';
 import { holdsOwnLock } from './lock.ts';
-import { OperatorError } from '../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import type { Settings } from './settings.ts';
 
 type Work<T> = (databaseUrl: string) => Promise<T>;

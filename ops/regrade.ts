@@ -10,11 +10,11 @@
  */
 import { constants, setPriority } from 'node:os';
 import { parseArgs } from 'node:util';
-import { judgedKatas } from '../content/catalogue.ts';
-import { suiteFiles } from '../content/kata-files/suite-files.ts';
-import { commandLine } from '../contract/command/command-line.ts';
-import type { PrismaClient } from '../prisma/generated/client.ts';
-import { exitWith, OperatorError, runCommand } from '../contract/command/failure.ts';
+import { judgedKatas } from '#content/catalogue.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
+import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
 import { ensure, prismaClient } from './products.ts';
 import { withExistingDatabase } from './reach-database.ts';
 import { readSettings } from './settings.ts';
@@ -36,7 +36,7 @@ async function main(): Promise<void> {
   const signal = stopSignal();
   await ensure(prismaClient, log, signal);
   // Imported late: it needs the generated client.
-  const { createPrisma } = await import('../prisma/client.ts');
+  const { createPrisma } = await import('#prisma/client.ts');
   await withExistingDatabase(settings, async (databaseUrl) => {
     const database = createPrisma(databaseUrl);
     try {
@@ -52,8 +52,8 @@ async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags,
   // The judge's processes inherit this priority, so all other work on the machine goes first.
   setPriority(constants.priority.PRIORITY_LOW);
   const [{ createJudge }, { readSeedKey }, { findGains }, { addPass }, { passesOf, reportText }] = await Promise.all([
-    import('../grader/judge.ts'),
-    import('../records/seed-key.ts'),
+    import('#grader/judge.ts'),
+    import('#records/seed-key.ts'),
     import('./regrade/regrade.ts'),
     import('./regrade/add-pass.ts'),
     import('./regrade/report.ts'),

@@ -6,10 +6,10 @@
  *     npm run seed:demo -- --remove                                 removes all of it, and nothing else
  */
 import { parseArgs } from 'node:util';
-import { commandLine } from '../contract/command/command-line.ts';
-import type { PrismaClient } from '../prisma/generated/client.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import { instructorEmail } from './demo/names.ts';
-import { OperatorError, runCommand } from '../contract/command/failure.ts';
+import { OperatorError, runCommand } from '#contract/command/failure.ts';
 import { ensure, prismaClient } from './products.ts';
 import { withDatabase, withExistingDatabase } from './reach-database.ts';
 import { readSettings } from './settings.ts';
@@ -27,7 +27,7 @@ async function main(): Promise<void> {
   const settings = readSettings();
   await ensure(prismaClient, (line) => console.error(line), stopSignal());
   // Imported late: it needs the generated client.
-  const { createPrisma } = await import('../prisma/client.ts');
+  const { createPrisma } = await import('#prisma/client.ts');
   await (flags.remove ? withExistingDatabase : withDatabase)(settings, async (databaseUrl) => {
     const database = createPrisma(databaseUrl);
     try {

@@ -1,5 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto';
-import { createPrisma } from '../prisma/client.ts';
+import { createPrisma } from '#prisma/client.ts';
 
 const minutesValid = 30;
 

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { describe, expect, it } from 'vitest';
-import { OperatorError } from '../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { processEnvironment, proxyWarning, readSettings, settingWarnings } from './settings.ts';
 
 const secret = 's'.repeat(32);

@@ -5,7 +5,7 @@ import { getPriority } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, it, onTestFinished } from 'vitest';
-import { childNiceness } from '../grader/sandbox/confine/priority.ts';
+import { childNiceness } from '#grader/sandbox/confine/priority.ts';
 import { siteFirst, workerNiceness } from './site-first.ts';
 
 const lowered = Math.min(getPriority() + workerNiceness, 19);

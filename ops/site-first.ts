@@ -3,7 +3,7 @@
  * slow verdict.
  */
 import { getPriority } from 'node:os';
-import { lowerSession, lowerThreads } from '../grader/sandbox/confine/priority.ts';
+import { lowerSession, lowerThreads } from '#grader/sandbox/confine/priority.ts';
 import type { InstallationOptions } from './installation.ts';
 
 /**

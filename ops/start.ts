@@ -6,8 +6,8 @@
  *     node ops/start.ts web        the site alone, with DATABASE_URL
  *     node ops/start.ts worker     one worker alone, with DATABASE_URL
  */
-import { commandLine } from '../contract/command/command-line.ts';
-import { OperatorError, runCommand } from '../contract/command/failure.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import { OperatorError, runCommand } from '#contract/command/failure.ts';
 import { requireReachable, startInstallation } from './installation.ts';
 import { ensurePython } from './build-python.ts';
 import { renewAddedGo } from './go/added-go.ts';

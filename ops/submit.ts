@@ -1,6 +1,6 @@
 /** `npm run --silent submit -- <kata> <file>`: submits practice to a site, and prints the verdict as `grade` does. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { exitWith } from '../contract/command/failure.ts';
+import { exitWith } from '#contract/command/failure.ts';
 import { submit } from './submit/submit.ts';
 
 const exitCode = await submit(process.argv.slice(2), {

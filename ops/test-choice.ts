@@ -1,5 +1,5 @@
 /** What `npm test` or `npm run test:full` was asked to run. */
-import { OperatorError } from '../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 
 export type Choice =
   | { kind: 'everything' }

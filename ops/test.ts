@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { canaries, findLeaks } from './bundle-secrets.ts';
 import { requireChromium } from './chromium.ts';
 import { shareCompiledCode } from './compile-cache.ts';
-import { exitWith, OperatorError, runCommand } from '../contract/command/failure.ts';
+import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
 import { ensurePython } from './build-python.ts';
 import { NoGo } from './go/find-go.ts';
 import { tryFindGo } from './go/try-go.ts';

@@ -2,7 +2,7 @@
  * The site's front process: `node ops/web.ts PAGE_PROCESSES`. Its environment comes from `processEnvironment`
  * (ops/settings.ts). It listens on the port, and passes what it does not answer itself to Next, in ops/pages.ts.
  */
-import { runCommand } from '../contract/command/failure.ts';
+import { runCommand } from '#contract/command/failure.ts';
 import { startPageProcesses } from './web/page-processes.ts';
 
 await runCommand(async () => {

@@ -5,7 +5,7 @@
  */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { catalogue } from '../content/catalogue.ts';
+import { catalogue } from '#content/catalogue.ts';
 
 const content = join(import.meta.dirname, '../content');
 

@@ -5,9 +5,9 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { judgedKatas } from '../content/catalogue.ts';
-import { rulesSchema, type RuleWords } from '../content/kata-files/read-rules.ts';
-import { OperatorError, runCommand } from '../contract/command/failure.ts';
+import { judgedKatas } from '#content/catalogue.ts';
+import { rulesSchema, type RuleWords } from '#content/kata-files/read-rules.ts';
+import { OperatorError, runCommand } from '#contract/command/failure.ts';
 import { writeKataLists } from './write-kata-lists.ts';
 
 const content = join(import.meta.dirname, '../content');

@@ -5,7 +5,7 @@
 import { access, constants, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type pg from 'pg';
-import { OperatorError } from '../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { holdsRecords } from './backup/catalogue.ts';
 import { reasonOf } from './backup/reason.ts';
 import { writeBackup } from './backup/write.ts';

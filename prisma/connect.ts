@@ -1,6 +1,6 @@
 /** A single connection for a command. The site and the workers use pools instead. */
 import pg from 'pg';
-import { OperatorError } from '../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 
 /** If the database is unreachable, throws an OperatorError that names neither user nor password. */
 async function connect(databaseUrl: string): Promise<pg.Client> {

@@ -1,7 +1,7 @@
 /** How far a database, or a backup of one, has been migrated, compared with this version of the code. */
 import type pg from 'pg';
 import bossPackage from 'pg-boss/package.json' with { type: 'json' };
-import { OperatorError } from '../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { migrationNames } from './migration-files.ts';
 
 /**

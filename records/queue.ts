@@ -3,9 +3,15 @@
  * through here.
  */
 import { fromPrisma, type PgBoss, type PrismaTransactionLike } from 'pg-boss';
-import { deadlineQueue, judgingChannel, judgingQueue } from '../contract/queue.ts';
-import type { DeadlineJob, JudgingJob, PieceOfNews } from '../contract/queue.ts';
-import { Prisma } from '../prisma/generated/client.ts';
+import {
+  deadlineQueue,
+  judgingChannel,
+  judgingQueue,
+  type DeadlineJob,
+  type JudgingJob,
+  type PieceOfNews,
+} from '#contract/queue.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 
 export type Sender = Pick<PgBoss, 'send'>;
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { createPrisma } from '../prisma/client.ts';
-import type { PrismaClient } from '../prisma/generated/client.ts';
-import { withTestDatabase } from '../prisma/testing/database.ts';
+import { createPrisma } from '#prisma/client.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
+import { withTestDatabase } from '#prisma/testing/database.ts';
 import { readSeedKey } from './seed-key.ts';
 
 let database: PrismaClient;

@@ -1,6 +1,6 @@
 /** The secret that goes into every seed, shared by all of an installation's workers. grader/judge.ts explains why. */
 import { randomBytes } from 'node:crypto';
-import type { PrismaClient } from '../prisma/generated/client.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 
 const name = 'seed';
 

@@ -1,4 +1,4 @@
-import { oneLine } from '../contract/log/log-text.ts';
+import { oneLine } from '#contract/log/log-text.ts';
 
 /**
  * A log that stays readable during an outage. Errors such as Prisma's span many lines, with the cause in the last, and

@@ -1,14 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { withClock } from '../records/clock.ts';
-import { database } from '../app/_server/database.ts';
-import { grant } from '../app/_server/attempt/grant.ts';
-import { selectOptionalAttempt } from '../app/_server/attempt/queries.ts';
-import { someActor, withServerDatabase } from '../app/_server/testing/database.ts';
-import { someAttempt } from '../prisma/testing/attempt.ts';
-import { eventually } from '../prisma/testing/eventually.ts';
-import { graceMs } from '../contract/attempt.ts';
-import { deadlineQueue } from '../contract/queue.ts';
+import { withClock } from '#records/clock.ts';
+import { database } from '#server/database.ts';
+import { grant } from '#server/attempt/grant.ts';
+import { selectOptionalAttempt } from '#server/attempt/queries.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { eventually } from '#prisma/testing/eventually.ts';
+import { graceMs } from '#contract/attempt.ts';
+import { deadlineQueue } from '#contract/queue.ts';
 import { expire, expireOverdue } from './expire.ts';
 import { startWorking } from './work-loop.ts';
 import {

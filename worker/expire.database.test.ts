@@ -1,14 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
-import { database } from '../app/_server/database.ts';
-import { listAttempts } from '../app/_server/attempt/history.ts';
-import { selectOptionalAttempt } from '../app/_server/attempt/queries.ts';
-import { selectOptionalSubmission } from '../app/_server/submission/queries.ts';
-import { someActor, withServerDatabase } from '../app/_server/testing/database.ts';
-import { readKataTexts } from '../content/kata-files/read-kata.ts';
-import { someAttempt } from '../prisma/testing/attempt.ts';
-import { graceMs } from '../contract/attempt.ts';
-import { judgingQueue } from '../contract/queue.ts';
+import { database } from '#server/database.ts';
+import { listAttempts } from '#server/attempt/history.ts';
+import { selectOptionalAttempt } from '#server/attempt/queries.ts';
+import { selectOptionalSubmission } from '#server/submission/queries.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { graceMs } from '#contract/attempt.ts';
+import { judgingQueue } from '#contract/queue.ts';
 import { expire } from './expire.ts';
 import {
   queue,

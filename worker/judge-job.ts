@@ -1,14 +1,13 @@
 /** Judges a job that this worker has taken, and writes the outcome. */
 import pRetry from 'p-retry';
-import { languageSchema } from '../contract/languages.ts';
-import type { GradeRequest } from '../contract/request.ts';
-import type { JudgingJob } from '../contract/queue.ts';
-import { replayOrderSchema } from '../contract/replay.ts';
-import { runOutcomeSchema } from '../contract/run-report.ts';
-import { wellFormedJson } from '../contract/text/sanitise.ts';
-import { verdictSchema } from '../contract/verdict.ts';
-import { billed } from '../grader/judge.ts';
-import type { Judge } from '../grader/judge.ts';
+import { languageSchema } from '#contract/languages.ts';
+import type { GradeRequest } from '#contract/request.ts';
+import type { JudgingJob } from '#contract/queue.ts';
+import { replayOrderSchema } from '#contract/replay.ts';
+import { runOutcomeSchema } from '#contract/run-report.ts';
+import { wellFormedJson } from '#contract/text/sanitise.ts';
+import { verdictSchema } from '#contract/verdict.ts';
+import { billed, type Judge } from '#grader/judge.ts';
 import { backoff } from './backoff.ts';
 import { playAgain } from './play-again.ts';
 import { createProgressNotes } from './progress-notes.ts';

@@ -8,7 +8,7 @@
  * judged twice and the first verdict is kept.
  */
 import pRetry from 'p-retry';
-import { Connection } from '../prisma/connection.ts';
+import { Connection } from '#prisma/connection.ts';
 import { backoff } from './backoff.ts';
 
 export interface Presence {

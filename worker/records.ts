@@ -2,13 +2,13 @@
  * A worker's reads and writes of submissions and runs. A job's start, progress and end are one statement each, with
  * their notification. Only pages hear of them, because they give no other worker anything to do.
  */
-import { findKata } from '../content/catalogue.ts';
-import { decodeText } from '../contract/text/codec.ts';
-import { Prisma, type PrismaClient } from '../prisma/generated/client.ts';
-import { judgingQueue, pagesChannel, type JudgingJob, type PieceOfNews } from '../contract/queue.ts';
-import type { RunOutcome } from '../contract/run-report.ts';
-import type { Verdict } from '../contract/verdict.ts';
-import { tell } from '../records/queue.ts';
+import { findKata } from '#content/catalogue.ts';
+import { decodeText } from '#contract/text/codec.ts';
+import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
+import { judgingQueue, pagesChannel, type JudgingJob, type PieceOfNews } from '#contract/queue.ts';
+import type { RunOutcome } from '#contract/run-report.ts';
+import type { Verdict } from '#contract/verdict.ts';
+import { tell } from '#records/queue.ts';
 
 export interface JobInput extends JudgingJob {
   kata: string;

@@ -1,8 +1,8 @@
 /** Takes the job whose turn it is (contract/turns.ts) from the queue, in one statement. */
-import { Prisma, type PrismaClient } from '../prisma/generated/client.ts';
-import type { Language } from '../contract/languages.ts';
-import { judgingQueue } from '../contract/queue.ts';
-import { lackedWith, lineSql } from '../contract/turns.ts';
+import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
+import type { Language } from '#contract/languages.ts';
+import { judgingQueue } from '#contract/queue.ts';
+import { lackedWith, lineSql } from '#contract/turns.ts';
 import { inputOf, takingRow, type JobInput, type TakenRow } from './records.ts';
 
 export interface Taking {

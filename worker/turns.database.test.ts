@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { internalErrorReport } from '../contract/internal-error.ts';
-import { graceMs } from '../contract/attempt.ts';
-import { judgingQueue } from '../contract/queue.ts';
-import { budgetMs, givesWayMs } from '../contract/turns.ts';
-import { sendJob } from '../records/queue.ts';
+import { internalErrorReport } from '#contract/internal-error.ts';
+import { graceMs } from '#contract/attempt.ts';
+import { judgingQueue } from '#contract/queue.ts';
+import { budgetMs, givesWayMs } from '#contract/turns.ts';
+import { sendJob } from '#records/queue.ts';
 import { createRecords } from './records.ts';
 import {
   boss,

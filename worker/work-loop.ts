@@ -1,7 +1,13 @@
 /** A worker's other duties: it ends attempts whose time is up, and buries jobs that failed on every try. */
 import type { PgBoss } from 'pg-boss';
-import { deadJudgingQueue, deadlineJobSchema, deadlineQueue, judgingJobSchema } from '../contract/queue.ts';
-import type { DeadlineJob, JudgingJob } from '../contract/queue.ts';
+import {
+  deadJudgingQueue,
+  deadlineJobSchema,
+  deadlineQueue,
+  judgingJobSchema,
+  type DeadlineJob,
+  type JudgingJob,
+} from '#contract/queue.ts';
 
 export interface WorkLoop {
   bury(job: JudgingJob): Promise<void>;

@@ -1,9 +1,9 @@
 import { headers } from 'next/headers';
 import type { ReactNode } from 'react';
-import { ownPathHeader } from '../../contract/site-process.ts';
-import { optionalActor, requireActor } from '../_server/account/session.ts';
-import { selectTeaching } from '../_server/review/teaching.ts';
-import { SignedIn } from '../_ui/shell/signed-in.tsx';
+import { ownPathHeader } from '#contract/site-process.ts';
+import { optionalActor, requireActor } from '#server/account/session.ts';
+import { selectTeaching } from '#server/review/teaching.ts';
+import { SignedIn } from '#ui/shell/signed-in.tsx';
 
 /**
  * Checks the session before anything is sent, so that a visitor is redirected without first seeing an empty page. Every

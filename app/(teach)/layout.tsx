@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { requireTeacher, selectTeaching } from '../_server/review/teaching.ts';
-import { SignedIn } from '../_ui/shell/signed-in.tsx';
+import { requireTeacher, selectTeaching } from '#server/review/teaching.ts';
+import { SignedIn } from '#ui/shell/signed-in.tsx';
 
 /** For instructors and operators. Each page checks any further permission that it needs. */
 export default async function TeachLayout({ children }: { children: ReactNode }) {

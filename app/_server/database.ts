@@ -1,6 +1,6 @@
 /** The site's only connection pool. It opens on first use, because a build has no database. */
-import { createPrisma } from '../../prisma/client.ts';
-import type { PrismaClient } from '../../prisma/generated/client.ts';
+import { createPrisma } from '#prisma/client.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 
 /** Kept on globalThis, because the development server re-evaluates modules on every change and pools would pile up. */
 const shared = globalThis as typeof globalThis & { quorumDojoDatabase?: PrismaClient };

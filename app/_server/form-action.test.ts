@@ -1,8 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { z } from 'zod';
-import { denied } from '../../records/decision.ts';
-import { answerForm } from './form-action.ts';
-import type { FormSteps } from './form-action.ts';
+import { denied } from '#records/decision.ts';
+import { answerForm, type FormSteps } from './form-action.ts';
 
 const ada = { address: 'ada' };
 type Steps = FormSteps<{ name: string }, typeof ada>;

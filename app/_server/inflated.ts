@@ -2,7 +2,7 @@
  * React's encoding lets a request name one value many times, so a small body can decode to a huge or circular one. A
  * schema would then check every mention.
  */
-import { rosterLimit } from '../../contract/access/body-limits.ts';
+import { rosterLimit } from '#contract/access/body-limits.ts';
 
 /** Whether `given`, written out in full, is more than any page may send. Stops looking once it is. */
 export function isInflated(given: unknown): boolean {

@@ -2,13 +2,11 @@
  * Answers a server action that a page's script calls. Every refusal is a value, even for a signed-out user: a redirect
  * would lose the work on the page.
  */
-import { bodyTooLarge } from '../../contract/access/body-limits.ts';
+import { bodyTooLarge } from '#contract/access/body-limits.ts';
 import type { Actor } from './account/actor.ts';
-import { runSteps } from './action-steps.ts';
-import type { Steps } from './action-steps.ts';
+import { runSteps, type Steps } from './action-steps.ts';
 import { isInflated } from './inflated.ts';
-import { refused, signedOut } from './refusal.ts';
-import type { Refused } from './refusal.ts';
+import { refused, signedOut, type Refused } from './refusal.ts';
 
 interface JsonSteps<Input, Subject, Answer> extends Steps<Input, Actor, Subject, Answer> {
   /** The message for any input that the schema rejects. By default, the schema's own first message. */

@@ -3,7 +3,7 @@
  * a request fails, and so loses the typed text.
  */
 import { z } from 'zod';
-import { bodyTooLarge, isTooLarge } from '../../contract/access/body-limits.ts';
+import { bodyTooLarge, isTooLarge } from '#contract/access/body-limits.ts';
 
 const csrfSchema = z.object({ csrfToken: z.string() });
 const answerSchema = z.object({ url: z.string() });

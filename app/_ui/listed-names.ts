@@ -1,4 +1,4 @@
-import { visibleText } from '../../content/words/visible-text.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 
 /** "A, B and C". Each name is isolated, so that right-to-left text in one cannot reorder the words around it. */
 export const listedNames = (names: readonly string[]): string =>

@@ -2,7 +2,7 @@
 /** An editor's whole text on paper. It exists only while the browser prints, so typing costs nothing more. */
 import { useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { visibleText } from '../../content/words/visible-text.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 
 export function PrintedText({ title, text }: { title: string; text: string }) {
   const [printing, setPrinting] = useState(false);

@@ -1,7 +1,16 @@
 import { expect, test } from 'vitest';
 import type { StandingRecord } from '../standing/standing-record.ts';
-import { accepted, analysis, argument, attempt, explanation, into } from '../testing/standing-records.ts';
-import { returned, submission, waiting } from '../testing/standing-records.ts';
+import {
+  accepted,
+  analysis,
+  argument,
+  attempt,
+  explanation,
+  into,
+  returned,
+  submission,
+  waiting,
+} from '../testing/standing-records.ts';
 import { courseOf, usualTerms, type StoredCourse } from './course.ts';
 import { creditsOf, latenessOf, partsOf } from './credit.ts';
 

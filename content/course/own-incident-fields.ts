@@ -1,6 +1,6 @@
 /** What an instructor types about an incident of their own. The form and the server check it alike. Pure. */
 import { z } from 'zod';
-import { wellFormed } from '../../contract/text/sanitise.ts';
+import { wellFormed } from '#contract/text/sanitise.ts';
 import { tooLong } from '../katas/outage-postmortem/findings.ts';
 import { visibleText } from '../words/visible-text.ts';
 

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { isFull } from '../../contract/testing/depth.ts';
+import { isFull } from '#contract/testing/depth.ts';
 import { copyRepository, follow, hashFiles } from '../testing/recipe.ts';
 import { kata } from './grow-only-counter/kata.ts';
 import { rubrics } from './grow-only-counter/rubric-key.ts';

@@ -1,6 +1,6 @@
 /** A level of Break it, as its author writes it. It is nearly a solution, so only the server reads it. */
-import type { Puzzle } from '../../contract/level.ts';
-import type { Steer } from '../../grader/kit/steering.ts';
+import type { Puzzle } from '#contract/level.ts';
+import type { Steer } from '#grader/kit/steering.ts';
 
 export interface Level extends Pick<Puzzle, 'goal' | 'setup'> {
   /** Wins are stored under it, so it never changes. Pages name a level by its number, because the id tells the bug. */

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { assess } from './rubric.ts';
-import type { Mark, Rubric } from './rubric.ts';
+import { assess, type Mark, type Rubric } from './rubric.ts';
 
 const rubric = (lines: number): Rubric => ({
   lines: Array.from({ length: lines }, (_, index) => ({ id: `l${index}`, text: '', lookFor: [] })),

@@ -2,7 +2,7 @@
  * The order in which learners first meet the vignettes. It is the same for everyone, mixes the concepts, spaces out
  * vignettes with the same concept, and reaches every concept early.
  */
-import { encodeText } from '../../contract/text/codec.ts';
+import { encodeText } from '#contract/text/codec.ts';
 import type { ConceptId } from '../concepts/concept-ids.ts';
 import type { Vignette } from './vignette.ts';
 import { vignettes } from './vignettes.ts';

@@ -1,7 +1,7 @@
 /** Compares standings with and without the variants, over seeded histories. */
 import { expect, test } from 'vitest';
-import { modes } from '../../contract/attempt.ts';
-import { randomOf } from '../../grader/sim/random.ts';
+import { modes } from '#contract/attempt.ts';
+import { randomOf } from '#grader/sim/random.ts';
 import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/standing-records.ts';
 import { isVariant } from '../variants.ts';
 import { analysesOf, attemptsOf, isWhole } from './evidence.ts';

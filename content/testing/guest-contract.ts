@@ -3,9 +3,9 @@
  * judges only the twin and the first mutant.
  */
 import { describe, expect, test } from 'vitest';
-import { type Language, languageRecords } from '../../contract/languages.ts';
-import { isFull } from '../../contract/testing/depth.ts';
-import { judge } from '../../grader/sandbox/testing/shared-judge.ts';
+import { type Language, languageRecords } from '#contract/languages.ts';
+import { isFull } from '#contract/testing/depth.ts';
+import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
 import { type Kata, pythonModuleOf } from '../kata.ts';
 import { type Expectations, timeout } from './expectations.ts';

@@ -2,13 +2,13 @@
  * Finds JavaScript's words in what another language's learner would read. JavaScript's verdicts serve too, reworded as
  * if they were that language's: their mutants reach far more sentences, and are judged anyway.
  */
-import type { Cited } from '../../app/_ui/story/scene.ts';
-import { stateReaderOf } from '../../app/_ui/story/state.ts';
-import { tellingOf } from '../../app/_ui/story/telling.ts';
-import type { Trace } from '../../contract/trace.ts';
-import { type Verdict, violationsOf } from '../../contract/verdict.ts';
-import { quoted, type Wording } from '../../contract/vocabulary.ts';
-import { inLanguage } from '../../grader/in-language.ts';
+import type { Cited } from '#ui/story/scene.ts';
+import { stateReaderOf } from '#ui/story/state.ts';
+import { tellingOf } from '#ui/story/telling.ts';
+import type { Trace } from '#contract/trace.ts';
+import { type Verdict, violationsOf } from '#contract/verdict.ts';
+import { quoted, type Wording } from '#contract/vocabulary.ts';
+import { inLanguage } from '#grader/in-language.ts';
 import { ofKata, wordsOf } from '../words/lookup.ts';
 
 /** Names in camelCase, error codes, JavaScript's own words, and what half a replaced phrase leaves behind. */

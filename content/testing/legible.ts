@@ -2,11 +2,11 @@
  * Checks that a counterexample's diagram is legible: on a phone beside its verdict and in the viewer, and on a wide
  * screen in both directions.
  */
-import { layoutSpaceTime } from '../../app/_ui/space-time/layout.ts';
-import { silentCauses, troubleReading } from '../../app/_ui/space-time/legibility.ts';
-import { upToTheBreak } from '../../app/_ui/verdict/up-to.ts';
-import type { Trace } from '../../contract/trace.ts';
-import type { Violation } from '../../contract/verdict.ts';
+import { layoutSpaceTime } from '#ui/space-time/layout.ts';
+import { silentCauses, troubleReading } from '#ui/space-time/legibility.ts';
+import { upToTheBreak } from '#ui/verdict/up-to.ts';
+import type { Trace } from '#contract/trace.ts';
+import type { Violation } from '#contract/verdict.ts';
 import { type KataTrace, ofKata, wordsOf } from '../words/lookup.ts';
 
 const places = [

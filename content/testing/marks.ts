@@ -2,10 +2,10 @@
  * Reads a violation's sentence as a learner does, and checks each numbered mark: its event must have the time that the
  * words before it name, and involve the node that they are about. It knows the sentences' grammar, not the rules.
  */
-import { citedParts, type Citing } from '../../app/_ui/verdict/citations.ts';
-import { upToTheBreak } from '../../app/_ui/verdict/up-to.ts';
-import type { Trace, TraceEvent } from '../../contract/trace.ts';
-import type { Violation } from '../../contract/verdict.ts';
+import { citedParts, type Citing } from '#ui/verdict/citations.ts';
+import { upToTheBreak } from '#ui/verdict/up-to.ts';
+import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Violation } from '#contract/verdict.ts';
 import { ofKata } from '../words/lookup.ts';
 
 /** Lists the wrong marks, in the whole counterexample and in what pages show of it. `kata` is the slug. */

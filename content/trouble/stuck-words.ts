@@ -1,5 +1,5 @@
 /** Words the reason a learner is stuck: a mark beside their name, and a sentence that explains it. */
-import { counted } from '../../contract/text/counted.ts';
+import { counted } from '#contract/text/counted.ts';
 import { findKata } from '../catalogue.ts';
 import { stagesHeld } from './progress.ts';
 import { stuckThresholds, type Stuck, type Try } from './stuck.ts';

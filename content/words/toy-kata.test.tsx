@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, expect, test, vi } from 'vitest';
-import type { Trace } from '../../contract/trace.ts';
+import type { Trace } from '#contract/trace.ts';
 import { breach } from './breach.ts';
 import type { KataWords } from './kata-words.ts';
 import { inLine } from './reading.ts';
@@ -52,11 +52,11 @@ vi.doMock('../generated/words.ts', () => ({
     ['sprint', { laneNoun: 'Sprinter' }],
   ],
 }));
-const { ViolationView } = await import('../../app/_ui/verdict/violation-view.tsx');
-const { layoutSpaceTime } = await import('../../app/_ui/space-time/layout.ts');
-const { legendOf } = await import('../../app/_ui/space-time/legend.ts');
-const { stateReaderOf } = await import('../../app/_ui/story/state.ts');
-const { storyText } = await import('../../app/_ui/take-along/story-text.ts');
+const { ViolationView } = await import('#ui/verdict/violation-view.tsx');
+const { layoutSpaceTime } = await import('#ui/space-time/layout.ts');
+const { legendOf } = await import('#ui/space-time/legend.ts');
+const { stateReaderOf } = await import('#ui/story/state.ts');
+const { storyText } = await import('#ui/take-along/story-text.ts');
 
 afterAll(() => {
   vi.doUnmock('../generated/words.ts');

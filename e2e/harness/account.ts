@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto';
 import type { BrowserContext } from '@playwright/test';
 import { hash } from '@node-rs/argon2';
 import { encode } from 'next-auth/jwt';
-import type { PrismaClient } from '../../prisma/generated/client.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { InstallationUnderTest } from './installation.ts';
 
 export interface TestAccount {

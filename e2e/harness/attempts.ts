@@ -1,5 +1,5 @@
 /** Reads a learner's attempts from the database. */
-import type { Prisma, PrismaClient } from '../../prisma/generated/client.ts';
+import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import type { TestAccount } from './account.ts';
 
 export const newestOf = (database: PrismaClient, { id }: TestAccount) =>

@@ -6,12 +6,12 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { writeAddedLanguages } from '../../contract/command/added-languages.ts';
-import { goStateOf } from '../../ops/go/added-go.ts';
-import { startInstallation } from '../../ops/installation.ts';
-import { readSettings } from '../../ops/settings.ts';
-import { isLeftOut } from '../../ops/test-needs.ts';
-import { choosePort } from '../../prisma/free-port.ts';
+import { writeAddedLanguages } from '#contract/command/added-languages.ts';
+import { goStateOf } from '#ops/go/added-go.ts';
+import { startInstallation } from '#ops/installation.ts';
+import { readSettings } from '#ops/settings.ts';
+import { isLeftOut } from '#ops/test-needs.ts';
+import { choosePort } from '#prisma/free-port.ts';
 
 export interface InstallationUnderTest {
   url: string;

@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { expect, type Page } from '@playwright/test';
-import { isFull } from '../../contract/testing/depth.ts';
+import { isFull } from '#contract/testing/depth.ts';
 import { findViolations } from './axe.ts';
 
 const sizes = [

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
-import { choosePort } from '../../prisma/free-port.ts';
+import { choosePort } from '#prisma/free-port.ts';
 import { type NpmCommand, runNpm } from './npm-command.ts';
 
 export const started = 'Ctrl-C stops everything.';

@@ -8,7 +8,7 @@ import { chmodSync, chownSync, existsSync, mkdirSync, mkdtempSync, rmSync, symli
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { isFull } from '../../contract/testing/depth.ts';
+import { isFull } from '#contract/testing/depth.ts';
 import { type NpmCommand, runProgram } from './npm-command.ts';
 
 export interface OperatorFolder extends Disposable {

@@ -1,6 +1,6 @@
 /** A returned analysis, from which tests start a leisure draft. */
-import { goodGithubAnalysis } from '../../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
-import type { PrismaClient } from '../../prisma/generated/client.ts';
+import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { TestAccount } from './account.ts';
 
 const citing = goodGithubAnalysis.answers.map((text, index) => `${text} [[${goodGithubAnalysis.concepts[index]!}]]`);

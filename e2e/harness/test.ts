@@ -1,11 +1,11 @@
 /** The `test` of all browser tests. It gives each Playwright worker an installation, and adds fixtures for it. */
 import { readFileSync } from 'node:fs';
 import { type BrowserContext, expect, type Page, test as base } from '@playwright/test';
-import { byDepth, isFull } from '../../contract/testing/depth.ts';
-import { whySkipped } from '../../ops/test-needs.ts';
-import { createPrisma } from '../../prisma/client.ts';
-import type { PrismaClient } from '../../prisma/generated/client.ts';
-import { someAttempt } from '../../prisma/testing/attempt.ts';
+import { byDepth, isFull } from '#contract/testing/depth.ts';
+import { whySkipped } from '#ops/test-needs.ts';
+import { createPrisma } from '#prisma/client.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { makeAccount, removeAccount, signIn, type TestAccount } from './account.ts';
 import { keepPagesAwake } from './awake.ts';
 import { bringUp } from './bring-up.ts';

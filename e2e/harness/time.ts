@@ -1,6 +1,6 @@
 /** Lets time pass for an attempt without waiting, by moving its records into the past. */
 import type { Page } from '@playwright/test';
-import type { PrismaClient } from '../../prisma/generated/client.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 
 /** Moves everything back by this many minutes. If the deadline has then passed, its job becomes due. */
 export async function passMinutes(database: PrismaClient, attempt: string, minutes: number): Promise<void> {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ordinal } from '../../contract/text/counted.ts';
+import { ordinal } from '#contract/text/counted.ts';
 import { at, finding, theEvent, vectorText } from './finding.ts';
 
 test('the events that a sentence cites are its causes, in its order, and each is marked after its words', () => {

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { mutantOf } from '../../content/testing/mutants.ts';
-import { byDepth, isFull } from '../../contract/testing/depth.ts';
-import { CannotReplay } from '../../contract/replay.ts';
-import { rulesOf, type Verdict, violationsOf } from '../../contract/verdict.ts';
-import { shellWord } from '../../ops/grade/exec.ts';
+import { mutantOf } from '#content/testing/mutants.ts';
+import { byDepth, isFull } from '#contract/testing/depth.ts';
+import { CannotReplay } from '#contract/replay.ts';
+import { rulesOf, type Verdict, violationsOf } from '#contract/verdict.ts';
+import { shellWord } from '#ops/grade/exec.ts';
 import { judge } from '../sandbox/testing/shared-judge.ts';
 import { kataFile, wrapping } from './testing/commands.ts';
 import { grade, scratchFile } from './testing/grading.ts';

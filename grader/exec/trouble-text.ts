@@ -1,5 +1,5 @@
 /** Says why a program could not be judged, and what to do about it. */
-import { printable } from '../../contract/text/sanitise.ts';
+import { printable } from '#contract/text/sanitise.ts';
 import { lineUnitsMax, linesMax, type Patience, protocolVersion, type Stop } from './protocol.ts';
 import type { Found } from './steadiness.ts';
 

@@ -2,8 +2,8 @@
  * Reads a counterexample's schedule back from its data. The data comes from a user's file, so every field is checked
  * for type and range. Suites run in an isolate, which has no zod.
  */
-import { grouped } from '../../contract/text/counted.ts';
-import type { ScheduleEntry } from '../../contract/verdict.ts';
+import { grouped } from '#contract/text/counted.ts';
+import type { ScheduleEntry } from '#contract/verdict.ts';
 import { described } from '../sim/described.ts';
 
 /** The least and the greatest value allowed, both included. */

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { catalogue } from '../../content/catalogue.ts';
+import { catalogue } from '#content/catalogue.ts';
 import { bundleJudge } from './bundle.ts';
 import { toyKata } from './testing/toy.ts';
 

@@ -6,7 +6,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
-import { byDepth, except } from '../../contract/testing/depth.ts';
+import { byDepth, except } from '#contract/testing/depth.ts';
 import { createJudge, type Judge } from '../judge.ts';
 import type { Limits } from './limits.ts';
 import { toyKata, toySolution } from './testing/toy.ts';

@@ -1,5 +1,5 @@
-import { counted } from '../../contract/text/counted.ts';
-import type { BackupSummary } from '../../prisma/backup/read.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { BackupSummary } from '#prisma/backup/read.ts';
 
 const size = (bytes: number): string =>
   bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${(bytes / 1e6).toFixed(1)} MB`;

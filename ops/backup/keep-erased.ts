@@ -2,13 +2,13 @@
  * Keeps erased people erased, however the database was restored. The process that runs the site compares the ledgers
  * with the database before the site serves, and then every minute, which also gives each machine its own copy.
  */
-import { commandLine } from '../../contract/command/command-line.ts';
-import { OperatorError } from '../../contract/command/failure.ts';
-import { counted } from '../../contract/text/counted.ts';
-import { reasonOf } from '../../prisma/backup/reason.ts';
-import { withConnection } from '../../prisma/connect.ts';
-import { withPatience } from '../../prisma/patience.ts';
-import { addToLedger, readLedger } from '../../records/erasure/ledger.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import { OperatorError } from '#contract/command/failure.ts';
+import { counted } from '#contract/text/counted.ts';
+import { reasonOf } from '#prisma/backup/reason.ts';
+import { withConnection } from '#prisma/connect.ts';
+import { withPatience } from '#prisma/patience.ts';
+import { addToLedger, readLedger } from '#records/erasure/ledger.ts';
 import type { Settings } from '../settings.ts';
 import { accountsAmong, ledgersOf, noteErased, readErased } from './erased-ids.ts';
 
@@ -91,8 +91,8 @@ async function settleErasures(keeping: Keeping, signal?: AbortSignal): Promise<s
 
 async function eraseAll({ databaseUrl, log }: Keeping, ids: string[], decided: () => Promise<string[]>): Promise<void> {
   // Imported late: they need the generated client.
-  const { createPrisma } = await import('../../prisma/client.ts');
-  const { eraseAgain } = await import('../../records/erasure/erase.ts');
+  const { createPrisma } = await import('#prisma/client.ts');
+  const { eraseAgain } = await import('#records/erasure/erase.ts');
   const database = createPrisma(databaseUrl);
   try {
     let count = 0;

@@ -1,8 +1,8 @@
 /** What a killed restore leaves in a data directory. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { commandLine } from '../../contract/command/command-line.ts';
-import { OperatorError } from '../../contract/command/failure.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 
 /** A restore fills `growing`, whose empty cluster is first made in `seed`. One of the two exists until it ends. */
 export function restoreFolders(dataDir: string): { growing: string; seed: string } {

@@ -3,7 +3,7 @@
  * in batches of one kind.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { OperatorError } from '../../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { type CpuTime, cpuTimeOf } from './cpu-time.ts';
 import { gather, type TouredSite } from './gather.ts';
 import { type Learner, pagesOf } from './learner.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { randomOf } from '../../grader/sim/random.ts';
+import { randomOf } from '#grader/sim/random.ts';
 import { habitsByName, intervals } from './habits.ts';
 
 it.each([

@@ -1,5 +1,5 @@
 /** How often learners do each thing. */
-import type { Random } from '../../grader/sim/random.ts';
+import type { Random } from '#grader/sim/random.ts';
 
 export const steps = ['save', 'page', 'run', 'submission'] as const;
 export type Step = (typeof steps)[number];

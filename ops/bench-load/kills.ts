@@ -1,6 +1,6 @@
 /** Kills an installation's parts, one after another, and waits for its own supervision to bring each back. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Random } from '../../grader/sim/random.ts';
+import type { Random } from '#grader/sim/random.ts';
 import type { Role } from './cpu-time.ts';
 import type { RunningSite } from './running-site.ts';
 

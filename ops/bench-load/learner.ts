@@ -1,5 +1,5 @@
 /** What one learner does, and when. */
-import type { Random } from '../../grader/sim/random.ts';
+import type { Random } from '#grader/sim/random.ts';
 import type { Source } from '../demo/programs.ts';
 import { type Habits, intervals, shareOfServerRuns, shareOfSolutions, type Step, steps } from './habits.ts';
 import { noteError } from './ledger.ts';

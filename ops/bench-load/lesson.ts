@@ -1,6 +1,6 @@
 /** Holds one lesson, and checks the records afterwards. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { randomOf } from '../../grader/sim/random.ts';
+import { randomOf } from '#grader/sim/random.ts';
 import { type CpuTime, cpuTimeOf } from './cpu-time.ts';
 import { gather, signIn, type TouredSite } from './gather.ts';
 import { habitsByName } from './habits.ts';

@@ -1,6 +1,6 @@
 /** Takes the measurements that the options ask for, each version in an installation of its own. */
 import { availableParallelism, cpus, loadavg, totalmem, type } from 'node:os';
-import { OperatorError } from '../../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { findChromium } from '../chromium.ts';
 import { type Costs, measureCosts, warmUp } from './costs.ts';
 import { type TouredSite, tourSite } from './gather.ts';

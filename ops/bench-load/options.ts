@@ -1,7 +1,7 @@
 /** The command's options. */
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
-import { OperatorError } from '../../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { habitsNames } from './habits.ts';
 
 function whole(least: number, most: number, usual: number) {

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { beforeAll, expect, it } from 'vitest';
-import { database } from '../../app/_server/database.ts';
-import { withServerDatabase } from '../../app/_server/testing/database.ts';
-import { createRecords } from '../../worker/records.ts';
-import { someAttempt } from '../../prisma/testing/attempt.ts';
+import { database } from '#server/database.ts';
+import { withServerDatabase } from '#server/testing/database.ts';
+import { createRecords } from '#worker/records.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { digestOf } from './ledger.ts';
 import { enrol, readStored, recordWrites } from './records.ts';
 import { findFaults } from './tally.ts';

@@ -1,7 +1,7 @@
 /** The benchmark's own use of the database: the class before the lesson, and the records after it. */
 import { randomUUID } from 'node:crypto';
-import { OperatorError } from '../../contract/command/failure.ts';
-import type { PrismaClient } from '../../prisma/generated/client.ts';
+import { OperatorError } from '#contract/command/failure.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { DraftEntry, Stored } from './tally.ts';
 
 /** The ids of a cohort and its people. */

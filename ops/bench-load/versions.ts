@@ -4,7 +4,7 @@ import { copyFileSync, cpSync, existsSync, mkdirSync, renameSync, rmSync } from 
 import { tmpdir } from 'node:os';
 import { join, resolve as absolute } from 'node:path';
 import { promisify } from 'node:util';
-import { OperatorError } from '../../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { folderUntilExit, resolve, unpack } from '../bench/check-out.ts';
 import { openMeter } from './meter.ts';
 import type { Options } from './options.ts';

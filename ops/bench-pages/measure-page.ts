@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { medianOf } from '../../content/trouble/broken-rules.ts';
+import { medianOf } from '#content/trouble/broken-rules.ts';
 
 export interface Measured {
   /** The median time from request to last byte. */

@@ -1,5 +1,5 @@
 /** Turns the demo's two cohorts into one course for credit, in which an instructor has fallen behind. */
-import type { PrismaClient } from '../../prisma/generated/client.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 
 /** Returns the cohort's id. */
 export async function makeOneCohort(database: PrismaClient, instructorId: string): Promise<string> {

@@ -1,5 +1,5 @@
 /** The pages that an instructor visits, as addresses in the benchmark's cohort. */
-import type { PrismaClient } from '../../prisma/generated/client.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 
 /** One example path per page pattern. It picks the learner and the rule with the most to show. */
 export async function pagesOf(database: PrismaClient, cohortId: string): Promise<Map<string, string>> {

@@ -2,9 +2,9 @@
  * What a verdict costs beside another commit. The judges take turns on each submission, so that a busy machine slows
  * all of them alike.
  */
-import { suiteFiles } from '../../content/kata-files/suite-files.ts';
-import type { Verdict } from '../../contract/verdict.ts';
-import { createJudge, type Judge } from '../../grader/judge.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import type { Verdict } from '#contract/verdict.ts';
+import { createJudge, type Judge } from '#grader/judge.ts';
 import type { EarlierJudge } from './check-out.ts';
 import { type Figure, median } from './figures.ts';
 import { grade, gradeInFreshProcess } from './grade.ts';

@@ -3,7 +3,7 @@
  * with messages in one list and timers in another. There are no faults, records, rules or walls.
  */
 import { transformSync } from 'esbuild';
-import { randomOf } from '../../grader/sim/random.ts';
+import { randomOf } from '#grader/sim/random.ts';
 import type { Program } from './katas.ts';
 
 interface Instance {

@@ -4,9 +4,9 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { verdictSchema } from '../../contract/verdict.ts';
-import { kataFile, wrapping } from '../../grader/exec/testing/commands.ts';
-import { javaNode } from '../../grader/exec/testing/java-node.ts';
+import { verdictSchema } from '#contract/verdict.ts';
+import { kataFile, wrapping } from '#grader/exec/testing/commands.ts';
+import { javaNode } from '#grader/exec/testing/java-node.ts';
 import { shellWord } from '../grade/exec.ts';
 import { atMost, type Figure, figuresOf, median, type Row } from './figures.ts';
 

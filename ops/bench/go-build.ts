@@ -1,8 +1,8 @@
 /** Times what Go's engine does before a verdict: it checks, compiles and links a source behind the walls. */
-import { suiteFiles } from '../../content/kata-files/suite-files.ts';
-import { billed } from '../../grader/judge.ts';
-import { createGoEngine } from '../../grader/sandbox/go/engine.ts';
-import { defaultLimits } from '../../grader/sandbox/limits.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { billed } from '#grader/judge.ts';
+import { createGoEngine } from '#grader/sandbox/go/engine.ts';
+import { defaultLimits } from '#grader/sandbox/limits.ts';
 import type { MeasuredKata, Program } from './katas.ts';
 
 const engine = createGoEngine(defaultLimits, 1);

@@ -1,11 +1,11 @@
 /** What there is to measure: the open code katas, their solutions and their mutants, from content/. */
 import { fileURLToPath } from 'node:url';
 import { join } from 'node:path';
-import { judgedKatas } from '../../content/catalogue.ts';
-import { type Mutant, mutantsOf } from '../../content/testing/mutants.ts';
-import { engineOf, guestsOf, type Program, solutionsOf } from '../../content/testing/solutions.ts';
-import type { Suite } from '../../contract/judge-session.ts';
-import type { Language } from '../../contract/languages.ts';
+import { judgedKatas } from '#content/catalogue.ts';
+import { type Mutant, mutantsOf } from '#content/testing/mutants.ts';
+import { engineOf, guestsOf, type Program, solutionsOf } from '#content/testing/solutions.ts';
+import type { Suite } from '#contract/judge-session.ts';
+import type { Language } from '#contract/languages.ts';
 
 export type { Program };
 

@@ -2,11 +2,11 @@
  * What a verdict costs in another language, beside the same solution in JavaScript in a fresh isolate. The two take
  * turns, so that a busy machine slows both alike. No other judge may be working: the figures cover every sandbox process.
  */
-import { suiteFiles } from '../../content/kata-files/suite-files.ts';
-import { engineOf, type Program } from '../../content/testing/solutions.ts';
-import { findTwins, type Twins } from '../../content/testing/twins.ts';
-import { languageRecords } from '../../contract/languages.ts';
-import { createJudge, type Judge, type JudgeOptions } from '../../grader/judge.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { engineOf, type Program } from '#content/testing/solutions.ts';
+import { findTwins, type Twins } from '#content/testing/twins.ts';
+import { languageRecords } from '#contract/languages.ts';
+import { createJudge, type Judge, type JudgeOptions } from '#grader/judge.ts';
 import { atMost, type Figure, figuresOf, median, type Row } from './figures.ts';
 import { timeGoBuild } from './go-build.ts';
 import { grade } from './grade.ts';

@@ -1,7 +1,7 @@
 /** The sandbox processes' CPU time, which is what a verdict costs regardless of other load. */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { readUsage } from '../../grader/sandbox/processes/process-usage.ts';
+import { readUsage } from '#grader/sandbox/processes/process-usage.ts';
 
 /** A warm sandbox process: a node child of this process, or of a keeper that this process started. */
 export interface SandboxChild {

@@ -7,16 +7,16 @@
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { judgedKatas } from '../../content/catalogue.ts';
-import { type Mutant, mutantsOf } from '../../content/testing/mutants.ts';
-import { engineOf, isGuest } from '../../content/testing/solutions.ts';
-import { languages } from '../../contract/languages.ts';
-import { inProcessGuest } from '../../grader/kit/testing/in-process-guest.ts';
-import type { Judge } from '../../grader/judge.ts';
-import { type Violation, violationsOf } from '../../contract/verdict.ts';
+import { judgedKatas } from '#content/catalogue.ts';
+import { type Mutant, mutantsOf } from '#content/testing/mutants.ts';
+import { engineOf, isGuest } from '#content/testing/solutions.ts';
+import { languages } from '#contract/languages.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import type { Judge } from '#grader/judge.ts';
+import { type Violation, violationsOf } from '#contract/verdict.ts';
 import { grade } from './grade.ts';
 import type { MeasuredKata, Program } from './katas.ts';
-import { inTime } from '../../grader/kit/testing/in-time.ts';
+import { inTime } from '#grader/kit/testing/in-time.ts';
 
 /** Events, by kata, mutant and broken invariant. */
 export type ShortestKnown = Record<string, Record<string, Record<string, number>>>;

@@ -2,9 +2,9 @@
  * What a variant's verdict costs, beside one of its kata in a fresh isolate. Their solutions take turns, so that a busy
  * machine slows both alike.
  */
-import { catalogue } from '../../content/catalogue.ts';
-import { suiteFiles } from '../../content/kata-files/suite-files.ts';
-import { createJudge } from '../../grader/judge.ts';
+import { catalogue } from '#content/catalogue.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { createJudge } from '#grader/judge.ts';
 import { atLeast, atMost, type Figure, figuresOf, median, worst } from './figures.ts';
 import { grade } from './grade.ts';
 import { type MeasuredKata, measuredKatas } from './katas.ts';

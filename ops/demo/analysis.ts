@@ -1,5 +1,5 @@
 /** An attempt at analysing an incident. */
-import { findKata } from '../../content/catalogue.ts';
+import { findKata } from '#content/catalogue.ts';
 import { minuteMs } from './calendar.ts';
 import type { Step } from './learner.ts';
 import { idAt } from './rows.ts';

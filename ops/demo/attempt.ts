@@ -2,10 +2,10 @@
  * The rows of a coding attempt: the attempt, the drafts that grow into its submissions, the hints and the granted
  * minutes.
  */
-import { findKata } from '../../content/catalogue.ts';
-import type { Mode } from '../../contract/attempt.ts';
-import { storedMode } from '../../records/attempt/mode.ts';
-import { deadlineOf } from '../../records/attempt/state.ts';
+import { findKata } from '#content/catalogue.ts';
+import type { Mode } from '#contract/attempt.ts';
+import { storedMode } from '#records/attempt/mode.ts';
+import { deadlineOf } from '#records/attempt/state.ts';
 import { minuteMs } from './calendar.ts';
 import type { Learner } from './learner.ts';
 import type { Program } from './programs.ts';

@@ -1,5 +1,5 @@
 /** When people work: in their cohort's two classes a week, and on some evenings. */
-import type { Random } from '../../grader/sim/random.ts';
+import type { Random } from '#grader/sim/random.ts';
 
 export const minuteMs = 60_000;
 export const dayMs = 24 * 60 * minuteMs;

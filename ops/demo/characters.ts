@@ -1,8 +1,8 @@
 /**
  * The learners in a demo cohort. Most make progress, some are slow, and a few are stuck, each for a different reason.
  */
-import { goodResolverAnalysis } from '../../content/katas/outage-postmortem/samples/good-cloudflare-1111-2023-10-04.ts';
-import { goodGithubAnalysis } from '../../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { goodResolverAnalysis } from '#content/katas/outage-postmortem/samples/good-cloudflare-1111-2023-10-04.ts';
+import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { analyse } from './analysis.ts';
 import type { Step } from './learner.ts';
 import { asking } from './questions.ts';

@@ -1,14 +1,14 @@
 /** The demo in a database with real people. */
 import { expect, it } from 'vitest';
-import { selectOptionalBoard } from '../../app/_server/cohort/select-board.ts';
-import { joinCohort } from '../../app/_server/cohort/members.ts';
-import { installationIsNew } from '../../app/_server/account/queries.ts';
-import { withClock } from '../../records/clock.ts';
-import { database } from '../../app/_server/database.ts';
-import { claim } from '../../app/_server/level/testing/player.ts';
-import { submitted } from '../../app/_server/testing/attempt.ts';
-import { someActor, withServerDatabase } from '../../app/_server/testing/database.ts';
-import { levelSets } from '../../content/levels/sets.ts';
+import { selectOptionalBoard } from '#server/cohort/select-board.ts';
+import { joinCohort } from '#server/cohort/members.ts';
+import { installationIsNew } from '#server/account/queries.ts';
+import { withClock } from '#records/clock.ts';
+import { database } from '#server/database.ts';
+import { claim } from '#server/level/testing/player.ts';
+import { submitted } from '#server/testing/attempt.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { levelSets } from '#content/levels/sets.ts';
 import { removeDemo } from './remove.ts';
 import { seedDemo } from './seed.ts';
 import { someApproaches } from './testing/some-approaches.ts';

@@ -1,6 +1,6 @@
 /** A demo learner while their term is being generated. */
-import type { SpottingAnswer } from '../../content/spotting/next-vignettes.ts';
-import type { Random } from '../../grader/sim/random.ts';
+import type { SpottingAnswer } from '#content/spotting/next-vignettes.ts';
+import type { Random } from '#grader/sim/random.ts';
 import type { Approach } from './programs.ts';
 import type { Rows } from './rows.ts';
 

@@ -1,5 +1,5 @@
 /** Removes every row that belongs to a demo account or demo cohort, and no other. */
-import type { PrismaClient } from '../../prisma/generated/client.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 
 /**
  * Returns how many accounts it removed. Real people who joined a demo cohort keep their own work, and lose only the

@@ -2,8 +2,8 @@
  * A term as database rows. Rows refer to sources and verdicts by program, so that each is sent once however many share
  * it.
  */
-import type { Random } from '../../grader/sim/random.ts';
-import type { Prisma } from '../../prisma/generated/client.ts';
+import type { Random } from '#grader/sim/random.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import type { Program } from './programs.ts';
 
 export type AttemptRow = Prisma.AttemptCreateManyInput & {

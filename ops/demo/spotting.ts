@@ -1,7 +1,7 @@
 /** An evening with the spotting drill: what is due, and something new. */
-import { judgeSpotting } from '../../content/spotting/judge-spotting.ts';
-import { dailyVignettes } from '../../content/spotting/next-vignettes.ts';
-import { findVignette } from '../../content/spotting/vignettes.ts';
+import { judgeSpotting } from '#content/spotting/judge-spotting.ts';
+import { dailyVignettes } from '#content/spotting/next-vignettes.ts';
+import { findVignette } from '#content/spotting/vignettes.ts';
 import type { Step } from './learner.ts';
 import { idAt } from './rows.ts';
 

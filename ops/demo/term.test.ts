@@ -1,6 +1,6 @@
 /** The demo obeys the rules that the site enforces, whenever it is made. */
 import { describe, expect, it } from 'vitest';
-import { catalogue } from '../../content/catalogue.ts';
+import { catalogue } from '#content/catalogue.ts';
 import type { Rows } from './rows.ts';
 import { someApproaches } from './testing/some-approaches.ts';
 import { termOf } from './term.ts';

@@ -2,9 +2,9 @@
  * A whole term of two cohorts, as rows. The same size on the same day gives the same term, except for the open
  * attempts.
  */
-import type { Language } from '../../contract/languages.ts';
-import { ownWall } from '../../records/cohort/wall-time.ts';
-import { randomOf, type Random } from '../../grader/sim/random.ts';
+import type { Language } from '#contract/languages.ts';
+import { ownWall } from '#records/cohort/wall-time.ts';
+import { randomOf, type Random } from '#grader/sim/random.ts';
 import { dayBefore, dayMs, startTimes, spread, type Timetable } from './calendar.ts';
 import { characters, path, type Character } from './characters.ts';
 import type { Learner } from './learner.ts';

@@ -1,9 +1,9 @@
 /** Wins in Break it, which some learners play right after a timed pass. The site would accept every one. */
-import type { Level, LevelSet } from '../../content/levels/level.ts';
-import { playLevel } from '../../content/levels/play.ts';
-import { levelSets } from '../../content/levels/sets.ts';
-import { offeredIn } from '../../contract/steering.ts';
-import { randomOf } from '../../grader/sim/random.ts';
+import type { Level, LevelSet } from '#content/levels/level.ts';
+import { playLevel } from '#content/levels/play.ts';
+import { levelSets } from '#content/levels/sets.ts';
+import { offeredIn } from '#contract/steering.ts';
+import { randomOf } from '#grader/sim/random.ts';
 import { minuteMs } from './calendar.ts';
 import type { Rows } from './rows.ts';
 

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { bodyTooLarge, draftLimit, reportLimit } from '../../contract/access/body-limits.ts';
+import { bodyTooLarge, draftLimit, reportLimit } from '#contract/access/body-limits.ts';
 import { captures, root } from '../manual/testing/pages.ts';
 import { environment, readSettings } from '../settings.ts';
 

@@ -1,5 +1,5 @@
 /** Turns the state of the walls into advice for the operator. */
-import type { Wall } from '../../grader/judge.ts';
+import type { Wall } from '#grader/judge.ts';
 
 export interface Machine {
   platform: NodeJS.Platform;

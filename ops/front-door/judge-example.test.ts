@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { example } from '../../content/front-door/example.ts';
-import { judge } from '../../grader/sandbox/testing/shared-judge.ts';
+import { example } from '#content/front-door/example.ts';
+import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { judgeExample, requestFor } from './judge-example.ts';
 
 test('the front door shows what the judge says today', async () => {

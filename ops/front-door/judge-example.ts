@@ -1,8 +1,8 @@
 /** Asks the judge to play the front door's example: one pinned schedule, on a wrong Raft node and on its fix. */
 import { readFileSync } from 'node:fs';
-import type { Example } from '../../content/front-door/example.ts';
-import type { ScheduleEntry } from '../../contract/verdict.ts';
-import type { Judge } from '../../grader/judge.ts';
+import type { Example } from '#content/front-door/example.ts';
+import type { ScheduleEntry } from '#contract/verdict.ts';
+import type { Judge } from '#grader/judge.ts';
 
 const wrong = readFileSync(
   new URL('../../content/katas/raft-election/samples/counts-replies.js', import.meta.url),

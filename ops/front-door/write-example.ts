@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { suiteFiles } from '../../content/kata-files/suite-files.ts';
-import { createJudge } from '../../grader/judge.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { createJudge } from '#grader/judge.ts';
 import { judgeExample } from './judge-example.ts';
 
 const root = join(import.meta.dirname, '../..');

@@ -1,11 +1,11 @@
 /** Go on a machine whose operator has chosen it: keeping its toolchain up to date, and saying how it stands. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { suiteFiles } from '../../content/kata-files/suite-files.ts';
-import { readAddedLanguages, type ChoicePlace } from '../../contract/command/added-languages.ts';
-import { commandLine } from '../../contract/command/command-line.ts';
-import { OperatorError } from '../../contract/command/failure.ts';
-import { isToolchainBuilt } from '../../grader/sandbox/go/toolchain/index.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { readAddedLanguages, type ChoicePlace } from '#contract/command/added-languages.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import { OperatorError } from '#contract/command/failure.ts';
+import { isToolchainBuilt } from '#grader/sandbox/go/toolchain/index.ts';
 import { readNote, writeNote } from '../data-directory.ts';
 import { ensureGo } from './ensure-go.ts';
 import type { Search } from './find-go.ts';

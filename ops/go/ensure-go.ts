@@ -1,8 +1,8 @@
 /** Go's toolchain, as a build product. Building it switches nothing on: see added-go.ts. */
-import { suiteFiles } from '../../content/kata-files/suite-files.ts';
-import { OperatorError } from '../../contract/command/failure.ts';
-import { buildToolchain, isToolchainBuilt, UnfitGo } from '../../grader/sandbox/go/toolchain/index.ts';
-import { reasonOf } from '../../prisma/backup/reason.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { OperatorError } from '#contract/command/failure.ts';
+import { buildToolchain, isToolchainBuilt, UnfitGo } from '#grader/sandbox/go/toolchain/index.ts';
+import { reasonOf } from '#prisma/backup/reason.ts';
 import { tellProgress } from '../progress.ts';
 import { withGo, type Go, type Search } from './find-go.ts';
 

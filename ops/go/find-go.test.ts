@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { UnfitGo } from '../../grader/sandbox/go/toolchain/index.ts';
-import { emptyMachine, writeScript } from '../../prisma/embedded/builds/testing/machine.ts';
+import { UnfitGo } from '#grader/sandbox/go/toolchain/index.ts';
+import { emptyMachine, writeScript } from '#prisma/embedded/builds/testing/machine.ts';
 import { findGo, withGo, type Go } from './find-go.ts';
 
 const saying = (version: string) => `echo go version go${version} linux/amd64`;

@@ -2,12 +2,12 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { OperatorError } from '../../contract/command/failure.ts';
-import { goVersion, UnfitGo } from '../../grader/sandbox/go/toolchain/index.ts';
-import { reasonOf } from '../../prisma/backup/reason.ts';
-import { installFromCondaForge, whyNoMicromamba } from '../../prisma/embedded/builds/conda-forge.ts';
-import { foldersWith, type Environment } from '../../prisma/embedded/builds/source.ts';
-import { keepBuild, openStore, storesOf, type Stores } from '../../prisma/embedded/builds/store.ts';
+import { OperatorError } from '#contract/command/failure.ts';
+import { goVersion, UnfitGo } from '#grader/sandbox/go/toolchain/index.ts';
+import { reasonOf } from '#prisma/backup/reason.ts';
+import { installFromCondaForge, whyNoMicromamba } from '#prisma/embedded/builds/conda-forge.ts';
+import { foldersWith, type Environment } from '#prisma/embedded/builds/source.ts';
+import { keepBuild, openStore, storesOf, type Stores } from '#prisma/embedded/builds/store.ts';
 import { tellProgress } from '../progress.ts';
 
 export interface Go {

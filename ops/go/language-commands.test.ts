@@ -1,10 +1,10 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readAddedLanguages, writeAddedLanguages } from '../../contract/command/added-languages.ts';
-import { internalErrorVerdict } from '../../contract/internal-error.ts';
-import type { Verdict } from '../../contract/verdict.ts';
-import { emptyMachine } from '../../prisma/embedded/builds/testing/machine.ts';
+import { readAddedLanguages, writeAddedLanguages } from '#contract/command/added-languages.ts';
+import { internalErrorVerdict } from '#contract/internal-error.ts';
+import type { Verdict } from '#contract/verdict.ts';
+import { emptyMachine } from '#prisma/embedded/builds/testing/machine.ts';
 import { goStateOf, goStateWords } from './added-go.ts';
 import { addLanguage, removeLanguage } from './language-commands.ts';
 import { findFault } from './prove-go.ts';

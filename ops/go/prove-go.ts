@@ -1,10 +1,10 @@
 /** Proves a toolchain before learners meet it: the real judge must pass a solution, and fail a mutant for its bug. */
-import { suiteFiles } from '../../content/kata-files/suite-files.ts';
-import { mutantsOf } from '../../content/testing/mutants.ts';
-import { solutionsOf } from '../../content/testing/solutions.ts';
-import { OperatorError } from '../../contract/command/failure.ts';
-import type { Verdict } from '../../contract/verdict.ts';
-import { createJudge, type Judge } from '../../grader/judge.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { mutantsOf } from '#content/testing/mutants.ts';
+import { solutionsOf } from '#content/testing/solutions.ts';
+import { OperatorError } from '#contract/command/failure.ts';
+import type { Verdict } from '#contract/verdict.ts';
+import { createJudge, type Judge } from '#grader/judge.ts';
 import { untilAborted } from '../stop-signal.ts';
 
 /** It has timers, crashes and randomness, so it needs every hook in Go's runtime. */

@@ -1,6 +1,6 @@
 /** Go for tests and benchmarks, which leave it out if it cannot be had. */
-import { suiteFiles } from '../../content/kata-files/suite-files.ts';
-import { isToolchainBuilt } from '../../grader/sandbox/go/toolchain/index.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { isToolchainBuilt } from '#grader/sandbox/go/toolchain/index.ts';
 import { ensureGo } from './ensure-go.ts';
 import { findGo, type Go, NoGo } from './find-go.ts';
 

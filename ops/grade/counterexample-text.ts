@@ -1,10 +1,10 @@
 /** A counterexample in a terminal: its sentence with numbered marks, and a table of its events. */
-import { member } from '../../content/words/reading.ts';
-import { spanInWords } from '../../content/words/spans.ts';
-import { sentenceIn, spelt, typeInLine } from '../../content/words/spelling.ts';
-import { counted } from '../../contract/text/counted.ts';
-import type { Trace, TraceEvent, TraceMessage } from '../../contract/trace.ts';
-import type { Counterexample } from '../../contract/verdict.ts';
+import { member } from '#content/words/reading.ts';
+import { spanInWords } from '#content/words/spans.ts';
+import { sentenceIn, spelt, typeInLine } from '#content/words/spelling.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { Counterexample } from '#contract/verdict.ts';
 import { type Paint, shown } from './paint.ts';
 import { storeEventText, storeMessageText, storeStateText } from './store-text.ts';
 

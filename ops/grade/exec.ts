@@ -1,11 +1,11 @@
 /** `grade KATA --exec COMMAND`: judges a program on this machine, and says what sets its verdict apart. */
 import { join } from 'node:path';
-import { readWording } from '../../content/kata-files/read-vocabulary.ts';
-import { suiteFiles } from '../../content/kata-files/suite-files.ts';
-import type { Verdict } from '../../contract/verdict.ts';
-import { gradeProgram, type ProgramRequest, type ProgramResult } from '../../grader/exec/grade-program.ts';
-import { defaultPatience } from '../../grader/exec/protocol.ts';
-import type { Progress } from '../../grader/exec/sittings.ts';
+import { readWording } from '#content/kata-files/read-vocabulary.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import type { Verdict } from '#contract/verdict.ts';
+import { gradeProgram, type ProgramRequest, type ProgramResult } from '#grader/exec/grade-program.ts';
+import { defaultPatience } from '#grader/exec/protocol.ts';
+import type { Progress } from '#grader/exec/sittings.ts';
 import { stopSignal } from '../stop-signal.ts';
 import { shown } from './paint.ts';
 import { type ExecRequest, gradeLine } from './read-command.ts';

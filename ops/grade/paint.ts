@@ -1,6 +1,6 @@
 /** Text for a terminal: our colours, and nothing that a learner's program could use to drive it. */
 import { styleText } from 'node:util';
-import { printable } from '../../contract/text/sanitise.ts';
+import { printable } from '#contract/text/sanitise.ts';
 
 export type Paint = (style: 'bold' | 'dim' | 'green' | 'red' | 'yellow', text: string) => string;
 

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { OperatorError } from '../../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { NoGo } from '../go/find-go.ts';
 import { prepareLanguage } from './prepare-language.ts';
 import { UsageError } from './usage-error.ts';

@@ -1,9 +1,9 @@
 /** Turns the command line and the files that it names into a request for the judge. */
 import { parseArgs } from 'node:util';
-import { findKata, judgedKatas } from '../../content/catalogue.ts';
-import { commandLine } from '../../contract/command/command-line.ts';
-import { findLanguageOfFile, languageRecords, languages } from '../../contract/languages.ts';
-import { type GradeRequest, seedSchema } from '../../contract/request.ts';
+import { findKata, judgedKatas } from '#content/catalogue.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import { findLanguageOfFile, languageRecords, languages } from '#contract/languages.ts';
+import { type GradeRequest, seedSchema } from '#contract/request.ts';
 import { chooseReplay, parseSaved } from './read-replay.ts';
 import { readSource, whyUnreadable } from './read-source.ts';
 import { UsageError } from './usage-error.ts';

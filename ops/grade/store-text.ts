@@ -7,19 +7,19 @@ import {
   isFailover,
   replyInWords,
   sendsAgain,
-} from '../../content/families/payments/words/calls.ts';
+} from '#content/families/payments/words/calls.ts';
 import {
   changesIn,
   expiryInWords,
   undoneIn,
   valueInShort,
-} from '../../content/families/payments/words/own-format/entries.ts';
-import { remarksOn } from '../../content/families/payments/words/own-format/notes.ts';
-import { keyInShort } from '../../content/families/payments/words/orders.ts';
-import { store as dynamodb } from '../../content/katas/payments-on-dynamodb/words/words.ts';
-import { store as redis } from '../../content/katas/payments-on-redis/words/words.ts';
-import { enumerated } from '../../content/words/reading.ts';
-import type { Trace, TraceEvent, TraceMessage } from '../../contract/trace.ts';
+} from '#content/families/payments/words/own-format/entries.ts';
+import { remarksOn } from '#content/families/payments/words/own-format/notes.ts';
+import { keyInShort } from '#content/families/payments/words/orders.ts';
+import { store as dynamodb } from '#content/katas/payments-on-dynamodb/words/words.ts';
+import { store as redis } from '#content/katas/payments-on-redis/words/words.ts';
+import { enumerated } from '#content/words/reading.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
 
 /** The package grades without the generated list of words, so this names the stores itself. */
 const storeOn = ({ lanes }: Trace, node: number) => [redis, dynamodb].find(({ lane }) => lane === lanes?.[node]);

@@ -1,9 +1,9 @@
 /** The command line of `npm run import-text`. */
-import type { Incident } from '../../content/katas/outage-postmortem/incident.ts';
-import { findIncident, incidents } from '../../content/katas/outage-postmortem/incidents/incidents.ts';
-import { commandLine } from '../../contract/command/command-line.ts';
+import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
+import { findIncident, incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
+import { commandLine } from '#contract/command/command-line.ts';
 import { closeAddresses } from '../close-addresses.ts';
-import { OperatorError } from '../../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 
 const forms = {
   '': 'lists the incidents and what is stored',

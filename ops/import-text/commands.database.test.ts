@@ -1,7 +1,7 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import { database } from '../../app/_server/database.ts';
-import { github, reportOf } from '../../records/publication/testing/reports.ts';
-import { withServerDatabase } from '../../app/_server/testing/database.ts';
+import { database } from '#server/database.ts';
+import { github, reportOf } from '#records/publication/testing/reports.ts';
+import { withServerDatabase } from '#server/testing/database.ts';
 import { list, remove, show, store, undo } from './commands.ts';
 import type { Terminal } from './terminal.ts';
 

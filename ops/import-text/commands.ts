@@ -1,12 +1,19 @@
 /** What `npm run import-text` does. Each command returns the text to print, or throws an OperatorError. */
-import { keepText, nothingStored, removeText, undoText } from '../../records/publication/keep-text.ts';
-import type { Done, Doubted, Import } from '../../records/publication/keep-text.ts';
-import { openingOf, type Refused, summaryOf } from '../../records/publication/reading/report.ts';
-import { selectOptionalText } from '../../records/publication/stored-text.ts';
-import { incidents } from '../../content/katas/outage-postmortem/incidents/incidents.ts';
-import { commandLine } from '../../contract/command/command-line.ts';
-import type { PrismaClient } from '../../prisma/generated/client.ts';
-import { OperatorError } from '../../contract/command/failure.ts';
+import {
+  keepText,
+  nothingStored,
+  removeText,
+  undoText,
+  type Done,
+  type Doubted,
+  type Import,
+} from '#records/publication/keep-text.ts';
+import { openingOf, type Refused, summaryOf } from '#records/publication/reading/report.ts';
+import { selectOptionalText } from '#records/publication/stored-text.ts';
+import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import type { Terminal } from './terminal.ts';
 
 export async function store(database: PrismaClient, given: Omit<Import, 'by'>, terminal: Terminal): Promise<string> {

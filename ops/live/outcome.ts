@@ -1,5 +1,5 @@
 /** What every live run's result holds, as `--json` prints it. Its kinds are a verdict's. */
-import type { Rejection } from '../../grader/sandbox/engine.ts';
+import type { Rejection } from '#grader/sandbox/engine.ts';
 
 /** Ends a run at once. */
 export type Mishap =

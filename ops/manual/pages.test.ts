@@ -1,7 +1,7 @@
 import { existsSync, globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { addresses as served } from '../../contract/access/addresses.ts';
+import { addresses as served } from '#contract/access/addresses.ts';
 import { commandsOf, excused } from './testing/commands.ts';
 import { anchorsOf, captures, codeIn, pages, proseOf, root, textOf } from './testing/pages.ts';
 

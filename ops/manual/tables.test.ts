@@ -1,13 +1,13 @@
 /** The manual's tables and lists, compared with the code they describe. */
 import { expect, test } from 'vitest';
-import { keptPerMinute } from '../../app/_server/attempt/merging.ts';
-import { dailyBytes } from '../../app/_server/attempt/quota.ts';
-import { fileLimitBytes } from '../../records/publication/reading/report.ts';
-import { catalogue } from '../../content/catalogue.ts';
-import { standard } from '../../content/standing/standard.ts';
-import { stuckRules } from '../../content/trouble/stuck-words.ts';
+import { keptPerMinute } from '#server/attempt/merging.ts';
+import { dailyBytes } from '#server/attempt/quota.ts';
+import { fileLimitBytes } from '#records/publication/reading/report.ts';
+import { catalogue } from '#content/catalogue.ts';
+import { standard } from '#content/standing/standard.ts';
+import { stuckRules } from '#content/trouble/stuck-words.ts';
 import { exitCodes } from '../grade/exit-code.ts';
-import { graceMs } from '../../contract/attempt.ts';
+import { graceMs } from '#contract/attempt.ts';
 import {
   draftLimit,
   reportLimit,
@@ -15,17 +15,17 @@ import {
   sourceLimit,
   usualLimit,
   workLimit,
-} from '../../contract/access/body-limits.ts';
-import { draftLimitBytes } from '../../contract/draft.ts';
-import { sourceLimitBytes } from '../../contract/request.ts';
-import { budgetMs } from '../../contract/turns.ts';
-import { rejectionReasons, resources, verdictSchema } from '../../contract/verdict.ts';
-import { absentGlobals } from '../../grader/sandbox/absent-globals.ts';
-import { defaultLimits } from '../../grader/sandbox/limits.ts';
-import { parserAllowance } from '../../grader/sandbox/javascript/parser-process.ts';
-import { allowedGlobals } from '../../grader/sandbox/realm/harden.ts';
-import { staticAllowance } from '../../grader/sandbox/static-checks/static-process.ts';
-import { patience } from '../../grader/sandbox/processes/watch-process.ts';
+} from '#contract/access/body-limits.ts';
+import { draftLimitBytes } from '#contract/draft.ts';
+import { sourceLimitBytes } from '#contract/request.ts';
+import { budgetMs } from '#contract/turns.ts';
+import { rejectionReasons, resources, verdictSchema } from '#contract/verdict.ts';
+import { absentGlobals } from '#grader/sandbox/absent-globals.ts';
+import { defaultLimits } from '#grader/sandbox/limits.ts';
+import { parserAllowance } from '#grader/sandbox/javascript/parser-process.ts';
+import { allowedGlobals } from '#grader/sandbox/realm/harden.ts';
+import { staticAllowance } from '#grader/sandbox/static-checks/static-process.ts';
+import { patience } from '#grader/sandbox/processes/watch-process.ts';
 import { environment, readSettings } from '../settings.ts';
 import { captures, codeIn, sectionOf, tableOf, textOf } from './testing/pages.ts';
 

@@ -1,10 +1,10 @@
 /** A whole regrade, from today's suites to the list of learners who gain a pass. */
-import { findKata } from '../../content/catalogue.ts';
-import { suiteFiles } from '../../content/kata-files/suite-files.ts';
-import { languageRecords } from '../../contract/languages.ts';
-import { hasToolchain } from '../../grader/has-toolchain.ts';
-import type { Judge } from '../../grader/judge.ts';
-import type { PrismaClient } from '../../prisma/generated/client.ts';
+import { findKata } from '#content/catalogue.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { languageRecords } from '#contract/languages.ts';
+import { hasToolchain } from '#grader/has-toolchain.ts';
+import type { Judge } from '#grader/judge.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import { judgeAgain, suiteOfToday } from './judge-again.ts';
 import type { Report } from './report.ts';
 import { listGains, listLeft, type TodaysSuite } from './stored-failures.ts';

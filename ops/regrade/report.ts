@@ -1,7 +1,7 @@
 /** What `npm run regrade` tells the operator. Pure. */
 import { stripVTControlCharacters } from 'node:util';
-import { partOnly } from '../../content/words/part.ts';
-import { counted } from '../../contract/text/counted.ts';
+import { partOnly } from '#content/words/part.ts';
+import { counted } from '#contract/text/counted.ts';
 import type { StoredFailure, Worth } from './stored-failures.ts';
 
 export interface Report {

@@ -1,8 +1,7 @@
 /** The submissions that an older suite failed: those left to judge again, and those that today's suite passes. */
-import { graceMs } from '../../contract/attempt.ts';
-import type { Language } from '../../contract/languages.ts';
-import { Prisma } from '../../prisma/generated/client.ts';
-import type { PrismaClient } from '../../prisma/generated/client.ts';
+import { graceMs } from '#contract/attempt.ts';
+import type { Language } from '#contract/languages.ts';
+import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 
 /**
  * What a pass would change. It may count towards the standard (timed and in time), merely be kept (practice or

@@ -1,6 +1,6 @@
 /** One request to a site's API, repeated through a short outage. */
 import type { z } from 'zod';
-import { apiRoot, errorSchema } from '../../contract/api/errors.ts';
+import { apiRoot, errorSchema } from '#contract/api/errors.ts';
 import { shown } from '../grade/paint.ts';
 import { UsageError } from '../grade/usage-error.ts';
 

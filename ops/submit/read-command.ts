@@ -1,11 +1,11 @@
 /** Turns the command line, its file and the environment into a request for a site. */
 import { parseArgs } from 'node:util';
-import { type Practice, sourceTooLarge } from '../../contract/api/submissions.ts';
-import { isToken, tokenPrefix } from '../../contract/api/token.ts';
-import { commandLine } from '../../contract/command/command-line.ts';
-import { findLanguageOfFile } from '../../contract/languages.ts';
-import { sourceLimitBytes } from '../../contract/request.ts';
-import { byteLength } from '../../contract/text/codec.ts';
+import { type Practice, sourceTooLarge } from '#contract/api/submissions.ts';
+import { isToken, tokenPrefix } from '#contract/api/token.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import { findLanguageOfFile } from '#contract/languages.ts';
+import { sourceLimitBytes } from '#contract/request.ts';
+import { byteLength } from '#contract/text/codec.ts';
 import { readFile, unknownLanguage } from '../grade/read-command.ts';
 import { UsageError } from '../grade/usage-error.ts';
 

@@ -1,8 +1,8 @@
 /** Submits a file, waits for its verdict and prints it. Nothing that the site says can drive the terminal. */
 import { randomUUID } from 'node:crypto';
-import { receiptSchema, submissionSchema } from '../../contract/api/submissions.ts';
-import { printable } from '../../contract/text/sanitise.ts';
-import type { Verdict } from '../../contract/verdict.ts';
+import { receiptSchema, submissionSchema } from '#contract/api/submissions.ts';
+import { printable } from '#contract/text/sanitise.ts';
+import type { Verdict } from '#contract/verdict.ts';
 import { exitCodeOf, exitCodes } from '../grade/exit-code.ts';
 import { shown } from '../grade/paint.ts';
 import { UsageError } from '../grade/usage-error.ts';

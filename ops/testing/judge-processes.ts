@@ -5,10 +5,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { openParserProcess } from '../../grader/sandbox/javascript/parser-process.ts';
-import { defaultLimits } from '../../grader/sandbox/limits.ts';
-import { openSandboxProcess } from '../../grader/sandbox/processes/sandbox-process.ts';
-import { openStaticProcess } from '../../grader/sandbox/static-checks/static-process.ts';
+import { openParserProcess } from '#grader/sandbox/javascript/parser-process.ts';
+import { defaultLimits } from '#grader/sandbox/limits.ts';
+import { openSandboxProcess } from '#grader/sandbox/processes/sandbox-process.ts';
+import { openStaticProcess } from '#grader/sandbox/static-checks/static-process.ts';
 import { siteFirst } from '../site-first.ts';
 
 if (process.argv[2] === 'worker') {

@@ -3,8 +3,8 @@
  * and request id.
  */
 import { stripVTControlCharacters } from 'node:util';
-import { describeError, oneLine } from '../../contract/log/log-text.ts';
-import type { Log } from '../../contract/log/log.ts';
+import { describeError, oneLine } from '#contract/log/log-text.ts';
+import type { Log } from '#contract/log/log.ts';
 
 /** Next uses `log` for chatter, such as how long its configuration took to load. */
 const levels = { debug: 'debug', log: 'debug', info: 'info', warn: 'warn', error: 'error' } as const;

@@ -1,6 +1,6 @@
 /** Finds a request's row in the table of body limits. */
 import type { IncomingMessage } from 'node:http';
-import { type BodyLimit, bodyLimits, usualLimit } from '../../contract/access/body-limits.ts';
+import { type BodyLimit, bodyLimits, usualLimit } from '#contract/access/body-limits.ts';
 import { routeOf } from './route-of.ts';
 
 export function limitOf({

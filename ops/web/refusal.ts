@@ -1,7 +1,7 @@
 /** The front's refusals. Next would answer most with 500 and a stack in the log, although the client is at fault. */
 import type { IncomingMessage } from 'node:http';
-import { bodyTooLarge } from '../../contract/access/body-limits.ts';
-import { apiRoot, errorBody, type ErrorCode, errorStatuses } from '../../contract/api/errors.ts';
+import { bodyTooLarge } from '#contract/access/body-limits.ts';
+import { apiRoot, errorBody, type ErrorCode, errorStatuses } from '#contract/api/errors.ts';
 import { isWellFormed } from '../request-headers.ts';
 
 export interface Refusal {

@@ -2,7 +2,7 @@
  * Names a request for the log and the metrics. It uses only names from the table of addresses, so no token or other
  * client input gets there, and the metrics have a fixed number of labels.
  */
-import { addresses } from '../../contract/access/addresses.ts';
+import { addresses } from '#contract/access/addresses.ts';
 
 export interface Route {
   /** `/attempts/[id]`; `static` for a file, `unknown` for what the site does not serve. */

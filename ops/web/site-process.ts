@@ -1,6 +1,6 @@
 /** What the front and the page processes have in common: their log, and how they stop. */
 import type { Server } from 'node:http';
-import { createLog, type Log } from '../../contract/log/log.ts';
+import { createLog, type Log } from '#contract/log/log.ts';
 import { sendConsoleTo } from './console-to-log.ts';
 import { requestContext } from './watch-requests.ts';
 

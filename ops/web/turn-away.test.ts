@@ -5,9 +5,9 @@ import { createServer, type IncomingMessage, type OutgoingHttpHeaders, request }
 import { type AddressInfo, connect } from 'node:net';
 import { buffer, text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { addresses } from '../../contract/access/addresses.ts';
-import { bodyLimits, bodyTooLarge, usualLimit, workLimit } from '../../contract/access/body-limits.ts';
-import { draftLimitBytes } from '../../contract/draft.ts';
+import { addresses } from '#contract/access/addresses.ts';
+import { bodyLimits, bodyTooLarge, usualLimit, workLimit } from '#contract/access/body-limits.ts';
+import { draftLimitBytes } from '#contract/draft.ts';
 import { turnAway } from './turn-away.ts';
 
 let reached = 0;

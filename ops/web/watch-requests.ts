@@ -3,7 +3,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Histogram, type Registry } from 'prom-client';
-import type { Log } from '../../contract/log/log.ts';
+import type { Log } from '#contract/log/log.ts';
 import { routeOf, type Route } from './route-of.ts';
 
 const current = new AsyncLocalStorage<{ requestId: string; open: boolean }>();

@@ -4,7 +4,7 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { OperatorError } from '../../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { beginChecksum, endOfTable, format, type Manifest, manifestSchema, sealBytes, sealOf } from './format.ts';
 import { LineReader } from './line-reader.ts';
 import { reasonOf } from './reason.ts';

@@ -5,7 +5,7 @@
 import { pipeline } from 'node:stream/promises';
 import type pg from 'pg';
 import { from as copyFrom } from 'pg-copy-streams';
-import { OperatorError } from '../../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { withConnection } from '../connect.ts';
 import { migrationLock, newerPart, ownSchemaVersion } from '../schema-version.ts';
 import { listTables } from './catalogue.ts';

@@ -1,7 +1,7 @@
 /** The text of a backup, read from a database that may be in use. */
 import type pg from 'pg';
 import { to as copyTo } from 'pg-copy-streams';
-import { OperatorError } from '../../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { migrationLock, readSchemaVersion } from '../schema-version.ts';
 import { listSequences, listTables } from './catalogue.ts';
 import { beginChecksum, columnList, copySettings, endOfTable, headOf, type Manifest, qualified } from './format.ts';

@@ -5,7 +5,7 @@ import { link, open, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
-import { OperatorError } from '../../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { withConnection } from '../connect.ts';
 import { sealOf } from './format.ts';
 import { partialName, removeAbandoned } from './partial-files.ts';

@@ -1,7 +1,7 @@
 import { lstatSync, readlinkSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { OperatorError } from '../../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { identifyFolder } from '../folder-identity.ts';
 import { identifyProcess } from '../process-identity.ts';
 import { type PidFile, readPidFile } from './pid-file.ts';

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { OperatorError } from '../../contract/command/failure.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { type Build, chooseBuild, thisMachine } from './builds/choose-build.ts';
 import { serverEnvironment, type User } from './builds/probe.ts';
 import { programsOfOtherMajor } from './version.ts';

@@ -5,8 +5,8 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { commandLine } from '../../contract/command/command-line.ts';
-import { OperatorError } from '../../contract/command/failure.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 
 export const builtInMajor = '18';
 

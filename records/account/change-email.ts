@@ -1,5 +1,5 @@
 /** Changes an account's email, for its owner or at the operator's terminal. */
-import type { PrismaClient } from '../../prisma/generated/client.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import { keepChange } from '../change/keep-change.ts';
 import { now } from '../clock.ts';
 import { queueConfirmation } from '../mail/outbox.ts';

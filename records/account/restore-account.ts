@@ -1,5 +1,5 @@
 /** Undoes a removal, so that the account's old password works again. */
-import type { PrismaClient } from '../../prisma/generated/client.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import { keepChange } from '../change/keep-change.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** Sets a new password. That ends all sessions and personal tokens, any request for a password, and all password links. */
-import type { Prisma, PrismaClient } from '../../prisma/generated/client.ts';
+import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { now } from '../clock.ts';
 import { hashPassword } from './password.ts';
 

@@ -3,7 +3,7 @@
  * hold one as its draft, and must not submit it as the learner's work.
  */
 import { createHash } from 'node:crypto';
-import { catalogue } from '../../content/catalogue.ts';
+import { catalogue } from '#content/catalogue.ts';
 
 const fingerprints = new Set(catalogue.flatMap(({ formerStarters = [] }) => formerStarters));
 

@@ -2,15 +2,14 @@
  * Submits saved but unsubmitted work when an attempt ends. The site calls this if the learner ends the attempt, and a
  * worker if time runs out.
  */
-import { findKata } from '../../content/catalogue.ts';
-import { leftToHandIn } from '../../content/attempt/left-to-hand-in.ts';
-import type { LeftToHandIn } from '../../content/attempt/left-to-hand-in.ts';
-import type { Kata } from '../../content/kata.ts';
-import { readKataTexts } from '../../content/kata-files/read-kata.ts';
-import { languageSchema } from '../../contract/languages.ts';
-import type { JudgingJob } from '../../contract/queue.ts';
-import { decodeText, encodeText } from '../../contract/text/codec.ts';
-import type { Attempt, Prisma } from '../../prisma/generated/client.ts';
+import { findKata } from '#content/catalogue.ts';
+import { leftToHandIn, type LeftToHandIn } from '#content/attempt/left-to-hand-in.ts';
+import type { Kata } from '#content/kata.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { languageSchema } from '#contract/languages.ts';
+import type { JudgingJob } from '#contract/queue.ts';
+import { decodeText, encodeText } from '#contract/text/codec.ts';
+import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { handInWriting } from '../writing/hand-in.ts';
 import { withinLimits } from '../writing/within-limits.ts';
 import { isFormerStarter } from './former-starters.ts';

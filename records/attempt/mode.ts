@@ -1,6 +1,6 @@
 /** Converts an attempt's mode and end between our names and Prisma's. */
-import type { End, Mode } from '../../contract/attempt.ts';
-import type { AttemptEnd as StoredEnd, AttemptMode as StoredMode } from '../../prisma/generated/client.ts';
+import type { End, Mode } from '#contract/attempt.ts';
+import type { AttemptEnd as StoredEnd, AttemptMode as StoredMode } from '#prisma/generated/client.ts';
 
 /** Prisma's enum members cannot contain a hyphen, so it says `from_memory`. */
 export const modeOf = (stored: StoredMode): Mode => (stored === 'from_memory' ? 'from-memory' : stored);

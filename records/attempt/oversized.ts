@@ -1,7 +1,7 @@
 /** A draft may hold more code than a submission, and the judge would only reject it. */
-import { sourceLimitBytes } from '../../contract/request.ts';
-import { byteLength } from '../../contract/text/codec.ts';
-import type { Prisma } from '../../prisma/generated/client.ts';
+import { sourceLimitBytes } from '#contract/request.ts';
+import { byteLength } from '#contract/text/codec.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 
 export const isOversized = (code: { source: string } | null): boolean =>
   code !== null && byteLength(code.source) > sourceLimitBytes;

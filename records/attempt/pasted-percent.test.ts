@@ -1,8 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
-import { formatSource } from '../../content/source/format-source.ts';
-import { mayHaveArrivedAtOnce, pastedPercentOf } from './pasted-percent.ts';
-import type { ArrivedText } from './pasted-percent.ts';
+import { formatSource } from '#content/source/format-source.ts';
+import { mayHaveArrivedAtOnce, pastedPercentOf, type ArrivedText } from './pasted-percent.ts';
 
 const kata = 'content/katas/logical-clocks';
 const [starter, solution, other] = (await Promise.all(

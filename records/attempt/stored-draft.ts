@@ -1,7 +1,7 @@
 /** One revision of a draft as the database holds it, in an attempt or outside one. */
-import type { Draft } from '../../contract/draft.ts';
-import { languageSchema } from '../../contract/languages.ts';
-import { decodeText } from '../../contract/text/codec.ts';
+import type { Draft } from '#contract/draft.ts';
+import { languageSchema } from '#contract/languages.ts';
+import { decodeText } from '#contract/text/codec.ts';
 import { decodeProse } from './stored-prose.ts';
 
 export interface StoredDraft {

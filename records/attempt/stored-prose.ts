@@ -1,7 +1,6 @@
 /** A draft's prose as it is stored: JSON in UTF-8. */
-import { proseSchema } from '../../contract/draft.ts';
-import type { Prose } from '../../contract/draft.ts';
-import { decodeText, encodeText } from '../../contract/text/codec.ts';
+import { proseSchema, type Prose } from '#contract/draft.ts';
+import { decodeText, encodeText } from '#contract/text/codec.ts';
 
 /** JSON escapes U+0000 and lone surrogates, so both survive. */
 export const encodeProse = (prose: Prose): Uint8Array<ArrayBuffer> => encodeText(JSON.stringify(prose));

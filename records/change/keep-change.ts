@@ -1,5 +1,5 @@
 /** Writes the change log, for the site and for terminal commands. */
-import type { Prisma } from '../../prisma/generated/client.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { now } from '../clock.ts';
 import type { ChangeOf } from './changes.ts';
 

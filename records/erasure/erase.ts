@@ -3,8 +3,8 @@
  * every statement, and precedes the commit. A refusal therefore leaves no entry, and after a crash between the two,
  * ops/backup/keep-erased.ts finishes the erasure.
  */
-import { reasonOf } from '../../prisma/backup/reason.ts';
-import type { Prisma, PrismaClient } from '../../prisma/generated/client.ts';
+import { reasonOf } from '#prisma/backup/reason.ts';
+import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { isStillOperator } from '../account/operators.ts';
 import { keepChange, keepChanges } from '../change/keep-change.ts';
 import { tellAll } from '../queue.ts';

@@ -2,7 +2,7 @@
  * A record of completion holds its reviewers' names as they were on the day. The text's id and the moment of its
  * acceptance tell whose a name is, so a former name goes and a namesake's stays.
  */
-import { Prisma } from '../../prisma/generated/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { erasedName } from './erased-name.ts';
 
 /** The texts that the reviewer accepted, in the "CompletionRecord" row at hand. */

@@ -3,7 +3,7 @@
  * and then the account, and other writers do the reverse, so no order of ours avoids a deadlock. We give way instead,
  * well before PostgreSQL would choose a victim, and try again.
  */
-import { Prisma, type PrismaClient } from '../../prisma/generated/client.ts';
+import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 
 const triesMax = 40;
 

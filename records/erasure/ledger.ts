@@ -4,7 +4,7 @@
  */
 import { mkdir, open, readdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { syncFolder } from '../../prisma/backup/sync-folder.ts';
+import { syncFolder } from '#prisma/backup/sync-folder.ts';
 
 /** The ledger that belongs to a folder of backups, or to a data directory. */
 export const ledgerIn = (folder: string): string => join(/* turbopackIgnore: true */ folder, 'erased-accounts');

@@ -1,5 +1,5 @@
 /** Finds the addresses under which a person appears in rows that do not point at their account. */
-import { Prisma } from '../../prisma/generated/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 
 export interface Person {
   id: string;

@@ -1,8 +1,8 @@
 /** Compares the policies with the database's own catalogue. */
 import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { scratchDatabase } from '../../prisma/testing/scratch.ts';
-import { query } from '../../prisma/testing/tables.ts';
+import { scratchDatabase } from '#prisma/testing/scratch.ts';
+import { query } from '#prisma/testing/tables.ts';
 import { policiesFor } from './policies.ts';
 
 const policies = policiesFor({ id: randomUUID(), addresses: [], spellings: [], invitations: [] });

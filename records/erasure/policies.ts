@@ -3,7 +3,7 @@
  * from top to bottom. A test compares it with the database's catalogue, so a new column needs a line here.
  */
 import { hash } from 'node:crypto';
-import { Prisma } from '../../prisma/generated/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { erasedName } from './erased-name.ts';
 import { namesReviewer, unnameReviewer } from './evidence.ts';
 import type { Person } from './person.ts';

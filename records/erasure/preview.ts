@@ -1,6 +1,6 @@
 /** Counts what an erasure would do. */
 import { hash } from 'node:crypto';
-import { Prisma } from '../../prisma/generated/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { selectPerson } from './person.ts';
 import { policiesFor, type Policy, tableOf } from './policies.ts';
 

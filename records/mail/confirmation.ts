@@ -3,7 +3,7 @@
  * address could confirm it, ask for a password link, and take the account.
  */
 import { randomBytes } from 'node:crypto';
-import type { PrismaClient } from '../../prisma/generated/client.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import { hashToken } from '../account/set-up-link.ts';
 import { now } from '../clock.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { incidents } from '../../content/katas/outage-postmortem/incidents/incidents.ts';
+import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { doubtsAbout } from './doubts.ts';
 import type { Report } from './reading/report.ts';
 import { filler, github, page, read, reportOf } from './testing/reports.ts';

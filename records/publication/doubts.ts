@@ -1,6 +1,6 @@
 /** Reasons to ask the operator before a text is stored. Pure. */
-import type { Incident } from '../../content/katas/outage-postmortem/incident.ts';
-import { incidents } from '../../content/katas/outage-postmortem/incidents/incidents.ts';
+import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
+import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { inWords, leastWords, openingOf, type Report, saveAsPage, saveWhenLoaded } from './reading/report.ts';
 
 export interface Doubt {

@@ -1,7 +1,7 @@
 /** Stores, removes and restores an incident's text, for the site and for the command. */
-import type { Incident } from '../../content/katas/outage-postmortem/incident.ts';
-import { encodeText } from '../../contract/text/codec.ts';
-import type { Prisma, PrismaClient } from '../../prisma/generated/client.ts';
+import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
+import { encodeText } from '#contract/text/codec.ts';
+import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { keepChange } from '../change/keep-change.ts';
 import { now } from '../clock.ts';
 import { type Doubt, doubtsAbout } from './doubts.ts';

@@ -1,10 +1,9 @@
 /**
  * Submits prose: at the end of an attempt, at a deadline, or again after a review returned it. It only ever adds rows.
  */
-import { leastWordsForReview } from '../../content/katas/outage-postmortem/findings.ts';
-import type { Prisma } from '../../prisma/generated/client.ts';
-import { parseText, encodeWriting } from './texts.ts';
-import type { WritingKind } from './texts.ts';
+import { leastWordsForReview } from '#content/katas/outage-postmortem/findings.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { parseText, encodeWriting, type WritingKind } from './texts.ts';
 
 export type WritingHandIn = {
   accountId: string;

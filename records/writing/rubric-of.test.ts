@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { catalogue } from '../../content/catalogue.ts';
-import { incidents } from '../../content/katas/outage-postmortem/incidents/incidents.ts';
+import { catalogue } from '#content/catalogue.ts';
+import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { rubricOf } from './rubric-of.ts';
 
 const asked = catalogue

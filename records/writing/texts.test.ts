@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkSentence } from '../../content/prose/explanations.ts';
+import { checkSentence } from '#content/prose/explanations.ts';
 import { parseText } from './texts.ts';
 
 /**

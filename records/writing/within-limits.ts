@@ -1,8 +1,8 @@
 /** Fits a draft's prose to its limits at the deadline, so that one long field cannot void the rest. */
-import { fieldLimits } from '../../content/katas/outage-postmortem/structure.ts';
-import { argumentLimit } from '../../content/prose/argument.ts';
-import { cutToLimit } from '../../content/prose/cut-to-limit.ts';
-import type { Prose } from '../../contract/draft.ts';
+import { fieldLimits } from '#content/katas/outage-postmortem/structure.ts';
+import { argumentLimit } from '#content/prose/argument.ts';
+import { cutToLimit } from '#content/prose/cut-to-limit.ts';
+import type { Prose } from '#contract/draft.ts';
 
 const limits = { answers: fieldLimits.answer, quotation: fieldLimits.quotation, argument: argumentLimit };
 

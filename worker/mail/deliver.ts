@@ -2,9 +2,9 @@
  * Empties the outbox. Any number of workers may: each leases one row at a time. If one dies after the server has taken
  * a mail and before the row says so, that mail goes twice, which is better than never.
  */
-import type { Log } from '../../contract/log/log.ts';
-import { type Mail, Prisma, type PrismaClient } from '../../prisma/generated/client.ts';
-import { now } from '../../records/clock.ts';
+import type { Log } from '#contract/log/log.ts';
+import { type Mail, Prisma, type PrismaClient } from '#prisma/generated/client.ts';
+import { now } from '#records/clock.ts';
 import { compose } from './compose.ts';
 import type { Letters } from './letters.ts';
 import { type Failure, type Send, tryMs } from './smtp.ts';

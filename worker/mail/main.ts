@@ -4,9 +4,9 @@
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
-import { createLog } from '../../contract/log/log.ts';
-import { readSmtpUrl } from '../../contract/mail-settings.ts';
-import { createPrisma } from '../../prisma/client.ts';
+import { createLog } from '#contract/log/log.ts';
+import { readSmtpUrl } from '#contract/mail-settings.ts';
+import { createPrisma } from '#prisma/client.ts';
 import { createCalmLog } from '../calm-log.ts';
 import { deliverNext, sweepMail } from './deliver.ts';
 import { lettersOf } from './letters.ts';

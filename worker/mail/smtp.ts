@@ -1,9 +1,9 @@
 /** Hands one letter to the mail server, and says what became of it. */
 import { createTransport } from 'nodemailer';
-import { withoutInvisibleMarks } from '../../content/prose/invisible-marks.ts';
-import { withoutSecrets } from '../../contract/log/log-text.ts';
-import type { MailSettings } from '../../contract/mail-settings.ts';
-import { withPatience } from '../../prisma/patience.ts';
+import { withoutInvisibleMarks } from '#content/prose/invisible-marks.ts';
+import { withoutSecrets } from '#contract/log/log-text.ts';
+import type { MailSettings } from '#contract/mail-settings.ts';
+import { withPatience } from '#prisma/patience.ts';
 import type { Letter } from './letters.ts';
 
 export interface Failure {

@@ -2,14 +2,12 @@
 import { randomUUID } from 'node:crypto';
 import { PgBoss } from 'pg-boss';
 import { beforeEach } from 'vitest';
-import { createPrisma } from '../../prisma/client.ts';
-import type { PrismaClient } from '../../prisma/generated/client.ts';
-import { someAttempt } from '../../prisma/testing/attempt.ts';
-import { withTestDatabase } from '../../prisma/testing/database.ts';
-import { judgingQueue } from '../../contract/queue.ts';
-import type { JudgingJob } from '../../contract/queue.ts';
-import { takeTurn } from '../take-turn.ts';
-import type { Whose } from '../take-turn.ts';
+import { createPrisma } from '#prisma/client.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { withTestDatabase } from '#prisma/testing/database.ts';
+import { judgingQueue, type JudgingJob } from '#contract/queue.ts';
+import { takeTurn, type Whose } from '../take-turn.ts';
 
 export let database: PrismaClient;
 export let boss: PgBoss;

@@ -2,17 +2,16 @@
 import { randomUUID } from 'node:crypto';
 import { PgBoss } from 'pg-boss';
 import { expect } from 'vitest';
-import { saveDraft } from '../../app/_server/draft/save.ts';
-import { withClock } from '../../records/clock.ts';
-import { database } from '../../app/_server/database.ts';
-import { start } from '../../app/_server/attempt/start.ts';
-import { handIn } from '../../app/_server/submission/hand-in.ts';
-import { someActor } from '../../app/_server/testing/database.ts';
-import type { Actor } from '../../app/_server/account/actor.ts';
-import { graceMs } from '../../contract/attempt.ts';
-import { deadlineQueue } from '../../contract/queue.ts';
-import { expire } from '../expire.ts';
-import type { Expiring, Expiry } from '../expire.ts';
+import { saveDraft } from '#server/draft/save.ts';
+import { withClock } from '#records/clock.ts';
+import { database } from '#server/database.ts';
+import { start } from '#server/attempt/start.ts';
+import { handIn } from '#server/submission/hand-in.ts';
+import { someActor } from '#server/testing/database.ts';
+import type { Actor } from '#server/account/actor.ts';
+import { graceMs } from '#contract/attempt.ts';
+import { deadlineQueue } from '#contract/queue.ts';
+import { expire, type Expiring, type Expiry } from '../expire.ts';
 
 let opened: Promise<PgBoss> | undefined;
 /** The worker's own end of the queue, which goes with the test's database. */

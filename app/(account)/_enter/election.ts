@@ -2,8 +2,8 @@
  * A hand-written trace for the sign-in pages, of two elections among five nodes: node 1 wins, leads and crashes, and
  * node 3 succeeds it. Each line below is one broadcast and its answers.
  */
-import type { KataTrace } from '../../../content/words/lookup.ts';
-import type { TraceEvent } from '../../../contract/trace.ts';
+import type { KataTrace } from '#content/words/lookup.ts';
+import type { TraceEvent } from '#contract/trace.ts';
 
 interface Broadcast {
   at: number;

@@ -1,6 +1,6 @@
 /** The frame of the sign-in and sign-up pages: the form, and beside it a drawing of a successful election. */
 import type { ReactNode } from 'react';
-import { Mark } from '../../_ui/shell/brand.tsx';
+import { Mark } from '#ui/shell/brand.tsx';
 import { ElectionArt } from './election-art.tsx';
 
 export function EnterPage({ children, foot }: { children: ReactNode; foot?: ReactNode }) {

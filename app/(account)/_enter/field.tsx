@@ -2,9 +2,9 @@
 /** A labelled text field with its hint or error. */
 import { Eye, EyeOff } from 'lucide-react';
 import { type ComponentProps, type FormEvent, useId, useState } from 'react';
-import { fieldLengthMax } from '../../../contract/form-state.ts';
-import { isEmailAddress, plainEmail } from '../../../records/account/email-address.ts';
-import { icon } from '../../_ui/icon.ts';
+import { fieldLengthMax } from '#contract/form-state.ts';
+import { isEmailAddress, plainEmail } from '#records/account/email-address.ts';
+import { icon } from '#ui/icon.ts';
 
 interface FieldProps extends ComponentProps<'input'> {
   label: string;

@@ -1,9 +1,9 @@
 /** The set-up page's status list: the database, the judge and the sandbox's walls. */
 import { Check, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { counted } from '../../../contract/text/counted.ts';
-import type { InstallationStatus } from '../../_server/installation/queries.ts';
-import { Status } from '../../_ui/status.tsx';
+import { counted } from '#contract/text/counted.ts';
+import type { InstallationStatus } from '#server/installation/queries.ts';
+import { Status } from '#ui/status.tsx';
 
 export function InstallationList({ status }: { status: InstallationStatus }) {
   const { database, workers } = status;

@@ -1,10 +1,9 @@
 'use client';
 /** Creates an account and signs in. The first account needs the token from the printed link. */
 import { useActionState, useEffect, useRef, useState } from 'react';
-import type { FormField, FormState } from '../../../contract/form-state.ts';
-import { idle } from '../../../contract/form-state.ts';
-import { Button } from '../../_ui/button.tsx';
-import { NeedsScripts } from '../../_ui/shell/no-scripts.tsx';
+import { idle, type FormField, type FormState } from '#contract/form-state.ts';
+import { Button } from '#ui/button.tsx';
+import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
 import { enterWith } from './enter-with.ts';
 import { EmailField, Field, PasswordField } from './field.tsx';
 import { Refusal } from './refusal.tsx';

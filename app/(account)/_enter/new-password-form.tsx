@@ -1,10 +1,10 @@
 'use client';
 /** Sets a new password from a one-time link, signs in with it, and goes to the page that the user first wanted. */
 import { useActionState, useEffect, useRef, useState } from 'react';
-import { type FormState, idle } from '../../../contract/form-state.ts';
-import { setPasswordByLink } from '../../_server/account/password-actions.ts';
-import { Button } from '../../_ui/button.tsx';
-import { NeedsScripts } from '../../_ui/shell/no-scripts.tsx';
+import { type FormState, idle } from '#contract/form-state.ts';
+import { setPasswordByLink } from '#server/account/password-actions.ts';
+import { Button } from '#ui/button.tsx';
+import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
 import { enterWith } from './enter-with.ts';
 import { PasswordField } from './field.tsx';
 import { Refusal } from './refusal.tsx';

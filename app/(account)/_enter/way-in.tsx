@@ -1,5 +1,5 @@
 /** Tells a visitor how to enter an installation that is new, or has demo data. It never knows a password. */
-import { commandLine } from '../../../contract/command/command-line.ts';
+import { commandLine } from '#contract/command/command-line.ts';
 
 export function WayIn({ isNew, demo }: { isNew: boolean; demo: { email: string } | null }) {
   if (demo === null)

@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
-import { commandLine } from '../../../contract/command/command-line.ts';
-import { requestWords } from '../../_server/account/link-words.ts';
-import { ownPath, signInPath } from '../../_server/account/own-path.ts';
-import { Link } from '../../_ui/link.tsx';
+import { commandLine } from '#contract/command/command-line.ts';
+import { requestWords } from '#server/account/link-words.ts';
+import { ownPath, signInPath } from '#server/account/own-path.ts';
+import { Link } from '#ui/link.tsx';
 import { EnterPage } from '../_enter/enter-page.tsx';
 import { RequestPasswordForm } from '../_enter/request-password-form.tsx';
 

@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
-import { setUp } from '../../_server/account/actions.ts';
-import { selectOptionalSetUpLink } from '../../_server/account/queries.ts';
-import { installationStatus } from '../../_server/installation/queries.ts';
-import { Link } from '../../_ui/link.tsx';
+import { setUp } from '#server/account/actions.ts';
+import { selectOptionalSetUpLink } from '#server/account/queries.ts';
+import { installationStatus } from '#server/installation/queries.ts';
+import { Link } from '#ui/link.tsx';
 import { EnterPage } from '../_enter/enter-page.tsx';
 import { InstallationList } from '../_enter/installation-list.tsx';
 import { NewAccountForm } from '../_enter/new-account-form.tsx';

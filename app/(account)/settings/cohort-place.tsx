@@ -1,20 +1,15 @@
 /**
  * One of the user's cohorts in the settings: its instructors, what they see and since when, and the available actions.
  */
-import { visibleText } from '../../../content/words/visible-text.ts';
-import { leaveCohortByForm } from '../../_server/cohort/actions.ts';
-import type { Place } from '../../_server/cohort/agreement.ts';
-import { AskFirst } from '../../_ui/ask-first.tsx';
-import { Button } from '../../_ui/button.tsx';
-import { Link } from '../../_ui/link.tsx';
-import { Moment } from '../../_ui/moment.tsx';
-import { SeenList } from '../../_ui/sharing/seen-list.tsx';
-import {
-  neverSeen,
-  reachOfSharing,
-  seenOfEveryLearner,
-  seenOfSharedWork,
-} from '../../_ui/sharing/what-instructors-see.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { leaveCohortByForm } from '#server/cohort/actions.ts';
+import type { Place } from '#server/cohort/agreement.ts';
+import { AskFirst } from '#ui/ask-first.tsx';
+import { Button } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { SeenList } from '#ui/sharing/seen-list.tsx';
+import { neverSeen, reachOfSharing, seenOfEveryLearner, seenOfSharedWork } from '#ui/sharing/what-instructors-see.ts';
 
 interface CohortPlaceProps {
   place: Place;

@@ -2,11 +2,11 @@
 /** Lists who sees the user's work, by cohort, with buttons to share more or leave. */
 import { useRouter } from 'next/navigation';
 import { useActionState, useState } from 'react';
-import { idle, type FormState } from '../../../contract/form-state.ts';
-import { answerSharingByForm } from '../../_server/cohort/actions.ts';
-import type { Place } from '../../_server/cohort/agreement.ts';
-import { Link } from '../../_ui/link.tsx';
-import { Told } from '../../_ui/told.tsx';
+import { idle, type FormState } from '#contract/form-state.ts';
+import { answerSharingByForm } from '#server/cohort/actions.ts';
+import type { Place } from '#server/cohort/agreement.ts';
+import { Link } from '#ui/link.tsx';
+import { Told } from '#ui/told.tsx';
 import { CohortPlace } from './cohort-place.tsx';
 
 export function Cohorts({ places }: { places: readonly Place[] }) {

@@ -1,12 +1,12 @@
 'use client';
 /** Asks for erasure, shows how the request stands, and withdraws it. */
 import { useActionState } from 'react';
-import { visibleText } from '../../../content/words/visible-text.ts';
-import { type FormState, idle } from '../../../contract/form-state.ts';
-import { askForErasureByForm, withdrawErasureByForm } from '../../_server/erasure/actions.ts';
-import { Button } from '../../_ui/button.tsx';
-import { Moment } from '../../_ui/moment.tsx';
-import { Told } from '../../_ui/told.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { type FormState, idle } from '#contract/form-state.ts';
+import { askForErasureByForm, withdrawErasureByForm } from '#server/erasure/actions.ts';
+import { Button } from '#ui/button.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { Told } from '#ui/told.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
 import { ProofField } from './proof-field.tsx';
 

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
-import { ownWaysIn } from '../../_server/account/proof.ts';
-import { requireActor } from '../../_server/account/session.ts';
-import { selectTeaching } from '../../_server/review/teaching.ts';
-import { SignedIn } from '../../_ui/shell/signed-in.tsx';
-import { TopBar } from '../../_ui/shell/top-bar.tsx';
+import { ownWaysIn } from '#server/account/proof.ts';
+import { requireActor } from '#server/account/session.ts';
+import { selectTeaching } from '#server/review/teaching.ts';
+import { SignedIn } from '#ui/shell/signed-in.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { WithWaysIn } from './proof-field.tsx';
 
 export default async function SettingsLayout({ children }: { children: ReactNode }) {

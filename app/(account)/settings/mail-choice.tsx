@@ -1,9 +1,9 @@
 /** Asks the user to confirm their address. Once they have, it lets them choose whether they get notices. */
-import { passwordsAreOff } from '../../../contract/sign-on-settings.ts';
-import { requestConfirmationByForm, setNoticesByForm } from '../../_server/mail/actions.ts';
-import type { OwnMail } from '../../_server/mail/queries.ts';
-import { ButtonForm } from '../../_ui/mail/button-form.tsx';
-import { DeliveryStatus, FollowDeliveries } from '../../_ui/mail/delivery.tsx';
+import { passwordsAreOff } from '#contract/sign-on-settings.ts';
+import { requestConfirmationByForm, setNoticesByForm } from '#server/mail/actions.ts';
+import type { OwnMail } from '#server/mail/queries.ts';
+import { ButtonForm } from '#ui/mail/button-form.tsx';
+import { DeliveryStatus, FollowDeliveries } from '#ui/mail/delivery.tsx';
 
 export function MailChoice({ mail }: { mail: OwnMail }) {
   if (mail.kind === 'confirmed')

@@ -1,12 +1,12 @@
 /** How to download your data, and how to leave. */
 import { Download } from 'lucide-react';
-import { visibleText } from '../../../content/words/visible-text.ts';
-import type { Actor } from '../../_server/account/actor.ts';
-import { listOperatorNames, whyNoDownload } from '../../_server/account/own-data.ts';
-import { selectOwnRequest } from '../../_server/erasure/queries.ts';
-import { mayAskForErasure } from '../../_server/erasure/requests.ts';
-import { buttonClass } from '../../_ui/button.tsx';
-import { smallIcon } from '../../_ui/icon.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Actor } from '#server/account/actor.ts';
+import { listOperatorNames, whyNoDownload } from '#server/account/own-data.ts';
+import { selectOwnRequest } from '#server/erasure/queries.ts';
+import { mayAskForErasure } from '#server/erasure/requests.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
 import { ErasureRequest } from './erasure-request.tsx';
 
 const anyOf = new Intl.ListFormat('en-GB', { type: 'disjunction' });

@@ -1,10 +1,10 @@
 'use client';
 /** A new password, given the current one or the provider's word. */
 import { useActionState, useEffect, useRef } from 'react';
-import { changePassword } from '../../_server/account/actions.ts';
-import { type FormField, idle } from '../../../contract/form-state.ts';
-import { Button } from '../../_ui/button.tsx';
-import { Held } from '../../_ui/status.tsx';
+import { changePassword } from '#server/account/actions.ts';
+import { type FormField, idle } from '#contract/form-state.ts';
+import { Button } from '#ui/button.tsx';
+import { Held } from '#ui/status.tsx';
 import { PasswordField } from '../_enter/field.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
 import { ProofField, useWaysIn } from './proof-field.tsx';

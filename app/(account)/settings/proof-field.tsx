@@ -1,9 +1,9 @@
 'use client';
 /** The part of a form in which the user proves again who they are (account/proof.ts). */
 import { createContext, type ReactNode, use } from 'react';
-import type { WaysIn } from '../../_server/account/proof.ts';
-import { signOnPath } from '../../_server/sign-on/paths.ts';
-import { Held } from '../../_ui/status.tsx';
+import type { WaysIn } from '#server/account/proof.ts';
+import { signOnPath } from '#server/sign-on/paths.ts';
+import { Held } from '#ui/status.tsx';
 import { PasswordField } from '../_enter/field.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
 

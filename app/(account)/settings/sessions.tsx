@@ -1,10 +1,10 @@
 'use client';
 /** Lists the account's sessions, each with a button to end it. */
 import { useState } from 'react';
-import { endSessionByForm } from '../../_server/account/session-actions.ts';
-import { AskFirst } from '../../_ui/ask-first.tsx';
-import { Moment } from '../../_ui/moment.tsx';
-import { Told } from '../../_ui/told.tsx';
+import { endSessionByForm } from '#server/account/session-actions.ts';
+import { AskFirst } from '#ui/ask-first.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { Told } from '#ui/told.tsx';
 
 interface Session {
   id: string;

@@ -1,12 +1,12 @@
 'use client';
 /** Links the account to the provider, or unlinks it. */
 import { useActionState, useState } from 'react';
-import { type FormState, idle } from '../../../contract/form-state.ts';
-import type { Decision } from '../../../records/decision.ts';
-import { unlinkSignOn } from '../../_server/sign-on/actions.ts';
-import { signOnPath } from '../../_server/sign-on/paths.ts';
-import { Button, buttonClass } from '../../_ui/button.tsx';
-import { Told } from '../../_ui/told.tsx';
+import { type FormState, idle } from '#contract/form-state.ts';
+import type { Decision } from '#records/decision.ts';
+import { unlinkSignOn } from '#server/sign-on/actions.ts';
+import { signOnPath } from '#server/sign-on/paths.ts';
+import { Button, buttonClass } from '#ui/button.tsx';
+import { Told } from '#ui/told.tsx';
 import { PasswordField } from '../_enter/field.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
 import { useWaysIn } from './proof-field.tsx';

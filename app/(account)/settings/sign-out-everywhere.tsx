@@ -1,9 +1,9 @@
 'use client';
 /** Ends every session of the account, this one too, at once. */
 import { useActionState, useEffect } from 'react';
-import { signOutEverywhere } from '../../_server/account/actions.ts';
-import { idle } from '../../../contract/form-state.ts';
-import { Button } from '../../_ui/button.tsx';
+import { signOutEverywhere } from '#server/account/actions.ts';
+import { idle } from '#contract/form-state.ts';
+import { Button } from '#ui/button.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
 
 export function SignOutEverywhere() {

@@ -2,11 +2,11 @@
 /** Asks for a new token's name, scope and lifetime. */
 import { ChevronDown } from 'lucide-react';
 import { useActionState, useEffect, useRef } from 'react';
-import { lifetimesDays, type Scope, scopes } from '../../../contract/api/token.ts';
-import { type FormField, type FormState, idle } from '../../../contract/form-state.ts';
-import { createTokenByForm } from '../../_server/token/actions.ts';
-import { Button } from '../../_ui/button.tsx';
-import { smallIcon } from '../../_ui/icon.ts';
+import { lifetimesDays, type Scope, scopes } from '#contract/api/token.ts';
+import { type FormField, type FormState, idle } from '#contract/form-state.ts';
+import { createTokenByForm } from '#server/token/actions.ts';
+import { Button } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
 import { Field } from '../_enter/field.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
 import { ProofField, useWaysIn } from './proof-field.tsx';

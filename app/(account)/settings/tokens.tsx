@@ -1,15 +1,15 @@
 'use client';
 /** Lists the account's personal tokens, and shows a new one once. */
 import { useEffect, useRef, useState } from 'react';
-import type { FormState } from '../../../contract/form-state.ts';
-import { revokeTokenByForm } from '../../_server/token/actions.ts';
-import type { OwnToken } from '../../_server/token/tokens.ts';
-import { AskFirst } from '../../_ui/ask-first.tsx';
-import { Button } from '../../_ui/button.tsx';
-import { copyText } from '../../_ui/copy-text.ts';
-import { Link } from '../../_ui/link.tsx';
-import { Moment } from '../../_ui/moment.tsx';
-import { Told } from '../../_ui/told.tsx';
+import type { FormState } from '#contract/form-state.ts';
+import { revokeTokenByForm } from '#server/token/actions.ts';
+import type { OwnToken } from '#server/token/tokens.ts';
+import { AskFirst } from '#ui/ask-first.tsx';
+import { Button } from '#ui/button.tsx';
+import { copyText } from '#ui/copy-text.ts';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { Told } from '#ui/told.tsx';
 import { formAnchor, scopeWords, TokenForm } from './token-form.tsx';
 
 type Shown = { kind: 'list' | 'form' | 'left' } | Extract<FormState, { kind: 'done' }>;

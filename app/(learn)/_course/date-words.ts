@@ -1,7 +1,7 @@
 /** Words a cohort's date for a reader who may be in another time zone. Pure. */
-import type { DateAt } from '../../_server/assignment/next-date.ts';
-import { nearDayWords, timeOf, wallWords, weekdayOf } from '../../../records/cohort/wall-time.ts';
-import { placeOf } from '../../_server/assignment/zones.ts';
+import type { DateAt } from '#server/assignment/next-date.ts';
+import { nearDayWords, timeOf, wallWords, weekdayOf } from '#records/cohort/wall-time.ts';
+import { placeOf } from '#server/assignment/zones.ts';
 
 export interface DateWords {
   when: string;

@@ -2,10 +2,10 @@
 /** Replaces the start form while a kata is locked, and brings the form back when it opens. */
 import { Lock as Padlock } from 'lucide-react';
 import { useEffect } from 'react';
-import type { Lock } from '../../_server/assignment/start-terms.ts';
-import { icon } from '../../_ui/icon.ts';
-import { listedNames } from '../../_ui/listed-names.ts';
-import { useRefresh } from '../../_ui/use-refresh.ts';
+import type { Lock } from '#server/assignment/start-terms.ts';
+import { icon } from '#ui/icon.ts';
+import { listedNames } from '#ui/listed-names.ts';
+import { useRefresh } from '#ui/use-refresh.ts';
 import { useDateWords } from './use-date-words.ts';
 
 /** A much longer timer would overflow, and fire at once. */

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { requireActor } from '../../_server/account/session.ts';
-import { TopBar } from '../../_ui/shell/top-bar.tsx';
+import { requireActor } from '#server/account/session.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 
 export default async function AttemptsLayout({ children }: { children: ReactNode }) {
   return (

@@ -1,15 +1,15 @@
 import type { Metadata } from 'next';
-import { findKata } from '../../../content/catalogue.ts';
-import { requireActor } from '../../_server/account/session.ts';
-import { listHistory } from '../../_server/attempt/history-page.ts';
-import { now } from '../../../records/clock.ts';
-import { selectIncidentTitles } from '../../_server/incident/titles.ts';
-import { buttonClass } from '../../_ui/button.tsx';
-import { EmptyRing } from '../../_ui/empty-ring.tsx';
-import { DayTable } from '../../_ui/history/day-table.tsx';
-import { HiddenNote } from '../../_ui/history/hidden-note.tsx';
-import { Link } from '../../_ui/link.tsx';
-import { titled } from '../../_ui/shell/titled.ts';
+import { findKata } from '#content/catalogue.ts';
+import { requireActor } from '#server/account/session.ts';
+import { listHistory } from '#server/attempt/history-page.ts';
+import { now } from '#records/clock.ts';
+import { selectIncidentTitles } from '#server/incident/titles.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { EmptyRing } from '#ui/empty-ring.tsx';
+import { DayTable } from '#ui/history/day-table.tsx';
+import { HiddenNote } from '#ui/history/hidden-note.tsx';
+import { Link } from '#ui/link.tsx';
+import { titled } from '#ui/shell/titled.ts';
 import { EntryCells, heads } from './_history/entry-cells.tsx';
 import { HistoryFrame } from './_history/history-frame.tsx';
 

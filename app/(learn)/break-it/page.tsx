@@ -1,10 +1,10 @@
 /** The levels of Break it, with the reader's own wins. A closed level's page leads here, to say what opens it. */
 import type { Metadata } from 'next';
-import { requireActor } from '../../_server/account/session.ts';
-import { listOwnCohorts } from '../../_server/cohort/own-memberships.ts';
-import { listLevels } from '../../_server/level/queries.ts';
-import { KeepFresh } from '../../_ui/attempt/keep-fresh.tsx';
-import { TopBar } from '../../_ui/shell/top-bar.tsx';
+import { requireActor } from '#server/account/session.ts';
+import { listOwnCohorts } from '#server/cohort/own-memberships.ts';
+import { listLevels } from '#server/level/queries.ts';
+import { KeepFresh } from '#ui/attempt/keep-fresh.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { KataSection, nextLevel } from './_list/kata-section.tsx';
 
 export const metadata: Metadata = { title: 'Break it' };

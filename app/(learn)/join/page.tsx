@@ -1,9 +1,9 @@
 /** For a user who has a join code but no link. */
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
-import { requireActor } from '../../_server/account/session.ts';
-import { pathOfCode } from '../../../records/cohort/typed-code.ts';
-import { TopBar } from '../../_ui/shell/top-bar.tsx';
+import { requireActor } from '#server/account/session.ts';
+import { pathOfCode } from '#records/cohort/typed-code.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { CodeField } from './_join/code-field.tsx';
 
 export const metadata: Metadata = { title: 'Join a cohort' };

@@ -1,9 +1,9 @@
 import type { Metadata } from 'next';
-import { concepts } from '../../../content/concepts/concepts.ts';
-import { requireActor } from '../../_server/account/session.ts';
-import { selectAccuracy, selectSpotting } from '../../_server/spotting/queries.ts';
-import { TopBar } from '../../_ui/shell/top-bar.tsx';
-import { AccuracyTable } from '../../_ui/spotting/accuracy-table.tsx';
+import { concepts } from '#content/concepts/concepts.ts';
+import { requireActor } from '#server/account/session.ts';
+import { selectAccuracy, selectSpotting } from '#server/spotting/queries.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
+import { AccuracyTable } from '#ui/spotting/accuracy-table.tsx';
 import { Drill } from './_drill/drill.tsx';
 
 export const metadata: Metadata = { title: 'Spotting' };

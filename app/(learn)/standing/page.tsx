@@ -1,9 +1,9 @@
 import type { Metadata } from 'next';
-import { requireActor } from '../../_server/account/session.ts';
-import { selectIncidentTitles } from '../../_server/incident/titles.ts';
-import { selectScores } from '../../_server/level/wins.ts';
-import { selectAccuracy } from '../../_server/spotting/queries.ts';
-import { selectStanding } from '../../_server/standing/queries.ts';
+import { requireActor } from '#server/account/session.ts';
+import { selectIncidentTitles } from '#server/incident/titles.ts';
+import { selectScores } from '#server/level/wins.ts';
+import { selectAccuracy } from '#server/spotting/queries.ts';
+import { selectStanding } from '#server/standing/queries.ts';
 import { Hashes } from './_standing/hashes.tsx';
 import { RequirementSection } from './_standing/requirement-section.tsx';
 import { SpottingSection } from './_standing/spotting-section.tsx';

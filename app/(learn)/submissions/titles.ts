@@ -2,11 +2,11 @@
  * Titles of the pages about a submission. What differs most between tabs comes first, because a tab shows only the
  * start.
  */
-import { findKata } from '../../../content/catalogue.ts';
-import { partOnly } from '../../../content/words/part.ts';
-import { visibleText } from '../../../content/words/visible-text.ts';
-import type { SubmissionName } from '../../_server/submission/name.ts';
-import { outcomes } from '../../_ui/status.tsx';
+import { findKata } from '#content/catalogue.ts';
+import { partOnly } from '#content/words/part.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { SubmissionName } from '#server/submission/name.ts';
+import { outcomes } from '#ui/status.tsx';
 
 const place = ({ number, attempt }: SubmissionName): string => `submission ${number} of attempt ${attempt}`;
 

@@ -1,10 +1,10 @@
 /** Describes a change in a few words. Other columns say who made it and whom it affects. */
-import { findKata } from '../../../content/catalogue.ts';
-import { languageRecords, type Language } from '../../../contract/languages.ts';
-import { counted } from '../../../contract/text/counted.ts';
-import type { ChangeOf } from '../../../records/change/changes.ts';
-import { extraWords } from '../../_server/extra-time/extra-time.ts';
-import { incidentName, incidentTitle } from '../../_ui/prose/incident-name.ts';
+import { findKata } from '#content/catalogue.ts';
+import { languageRecords, type Language } from '#contract/languages.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { ChangeOf } from '#records/change/changes.ts';
+import { extraWords } from '#server/extra-time/extra-time.ts';
+import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
 
 const languageName = (id: string): string => languageRecords[id as Language]?.name ?? id;
 const kataTitle = (slug: string): string => findKata(slug)?.title ?? slug;

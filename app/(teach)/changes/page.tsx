@@ -1,8 +1,8 @@
 /** Everything that operators and instructors changed, for operators. */
 import type { Metadata } from 'next';
-import { requireOperator } from '../../_server/account/session.ts';
-import { listChanges } from '../../_server/change/queries.ts';
-import { TopBar } from '../../_ui/shell/top-bar.tsx';
+import { requireOperator } from '#server/account/session.ts';
+import { listChanges } from '#server/change/queries.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { ChangeList } from '../_changes/change-list.tsx';
 
 interface ChangesPageProps {

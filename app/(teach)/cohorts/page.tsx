@@ -1,14 +1,14 @@
 /** The cohorts that the user instructs. An operator sees them all. */
 import type { Metadata } from 'next';
-import { visibleText } from '../../../content/words/visible-text.ts';
-import { showJoinCode } from '../../../records/cohort/join-code.ts';
-import { mayMakeCohort } from '../../_server/cohort/policy.ts';
-import { listCohorts } from '../../_server/cohort/queries.ts';
-import { requireTeacher } from '../../_server/review/teaching.ts';
-import { EmptyRing } from '../../_ui/empty-ring.tsx';
-import { LedgerHead } from '../../_ui/ledger-head.tsx';
-import { Link } from '../../_ui/link.tsx';
-import { TopBar } from '../../_ui/shell/top-bar.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { showJoinCode } from '#records/cohort/join-code.ts';
+import { mayMakeCohort } from '#server/cohort/policy.ts';
+import { listCohorts } from '#server/cohort/queries.ts';
+import { requireTeacher } from '#server/review/teaching.ts';
+import { EmptyRing } from '#ui/empty-ring.tsx';
+import { LedgerHead } from '#ui/ledger-head.tsx';
+import { Link } from '#ui/link.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { MakeCohort } from './_cohort/make-cohort.tsx';
 
 export const metadata: Metadata = { title: 'Cohorts' };

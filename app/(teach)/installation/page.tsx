@@ -1,10 +1,10 @@
 /** How the installation is doing and what needs its operator. */
 import type { Metadata } from 'next';
-import { requireOperator } from '../../_server/account/session.ts';
-import { readFigures } from '../../_server/installation/figures.ts';
-import { warningsOf } from '../../_server/installation/warnings.ts';
-import { signOnStatus } from '../../_server/sign-on/status.ts';
-import { TopBar } from '../../_ui/shell/top-bar.tsx';
+import { requireOperator } from '#server/account/session.ts';
+import { readFigures } from '#server/installation/figures.ts';
+import { warningsOf } from '#server/installation/warnings.ts';
+import { signOnStatus } from '#server/sign-on/status.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { spanWords } from './_installation/figure-words.ts';
 import { JudgeNow } from './_installation/judge-now.tsx';
 import { Languages } from './_installation/languages.tsx';

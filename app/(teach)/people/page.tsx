@@ -1,10 +1,10 @@
 import type { Metadata } from 'next';
-import { mailIsOn } from '../../../contract/mail-settings.ts';
-import { listPeople } from '../../_server/account/people.ts';
-import { requireOperator } from '../../_server/account/session.ts';
-import { listOpenErasures } from '../../_server/erasure/queries.ts';
-import { Link } from '../../_ui/link.tsx';
-import { TopBar } from '../../_ui/shell/top-bar.tsx';
+import { mailIsOn } from '#contract/mail-settings.ts';
+import { listPeople } from '#server/account/people.ts';
+import { requireOperator } from '#server/account/session.ts';
+import { listOpenErasures } from '#server/erasure/queries.ts';
+import { Link } from '#ui/link.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { AccountTable } from './_people/account-table.tsx';
 import { Erasures } from './_people/erasures.tsx';
 import { FindField } from './_people/find-field.tsx';

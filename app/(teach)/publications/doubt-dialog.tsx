@@ -1,8 +1,8 @@
 /** Shows what a doubtful file holds, and asks whether to store it. */
 import { useId } from 'react';
-import type { Doubted } from '../../../records/publication/keep-text.ts';
-import { Button } from '../../_ui/button.tsx';
-import { Modal } from '../../_ui/shell/modal.tsx';
+import type { Doubted } from '#records/publication/keep-text.ts';
+import { Button } from '#ui/button.tsx';
+import { Modal } from '#ui/shell/modal.tsx';
 
 interface DoubtDialogProps {
   /** The incident's title. */

@@ -1,10 +1,10 @@
 /** The publishers' texts that quotations are checked against: only operators store and read them. */
 import type { Metadata } from 'next';
-import { incidents } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
-import { requireOperator } from '../../_server/account/session.ts';
-import { listPublications } from '../../_server/publication/queries.ts';
-import { LedgerHead } from '../../_ui/ledger-head.tsx';
-import { TopBar } from '../../_ui/shell/top-bar.tsx';
+import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
+import { requireOperator } from '#server/account/session.ts';
+import { listPublications } from '#server/publication/queries.ts';
+import { LedgerHead } from '#ui/ledger-head.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { PublicationLine } from './publication-line.tsx';
 
 export const metadata: Metadata = { title: 'Publications' };

@@ -2,11 +2,11 @@
 /** Uploads, removes and restores one report, and says what happened. */
 import { useRouter } from 'next/navigation';
 import { useRef, useState, useTransition } from 'react';
-import { removePublication, undoPublication } from '../../_server/publication/actions.ts';
-import type { PublicationRow } from '../../_server/publication/queries.ts';
-import { refused } from '../../../records/publication/reading/report.ts';
-import type { Uploaded } from '../../_server/publication/upload.ts';
-import { Button } from '../../_ui/button.tsx';
+import { removePublication, undoPublication } from '#server/publication/actions.ts';
+import type { PublicationRow } from '#server/publication/queries.ts';
+import { refused } from '#records/publication/reading/report.ts';
+import type { Uploaded } from '#server/publication/upload.ts';
+import { Button } from '#ui/button.tsx';
 import { DoubtDialog } from './doubt-dialog.tsx';
 import { sendFile } from './send-file.ts';
 

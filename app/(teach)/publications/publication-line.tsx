@@ -1,12 +1,12 @@
 /** One report: what is stored, and the controls to change it. */
 import { Check, Circle } from 'lucide-react';
-import type { Incident } from '../../../content/katas/outage-postmortem/incident.ts';
-import { visibleText } from '../../../content/words/visible-text.ts';
-import type { PublicationRow } from '../../_server/publication/queries.ts';
-import { inWords } from '../../../records/publication/reading/report.ts';
-import { Link } from '../../_ui/link.tsx';
-import { Moment } from '../../_ui/moment.tsx';
-import { Status } from '../../_ui/status.tsx';
+import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { PublicationRow } from '#server/publication/queries.ts';
+import { inWords } from '#records/publication/reading/report.ts';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { Status } from '#ui/status.tsx';
 import { PublicationControls } from './publication-controls.tsx';
 
 export function PublicationLine({ incident, row }: { incident: Incident; row: PublicationRow }) {

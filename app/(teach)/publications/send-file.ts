@@ -1,6 +1,6 @@
 /** Uploads a saved report. */
-import { fileLimitBytes, fileTooLarge, refused } from '../../../records/publication/reading/report.ts';
-import type { Uploaded } from '../../_server/publication/upload.ts';
+import { fileLimitBytes, fileTooLarge, refused } from '#records/publication/reading/report.ts';
+import type { Uploaded } from '#server/publication/upload.ts';
 
 /** Rejects if the site does not answer. */
 export async function sendFile(incident: string, file: File, confirmed: boolean): Promise<Uploaded> {

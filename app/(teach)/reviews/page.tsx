@@ -1,12 +1,12 @@
 /** Leads to the oldest text that matches the filter, or says that there is none. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
-import { filterOf, reviewAddress, type Query } from '../../_server/review/queue-filter.ts';
-import { requireTeacher } from '../../_server/review/teaching.ts';
-import { listWaiting } from '../../_server/review/waiting.ts';
-import { buttonClass } from '../../_ui/button.tsx';
-import { Link } from '../../_ui/link.tsx';
-import { TopBar } from '../../_ui/shell/top-bar.tsx';
+import { filterOf, reviewAddress, type Query } from '#server/review/queue-filter.ts';
+import { requireTeacher } from '#server/review/teaching.ts';
+import { listWaiting } from '#server/review/waiting.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { countOf, filterMenus } from './_review/filter-menus.ts';
 import { Choices } from './_review/filter.tsx';
 import { NothingWaits } from './_review/nothing-waits.tsx';

@@ -3,10 +3,10 @@ import { basename, dirname, join } from 'node:path';
 import { init, parse } from 'es-module-lexer';
 import { transform } from 'esbuild';
 import { expect, it } from 'vitest';
-import { addresses } from '../../../contract/access/addresses.ts';
-import { serverActions } from '../../../contract/access/server-actions.ts';
-import { apiRoot } from '../../../contract/api/errors.ts';
-import { addressOfOperation, descriptionPath, operations } from '../../../contract/api/operations.ts';
+import { addresses } from '#contract/access/addresses.ts';
+import { serverActions } from '#contract/access/server-actions.ts';
+import { apiRoot } from '#contract/api/errors.ts';
+import { addressOfOperation, descriptionPath, operations } from '#contract/api/operations.ts';
 import { hotRoutes } from '../hot/routes.ts';
 
 const app = join(import.meta.dirname, '../..');

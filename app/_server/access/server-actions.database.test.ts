@@ -1,15 +1,12 @@
 import { beforeAll, expect, it, vi } from 'vitest';
-import { roles } from '../../../contract/access/roles.ts';
-import type { Role, Row } from '../../../contract/access/roles.ts';
-import { serverActions } from '../../../contract/access/server-actions.ts';
-import type { Effect } from '../../../contract/access/server-actions.ts';
-import { mailEnvironment, readSmtpUrl } from '../../../contract/mail-settings.ts';
+import { roles, type Role, type Row } from '#contract/access/roles.ts';
+import { serverActions, type Effect } from '#contract/access/server-actions.ts';
+import { mailEnvironment, readSmtpUrl } from '#contract/mail-settings.ts';
 import { runSteps } from '../action-steps.ts';
 import { database } from '../database.ts';
 import { withServerDatabase } from '../testing/database.ts';
 import { calls } from './testing/calls.ts';
-import { secret, someScene } from './testing/scene.ts';
-import type { Scene } from './testing/scene.ts';
+import { secret, someScene, type Scene } from './testing/scene.ts';
 
 /** The calling browser's session cookie. */
 const browser = vi.hoisted(() => ({ cookie: null as string | null }));

@@ -1,6 +1,6 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
 import { saveDraft } from '../draft/save.ts';
 import { withServerDatabase } from '../testing/database.ts';
@@ -10,9 +10,9 @@ import { createAccount, createFirstAccount } from './create-account.ts';
 import { endSessions, removeAndEndSessions } from './end-sessions.ts';
 import { listPeople } from './people.ts';
 import { installationIsNew, selectOptionalSetUpLink } from './queries.ts';
-import { restoreAccount } from '../../../records/account/restore-account.ts';
-import { setPassword } from '../../../records/account/set-password.ts';
-import { hashToken } from '../../../records/account/set-up-link.ts';
+import { restoreAccount } from '#records/account/restore-account.ts';
+import { setPassword } from '#records/account/set-password.ts';
+import { hashToken } from '#records/account/set-up-link.ts';
 
 withServerDatabase();
 

@@ -2,19 +2,18 @@
 /** The account pages' forms. */
 import { z } from 'zod';
 import { database } from '../database.ts';
-import { answerForm } from '../form-action.ts';
-import type { Outcome } from '../form-action.ts';
+import { answerForm, type Outcome } from '../form-action.ts';
 import { signUpSetting } from '../settings.ts';
 import { createAccount, createFirstAccount } from './create-account.ts';
 import { endSessions } from './end-sessions.ts';
 import { emailSchema, nameSchema, newPasswordSchema, proofSchema } from './fields.ts';
-import type { FormState } from '../../../contract/form-state.ts';
+import type { FormState } from '#contract/form-state.ts';
 import { mayChoosePassword, maySignUp } from './policy.ts';
 import { ownWaysIn, refusalOfProof, type WaysIn } from './proof.ts';
 import { installationIsNew, selectOptionalSetUpLink } from './queries.ts';
 import { beginSession, ownFixedEnd, requireActor } from './session.ts';
 import { markSignedOut } from './shared-computer.ts';
-import { setPassword } from '../../../records/account/set-password.ts';
+import { setPassword } from '#records/account/set-password.ts';
 import { anybody } from './visitor.ts';
 
 const newAccountSchema = z.object({ name: nameSchema, email: emailSchema, password: newPasswordSchema });

@@ -1,5 +1,5 @@
 /** The signed-in user, as policies see them. Cohort roles are not stored here: policies read them from the cohort. */
-import { Prisma, type PrismaClient } from '../../../prisma/generated/client.ts';
+import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import { database as siteDatabase } from '../database.ts';
 import { sessionLasts } from './session-end.ts';
 import type { Session } from './session-token.ts';

@@ -11,8 +11,8 @@ import { freeTries, slowDownMs } from '../limit/slow-down.ts';
 import { refused, type Refused } from '../refusal.ts';
 import { emailSchema, givenPasswordSchema } from './fields.ts';
 import type { KnownBrowser } from './known-browser.ts';
-import { verifyPassword } from '../../../records/account/password.ts';
-import { mayUsePassword } from '../../../contract/sign-on-settings.ts';
+import { verifyPassword } from '#records/account/password.ts';
+import { mayUsePassword } from '#contract/sign-on-settings.ts';
 
 const credentialsSchema = z.object({ email: emailSchema, password: givenPasswordSchema });
 

@@ -1,10 +1,9 @@
 /** Ends sessions: one by its id, or all of an account's by raising the version that each carries. */
-import type { PrismaClient } from '../../../prisma/generated/client.ts';
-import { keepChange } from '../../../records/change/keep-change.ts';
-import { isStillOperator } from '../../../records/account/operators.ts';
-import { sessionMaxAgeSeconds } from './session-token.ts';
-import type { Session } from './session-token.ts';
-import { endPasswordLinks } from '../../../records/account/set-password.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
+import { keepChange } from '#records/change/keep-change.ts';
+import { isStillOperator } from '#records/account/operators.ts';
+import { sessionMaxAgeSeconds, type Session } from './session-token.ts';
+import { endPasswordLinks } from '#records/account/set-password.ts';
 
 const raised = { sessionVersion: { increment: 1 } };
 

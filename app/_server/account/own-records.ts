@@ -2,10 +2,10 @@
  * An account's records, list by list, as its owner downloads them. Fields are named one by one, so that a new column is
  * never exported by accident.
  */
-import { decodeText } from '../../../contract/text/codec.ts';
-import type { Draft } from '../../../prisma/generated/client.ts';
-import { modeOf } from '../../../records/attempt/mode.ts';
-import { nameOrErased } from '../../../records/erasure/erased-name.ts';
+import { decodeText } from '#contract/text/codec.ts';
+import type { Draft } from '#prisma/generated/client.ts';
+import { modeOf } from '#records/attempt/mode.ts';
+import { nameOrErased } from '#records/erasure/erased-name.ts';
 import { database } from '../database.ts';
 
 type Rows = Promise<readonly object[]> | AsyncIterable<object>;

@@ -1,9 +1,8 @@
 /** Who may do what with accounts. Every action and query calls these pure functions. */
-import { allowed, denied } from '../../../records/decision.ts';
-import type { Decision } from '../../../records/decision.ts';
+import { allowed, denied, type Decision } from '#records/decision.ts';
 import { operatorsOnly } from '../refusal.ts';
 import type { Actor } from './actor.ts';
-import { mayUsePassword } from '../../../contract/sign-on-settings.ts';
+import { mayUsePassword } from '#contract/sign-on-settings.ts';
 
 /** Only operators manage accounts. The policies below add rules about their own account. */
 export const mayManageAccounts = (actor: Actor): Decision => (actor.operator ? allowed : denied(operatorsOnly));

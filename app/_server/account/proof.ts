@@ -3,8 +3,8 @@
  * browser open cannot take over the account.
  */
 import { cache } from 'react';
-import { mayUsePassword } from '../../../contract/sign-on-settings.ts';
-import { now } from '../../../records/clock.ts';
+import { mayUsePassword } from '#contract/sign-on-settings.ts';
+import { now } from '#records/clock.ts';
 import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';
 import { signOnSettings } from '../settings.ts';

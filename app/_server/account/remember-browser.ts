@@ -1,7 +1,12 @@
 /** Reads and writes the known-browser cookie (known-browser.ts) on the current request. */
 import { cookies } from 'next/headers';
-import { browserCookieName, browserMaxAgeSeconds, openBrowser, sealBrowser } from './known-browser.ts';
-import type { KnownBrowser } from './known-browser.ts';
+import {
+  browserCookieName,
+  browserMaxAgeSeconds,
+  openBrowser,
+  sealBrowser,
+  type KnownBrowser,
+} from './known-browser.ts';
 
 /** Returns null if the request has no valid known-browser cookie. */
 export const thisBrowser = async (): Promise<KnownBrowser | null> =>

@@ -2,10 +2,10 @@
  * A provider never tells us that it has disabled somebody, so their session has a fixed end, after which they must go
  * there again.
  */
-import { graceMs } from '../../../contract/attempt.ts';
-import { passwordsAreOff } from '../../../contract/sign-on-settings.ts';
-import { Prisma } from '../../../prisma/generated/client.ts';
-import { now } from '../../../records/clock.ts';
+import { graceMs } from '#contract/attempt.ts';
+import { passwordsAreOff } from '#contract/sign-on-settings.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+import { now } from '#records/clock.ts';
 import { signOnSettings } from '../settings.ts';
 
 /**

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { decode, encode } from 'next-auth/jwt';
 import { NextRequest } from 'next/server';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { GET } from '../../api/auth/[...nextauth]/route.ts';
+import { GET } from '#app/api/auth/[...nextauth]/route.ts';
 import { endAttempt, startAttempt } from '../attempt/actions.ts';
 import { database } from '../database.ts';
 import { askRoute } from '../hot/testing/ask-route.ts';
@@ -11,7 +11,7 @@ import { someActor, withServerDatabase } from '../testing/database.ts';
 import { authOptions } from './auth-options.ts';
 import { endSessions, removeAndEndSessions } from './end-sessions.ts';
 import { currentActor } from './session.ts';
-import { setPassword } from '../../../records/account/set-password.ts';
+import { setPassword } from '#records/account/set-password.ts';
 
 /**
  * A browser with one cookie, which it drops on expiry. `inPage` means that a page is rendering, when Next cannot set

@@ -5,19 +5,16 @@
 import { cookies, headers } from 'next/headers';
 import { notFound, redirect } from 'next/navigation';
 import { cache } from 'react';
-import { ownPathHeader } from '../../../contract/site-process.ts';
-import { now } from '../../../records/clock.ts';
+import { ownPathHeader } from '#contract/site-process.ts';
+import { now } from '#records/clock.ts';
 import { database } from '../database.ts';
-import { actorOfSession } from './actor.ts';
-import type { Actor } from './actor.ts';
+import { actorOfSession, type Actor } from './actor.ts';
 import { signInPath } from './own-path.ts';
 import { rememberBrowser } from './remember-browser.ts';
 import { sessionCookie, sessionSecret } from './session-cookie.ts';
 import { sessionIn } from './session-in.ts';
-import { isDueForRenewal, sealToken, sessionMaxAgeSeconds } from './session-token.ts';
-import type { Session } from './session-token.ts';
-import { keepSeen, listOwnSessions, recordSession } from './sessions.ts';
-import type { OwnSession } from './sessions.ts';
+import { isDueForRenewal, sealToken, sessionMaxAgeSeconds, type Session } from './session-token.ts';
+import { keepSeen, listOwnSessions, recordSession, type OwnSession } from './sessions.ts';
 
 export type { Actor } from './actor.ts';
 

@@ -1,11 +1,10 @@
 /** Stores one row per browser session, so that users can see where they are signed in and end sessions. */
 import { randomUUID } from 'node:crypto';
 import Bowser from 'bowser';
-import { Prisma, type PrismaClient } from '../../../prisma/generated/client.ts';
-import { now } from '../../../records/clock.ts';
+import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
+import { now } from '#records/clock.ts';
 import { sessionLasts } from './session-end.ts';
-import { sessionMaxAgeSeconds } from './session-token.ts';
-import type { Session } from './session-token.ts';
+import { sessionMaxAgeSeconds, type Session } from './session-token.ts';
 
 /** Turns a user agent into "Firefox on Windows". Returns an empty string if it recognises nothing. */
 export function browserName(userAgent: string | null | undefined): string {

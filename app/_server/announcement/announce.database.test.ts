@@ -1,16 +1,15 @@
 import { afterAll, expect, it } from 'vitest';
-import { noticeLengthMax, noticeTextSchema } from '../../../contract/announcements.ts';
-import type { AttemptNews } from '../../../contract/attempt-events.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
-import { statementsOf } from '../../../prisma/testing/count-statements.ts';
+import { noticeLengthMax, noticeTextSchema, type HeardCohort } from '#contract/announcements.ts';
+import type { AttemptNews } from '#contract/attempt-events.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { statementsOf } from '#prisma/testing/count-statements.ts';
 import type { Actor } from '../account/actor.ts';
 import { attemptEvents } from '../attempt/events.ts';
 import { database } from '../database.ts';
 import { siteNews } from '../event-stream/site-news.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { listening, statesOf } from '../testing/streams.ts';
-import type { HeardCohort } from '../../../contract/announcements.ts';
-import { Prisma } from '../../../prisma/generated/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { heardCohorts } from './heard-cohorts.ts';
 import { someClass } from './testing/class.ts';
 

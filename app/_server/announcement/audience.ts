@@ -1,5 +1,5 @@
 /** Who hears from instructors, as parts of statements. A learner need not share their work to hear from them. */
-import { Prisma } from '../../../prisma/generated/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 
 /** A query for the open cohorts in which this account learns. */
 export const ownCohorts = (accountId: string | Prisma.Sql): Prisma.Sql => Prisma.sql`

@@ -1,6 +1,6 @@
 /** What an attempt's stream says about its learner's cohorts, and how an announcement changes that. */
-import type { Announcement, HeardCohort, Notice } from '../../../contract/announcements.ts';
-import { Prisma } from '../../../prisma/generated/client.ts';
+import type { Announcement, HeardCohort, Notice } from '#contract/announcements.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { hasJoined, isFromMemory, ownCohorts } from './audience.ts';
 
 /** An expression for `HeardCohort.notesMark`. */

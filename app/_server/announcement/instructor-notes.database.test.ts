@@ -1,9 +1,9 @@
 import { afterAll, expect, it } from 'vitest';
-import type { SubmissionState } from '../../../contract/progress.ts';
-import { failedWith, passedWith, ruleThat } from '../../../contract/testing/verdicts.ts';
-import { type Verdict, violationsOf } from '../../../contract/verdict.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
-import { statementsOf } from '../../../prisma/testing/count-statements.ts';
+import type { SubmissionState } from '#contract/progress.ts';
+import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { type Verdict, violationsOf } from '#contract/verdict.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { statementsOf } from '#prisma/testing/count-statements.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { jobEvents } from '../event-stream/job-events.ts';

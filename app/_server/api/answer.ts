@@ -1,6 +1,6 @@
 /** Answers every request under /api/v1: find → token → limit → scope → parse → handle. It never reads a cookie. */
-import { openApiFile } from '../../../contract/api/openapi.ts';
-import { descriptionPath, type OperationName, operationsAt } from '../../../contract/api/operations.ts';
+import { openApiFile } from '#contract/api/openapi.ts';
+import { descriptionPath, type OperationName, operationsAt } from '#contract/api/operations.ts';
 import { json } from '../json-answer.ts';
 import { limits } from '../limit/limits.ts';
 import { publicUrl } from '../settings.ts';

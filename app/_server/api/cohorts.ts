@@ -1,6 +1,6 @@
 /** The operations about cohorts. */
-import { totalOf } from '../../../content/course/credit.ts';
-import { pageOf } from '../../../contract/api/paging.ts';
+import { totalOf } from '#content/course/credit.ts';
+import { pageOf } from '#contract/api/paging.ts';
 import * as cohorts from '../cohort/queries.ts';
 import { downloadOf } from '../export/exported-file.ts';
 import { isGraded, type GradebookRow } from '../gradebook/gradebook.ts';

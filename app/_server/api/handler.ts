@@ -1,7 +1,7 @@
 /** What the code behind an operation gets and gives. */
 import type { z } from 'zod';
-import { errorBody, type ErrorCode, errorStatuses } from '../../../contract/api/errors.ts';
-import type { OperationName, operations } from '../../../contract/api/operations.ts';
+import { errorBody, type ErrorCode, errorStatuses } from '#contract/api/errors.ts';
+import type { OperationName, operations } from '#contract/api/operations.ts';
 import { json } from '../json-answer.ts';
 import { tryAgainIn } from '../limit/in-words.ts';
 import type { Limiter } from '../limit/limiter.ts';

@@ -1,14 +1,14 @@
 /** Accepts code from outside the site's editor. It only ever joins a practice attempt. */
 import { randomUUID } from 'node:crypto';
-import { findKata, judgedKatas } from '../../../content/catalogue.ts';
-import type { Kata } from '../../../content/kata.ts';
-import { type Practice, sourceTooLarge } from '../../../contract/api/submissions.ts';
-import { sourceLimitBytes } from '../../../contract/request.ts';
-import { byteLength, decodeText } from '../../../contract/text/codec.ts';
-import { Prisma, type Attempt } from '../../../prisma/generated/client.ts';
-import { measureArrival } from '../../../records/attempt/measure-arrival.ts';
-import { modeOf } from '../../../records/attempt/mode.ts';
-import { now } from '../../../records/clock.ts';
+import { findKata, judgedKatas } from '#content/catalogue.ts';
+import type { Kata } from '#content/kata.ts';
+import { type Practice, sourceTooLarge } from '#contract/api/submissions.ts';
+import { sourceLimitBytes } from '#contract/request.ts';
+import { byteLength, decodeText } from '#contract/text/codec.ts';
+import { Prisma, type Attempt } from '#prisma/generated/client.ts';
+import { measureArrival } from '#records/attempt/measure-arrival.ts';
+import { modeOf } from '#records/attempt/mode.ts';
+import { now } from '#records/clock.ts';
 import { isOffered, notOfferedWords } from '../account/offered-languages.ts';
 import { mayOpenAttempt } from '../assignment/lock.ts';
 import { ownCoursesOf } from '../assignment/own-course.ts';

@@ -1,7 +1,7 @@
 /** Parses a request by its operation's schemas. The front has already limited its size. */
 import { z } from 'zod';
-import type { Operation } from '../../../contract/api/operations.ts';
-import { printable } from '../../../contract/text/sanitise.ts';
+import type { Operation } from '#contract/api/operations.ts';
+import { printable } from '#contract/text/sanitise.ts';
 import { failure } from './handler.ts';
 
 const nothing = z.strictObject({});

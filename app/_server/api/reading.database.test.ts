@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { catalogue } from '../../../content/catalogue.ts';
-import { exportFiles } from '../../../contract/api/resources.ts';
-import { failedWith, ruleThat } from '../../../contract/testing/verdicts.ts';
+import { catalogue } from '#content/catalogue.ts';
+import { exportFiles } from '#contract/api/resources.ts';
+import { failedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import { database } from '../database.ts';
 import { etcd, explain, pass, raft, someTerm } from '../gradebook/testing/term.ts';
 import { started, startedAt, submitted } from '../testing/attempt.ts';

@@ -1,6 +1,6 @@
 /** Reads submissions through the pages' queries, which apply sharing and hiding. */
-import { findKata } from '../../../content/catalogue.ts';
-import { pageOf } from '../../../contract/api/paging.ts';
+import { findKata } from '#content/catalogue.ts';
+import { pageOf } from '#contract/api/paging.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { missing } from '../refusal.ts';
 import { publicUrl } from '../settings.ts';

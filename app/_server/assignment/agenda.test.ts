@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { catalogue, findKata } from '../../../content/catalogue.ts';
-import { nextBestStep, stepForKata } from '../../../content/standing/next-best-step.ts';
-import { requirementsOf } from '../../../content/standing/standard.ts';
-import type { StandingRecord } from '../../../content/standing/standing-record.ts';
-import { accepted, attempt, explanation, submission, waiting } from '../../../content/testing/standing-records.ts';
+import { catalogue, findKata } from '#content/catalogue.ts';
+import { nextBestStep, stepForKata } from '#content/standing/next-best-step.ts';
+import { requirementsOf } from '#content/standing/standard.ts';
+import type { StandingRecord } from '#content/standing/standing-record.ts';
+import { accepted, attempt, explanation, submission, waiting } from '#content/testing/standing-records.ts';
 import { agendaOf } from './agenda.ts';
 import { courseProgressOf } from './course-progress.ts';
 import { bestLanguages, languageWarnings } from './earning-languages.ts';

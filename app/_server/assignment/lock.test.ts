@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findKata } from '../../../content/catalogue.ts';
+import { findKata } from '#content/catalogue.ts';
 import { lockedUntil, mayOpenAttempt } from './lock.ts';
 import type { OwnCourse } from './own-course.ts';
 import { someCourse } from './testing/some-course.ts';

@@ -1,9 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { isOwed } from '../../../content/standing/next-best-step.ts';
-import { requirementsOf } from '../../../content/standing/standard.ts';
-import { attempt, submission } from '../../../content/testing/standing-records.ts';
-import { inOrderOfDates, nextDateOf } from './next-date.ts';
-import type { CohortDates, DateAt, DatedWork, NextDate } from './next-date.ts';
+import { isOwed } from '#content/standing/next-best-step.ts';
+import { requirementsOf } from '#content/standing/standard.ts';
+import { attempt, submission } from '#content/testing/standing-records.ts';
+import {
+  inOrderOfDates,
+  nextDateOf,
+  type CohortDates,
+  type DateAt,
+  type DatedWork,
+  type NextDate,
+} from './next-date.ts';
 
 const at = (atMs: number | null, cohort = 'Spring'): DateAt | null =>
   atMs === null ? null : { atMs, wall: '', zone: 'UTC', cohort };

@@ -1,6 +1,6 @@
 /** Picks the date of a kata that matters to a learner now. Pure. */
-import type { Lateness } from '../../../content/course/credit.ts';
-import type { RequirementStanding } from '../../../content/standing/standing.ts';
+import type { Lateness } from '#content/course/credit.ts';
+import type { RequirementStanding } from '#content/standing/standing.ts';
 import type { KataDates } from './plan.ts';
 
 /** A date, both as an instant and as the cohort's wall-clock time. */

@@ -1,5 +1,5 @@
 /** The courses of a learner's cohorts, with their dates as instants. */
-import { courseOf, type Course } from '../../../content/course/course.ts';
+import { courseOf, type Course } from '#content/course/course.ts';
 import { learnsIn, type OwnMembership } from '../cohort/own-memberships.ts';
 import { momentOf, wallAt, type DateRole } from './moment-of.ts';
 import type { CohortDates, DateAt } from './next-date.ts';

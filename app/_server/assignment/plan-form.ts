@@ -1,11 +1,10 @@
 /** The form for a cohort's course: its field names and how to parse them. plan-faults.ts checks what they mean. */
 import { z } from 'zod';
-import { catalogue } from '../../../content/catalogue.ts';
-import type { Kata } from '../../../content/kata.ts';
-import { languages, languageSchema } from '../../../contract/languages.ts';
+import { catalogue } from '#content/catalogue.ts';
+import type { Kata } from '#content/kata.ts';
+import { languages, languageSchema } from '#contract/languages.ts';
 import { readPoints } from './plan-faults.ts';
-import { dateRoles, usualTimes } from './plan.ts';
-import type { KataDates, KataTerms, PartialPlan } from './plan.ts';
+import { dateRoles, usualTimes, type KataDates, type KataTerms, type PartialPlan } from './plan.ts';
 import { timeZoneSchema } from './time-zone.ts';
 
 export const plannedKatas = catalogue.filter(({ status }) => status === 'open');

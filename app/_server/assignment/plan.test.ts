@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { languages } from '../../../contract/languages.ts';
-import { firstTermsOf, mergePlans } from './plan.ts';
-import type { KataTerms, Plan } from './plan.ts';
+import { languages } from '#contract/languages.ts';
+import { firstTermsOf, mergePlans, type KataTerms, type Plan } from './plan.ts';
 
 const usual = firstTermsOf({ required: true });
 const plan = (clocks: Partial<KataTerms>, raft: Partial<KataTerms> = {}, zone = 'UTC'): Plan => ({

@@ -2,9 +2,9 @@
  * A cohort's plan: its course as the instructors' form edits it, with the katas that it leaves out. Pure, and shared
  * with the browser, so it must not import server code.
  */
-import { usualTerms } from '../../../content/course/course.ts';
-import type { Kata } from '../../../content/kata.ts';
-import { languages, type Language } from '../../../contract/languages.ts';
+import { usualTerms } from '#content/course/course.ts';
+import type { Kata } from '#content/kata.ts';
+import { languages, type Language } from '#contract/languages.ts';
 
 export const dateRoles = ['opens', 'due'] as const;
 

@@ -1,6 +1,6 @@
 /** Reads what a cohort's pages and its gradebook measure learners against. Checks no policy. */
-import { courseOf, type Course } from '../../../content/course/course.ts';
-import type { Due } from '../../../content/course/credit.ts';
+import { courseOf, type Course } from '#content/course/course.ts';
+import type { Due } from '#content/course/credit.ts';
 import { database } from '../database.ts';
 import { momentOf } from './moment-of.ts';
 import { storedZone } from './time-zone.ts';

@@ -1,18 +1,15 @@
 /** Reads a cohort's plan for its managers, with the effects of clock changes. */
-import { courseOf } from '../../../content/course/course.ts';
-import type { Kata } from '../../../content/kata.ts';
-import { languages, type Language } from '../../../contract/languages.ts';
-import type { Prisma } from '../../../prisma/generated/client.ts';
+import { courseOf } from '#content/course/course.ts';
+import type { Kata } from '#content/kata.ts';
+import { languages, type Language } from '#contract/languages.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { isOffered } from '../account/offered-languages.ts';
-import { now } from '../../../records/clock.ts';
-import { selectManagedCohort } from '../cohort/managed.ts';
-import type { ManagedCohort } from '../cohort/managed.ts';
+import { now } from '#records/clock.ts';
+import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
-import { nextClockChange, oddHourOf, wallAt } from './moment-of.ts';
-import type { ClockChange } from './moment-of.ts';
-import { dateRoles, firstTermsOf } from './plan.ts';
-import type { KataDates, KataTerms, Plan } from './plan.ts';
+import { nextClockChange, oddHourOf, wallAt, type ClockChange } from './moment-of.ts';
+import { dateRoles, firstTermsOf, type KataDates, type KataTerms, type Plan } from './plan.ts';
 import { plannedKatas } from './plan-form.ts';
 import { storedZone } from './time-zone.ts';
 

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { fieldsOf } from '../../(teach)/cohorts/[id]/dates/_dates/fields.ts';
+import { fieldsOf } from '#app/(teach)/cohorts/[id]/dates/_dates/fields.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

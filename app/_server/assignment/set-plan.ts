@@ -1,5 +1,5 @@
 /** Saves an instructor's changes to a cohort's course. */
-import { findKata } from '../../../content/catalogue.ts';
+import { findKata } from '#content/catalogue.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';

@@ -2,17 +2,12 @@
 /** The server actions for attempts. Refusals are values, so that a redirect never loses a learner's work. */
 import { redirect } from 'next/navigation';
 import { currentActor } from '../account/session.ts';
-import { end } from './end.ts';
-import type { EndRequest, Ended } from './end.ts';
-import { grant } from './grant.ts';
-import type { Granted, GrantMinutes } from './grant.ts';
-import { noteHint } from './open-hint.ts';
-import type { HintOpened, OpenHint } from './open-hint.ts';
-import { start } from './start.ts';
-import type { Start, Started } from './start.ts';
+import { end, type EndRequest, type Ended } from './end.ts';
+import { grant, type Granted, type GrantMinutes } from './grant.ts';
+import { noteHint, type HintOpened, type OpenHint } from './open-hint.ts';
+import { start, type Start, type Started } from './start.ts';
 import { startByForm } from './start-form.ts';
-import { askAboutCopy } from './unsaved-copy.ts';
-import type { CopyKnown, UnsavedCopy } from './unsaved-copy.ts';
+import { askAboutCopy, type CopyKnown, type UnsavedCopy } from './unsaved-copy.ts';
 
 /** Starts an attempt at a kata, or returns the open one. */
 export async function startAttempt(input: Start): Promise<Started> {

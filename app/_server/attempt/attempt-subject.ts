@@ -2,8 +2,7 @@
 import type { Actor } from '../account/actor.ts';
 import { selectWorkOwner } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
-import { sightOfAttempt } from './history-sight.ts';
-import type { Sight } from './history-sight.ts';
+import { sightOfAttempt, type Sight } from './history-sight.ts';
 
 export type AttemptSubject =
   /** `learner`: null for the actor's own attempt. */

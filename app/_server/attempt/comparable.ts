@@ -2,12 +2,12 @@
  * Lists what an attempt's work can be compared with: drafts and submissions from the learner's other attempts of the
  * kata.
  */
-import type { Mode } from '../../../contract/attempt.ts';
+import type { Mode } from '#contract/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { listHidings, seenAttempts } from './hiding.ts';
 import { sightOfAttempt } from './history-sight.ts';
-import { modeOf } from '../../../records/attempt/mode.ts';
+import { modeOf } from '#records/attempt/mode.ts';
 
 export type ComparableAttempt = {
   id: string;

@@ -1,5 +1,5 @@
 /** Finds and locks the attempt that receives new work. */
-import type { Attempt, Prisma } from '../../../prisma/generated/client.ts';
+import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 
 type Transaction = Prisma.TransactionClient;
 

@@ -1,19 +1,18 @@
 /** An attempt as its page receives it. */
-import { findKata } from '../../../content/catalogue.ts';
-import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
-import type { Mode } from '../../../contract/attempt.ts';
-import type { Prose } from '../../../contract/draft.ts';
-import { languageSchema, type Language } from '../../../contract/languages.ts';
-import type { Work } from '../../../contract/newest-draft.ts';
-import { decodeText } from '../../../contract/text/codec.ts';
-import type { Attempt, Draft } from '../../../prisma/generated/client.ts';
-import { now } from '../../../records/clock.ts';
-import { contentHash } from '../../../records/attempt/content-hash.ts';
-import { modeOf } from '../../../records/attempt/mode.ts';
-import { attemptState } from '../../../records/attempt/state.ts';
-import type { AttemptState } from '../../../records/attempt/state.ts';
-import { decodeProse } from '../../../records/attempt/stored-prose.ts';
-import { erasedName } from '../../../records/erasure/erased-name.ts';
+import { findKata } from '#content/catalogue.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import type { Mode } from '#contract/attempt.ts';
+import type { Prose } from '#contract/draft.ts';
+import { languageSchema, type Language } from '#contract/languages.ts';
+import type { Work } from '#contract/newest-draft.ts';
+import { decodeText } from '#contract/text/codec.ts';
+import type { Attempt, Draft } from '#prisma/generated/client.ts';
+import { now } from '#records/clock.ts';
+import { contentHash } from '#records/attempt/content-hash.ts';
+import { modeOf } from '#records/attempt/mode.ts';
+import { attemptState, type AttemptState } from '#records/attempt/state.ts';
+import { decodeProse } from '#records/attempt/stored-prose.ts';
+import { erasedName } from '#records/erasure/erased-name.ts';
 import { database } from '../database.ts';
 import { selectWork } from './work.ts';
 

@@ -2,12 +2,12 @@
  * News for an attempt's open page, by stream or on request: granted time, the end, and drafts saved by other tabs. The
  * stream adds what the learner's instructors announce, and their unread comments.
  */
-import type { AttemptNews } from '../../../contract/attempt-events.ts';
-import type { PieceOfNews } from '../../../contract/queue.ts';
+import type { AttemptNews } from '#contract/attempt-events.ts';
+import type { PieceOfNews } from '#contract/queue.ts';
 import { actorOf, type Actor } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { afterAnnouncement } from '../announcement/heard-cohorts.ts';
-import { now } from '../../../records/clock.ts';
+import { now } from '#records/clock.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { listUnread } from '../conversation/lists.ts';
 import { database } from '../database.ts';
@@ -15,7 +15,7 @@ import { answerNothing, answerWithStream } from '../event-stream/answer-with-str
 import { listHidings } from './hiding.ts';
 import { selectNewsRow, type NewsRow } from './news-row.ts';
 import { maySeeAttempt, maySeeOldWork } from './policy.ts';
-import { attemptState, takesWork } from '../../../records/attempt/state.ts';
+import { attemptState, takesWork } from '#records/attempt/state.ts';
 import { isUuid } from '../uuid.ts';
 
 /** Null if the actor may not see such an attempt now. */

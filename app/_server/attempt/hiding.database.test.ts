@@ -1,9 +1,9 @@
 /** Checks that every query for texts or old work respects an open from-memory attempt. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
-import type { Attempt } from '../../../prisma/generated/client.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { saveDraft } from '../draft/save.ts';

@@ -1,6 +1,6 @@
 /** What an open from-memory attempt hides. Every query that returns old work checks this first. */
 import { cache } from 'react';
-import type { Prisma } from '../../../prisma/generated/client.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import type { Hiding } from './policy.ts';

@@ -4,15 +4,12 @@
  */
 import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
-import { listWritings } from '../review/queries.ts';
-import type { WritingRow } from '../review/queries.ts';
+import { listWritings, type WritingRow } from '../review/queries.ts';
 import { standpointOf } from '../review/standpoint.ts';
 import { isUuid } from '../uuid.ts';
 import { listHidings } from './hiding.ts';
-import { listAttempts } from './history.ts';
-import type { AttemptCursor, AttemptRow } from './history.ts';
-import { maySeeOldWork } from './policy.ts';
-import type { Hiding } from './policy.ts';
+import { listAttempts, type AttemptCursor, type AttemptRow } from './history.ts';
+import { maySeeOldWork, type Hiding } from './policy.ts';
 
 export type HistoryEntry =
   | { kind: 'attempt'; at: Date; attempt: AttemptRow }

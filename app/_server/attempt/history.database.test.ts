@@ -1,8 +1,8 @@
 /** The history queries return only the actor's own work, nothing hidden, and nothing twice. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { failedWith, passedWith } from '../../../contract/testing/verdicts.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
+import { failedWith, passedWith } from '#contract/testing/verdicts.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { selectSurroundings } from '../submission/history.ts';
@@ -11,8 +11,7 @@ import { someActor, withServerDatabase } from '../testing/database.ts';
 import { listAttempts, selectOptionalDraft } from './history.ts';
 import { listHistory } from './history-page.ts';
 import { sightOfAttempt, sightOfSubmission } from './history-sight.ts';
-import { inOrder, selectOptionalTimeline } from './timeline.ts';
-import type { Timeline } from './timeline.ts';
+import { inOrder, selectOptionalTimeline, type Timeline } from './timeline.ts';
 
 withServerDatabase();
 

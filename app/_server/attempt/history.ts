@@ -1,20 +1,18 @@
 /** A learner's attempts, and the revisions of each attempt's draft. Hides the same work as queries.ts. */
-import { findKata } from '../../../content/catalogue.ts';
-import { progressIn } from '../../../content/trouble/progress.ts';
-import type { Mode } from '../../../contract/attempt.ts';
-import { languageSchema, type Language } from '../../../contract/languages.ts';
-import type { ShownOutcome } from '../../../contract/shown-outcome.ts';
-import type { Verdict } from '../../../contract/verdict.ts';
+import { findKata } from '#content/catalogue.ts';
+import { progressIn } from '#content/trouble/progress.ts';
+import type { Mode } from '#contract/attempt.ts';
+import { languageSchema, type Language } from '#contract/languages.ts';
+import type { ShownOutcome } from '#contract/shown-outcome.ts';
+import type { Verdict } from '#contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
-import { now } from '../../../records/clock.ts';
+import { now } from '#records/clock.ts';
 import { database } from '../database.ts';
-import { draftDetail } from './detail.ts';
-import type { DraftDetail } from './detail.ts';
+import { draftDetail, type DraftDetail } from './detail.ts';
 import { listHidings, seenAttempts } from './hiding.ts';
 import { sightOfAttempt } from './history-sight.ts';
-import { modeOf } from '../../../records/attempt/mode.ts';
-import { attemptState, inTime, usedMs } from '../../../records/attempt/state.ts';
-import type { AttemptState } from '../../../records/attempt/state.ts';
+import { modeOf } from '#records/attempt/mode.ts';
+import { attemptState, inTime, usedMs, type AttemptState } from '#records/attempt/state.ts';
 
 export type AttemptRow = {
   id: string;

@@ -1,15 +1,15 @@
 /** Adds a revision to an attempt's history, beside the previous one or in its place. */
-import { findKata } from '../../../content/catalogue.ts';
-import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
-import { pagesChannel, type PieceOfNews } from '../../../contract/queue.ts';
-import { sourceLimitBytes } from '../../../contract/request.ts';
-import { decodeText } from '../../../contract/text/codec.ts';
-import type { Attempt, Draft, Prisma } from '../../../prisma/generated/client.ts';
-import { sizeOf, type NewDraft } from '../../../records/attempt/stored-draft.ts';
+import { findKata } from '#content/catalogue.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { pagesChannel, type PieceOfNews } from '#contract/queue.ts';
+import { sourceLimitBytes } from '#contract/request.ts';
+import { decodeText } from '#contract/text/codec.ts';
+import type { Attempt, Draft, Prisma } from '#prisma/generated/client.ts';
+import { sizeOf, type NewDraft } from '#records/attempt/stored-draft.ts';
 import { keptPerMinute, mergedUnsavedMs, replaces, type Saved, type Surroundings } from './merging.ts';
-import { modeOf } from '../../../records/attempt/mode.ts';
-import { mayHaveArrivedAtOnce } from '../../../records/attempt/pasted-percent.ts';
-import { untouched } from '../../../records/attempt/untouched.ts';
+import { modeOf } from '#records/attempt/mode.ts';
+import { mayHaveArrivedAtOnce } from '#records/attempt/pasted-percent.ts';
+import { untouched } from '#records/attempt/untouched.ts';
 
 type Transaction = Prisma.TransactionClient;
 type Times = Pick<Surroundings, 'lastSubmissionAt' | 'fullSince'>;

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { findKata } from '../../../content/catalogue.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
+import { findKata } from '#content/catalogue.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
 import { after, startedAt } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

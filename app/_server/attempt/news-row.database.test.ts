@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
-import { statementsOf } from '../../../prisma/testing/count-statements.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '../database.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { selectNewsRow } from './news-row.ts';

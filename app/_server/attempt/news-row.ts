@@ -1,15 +1,15 @@
 /** The data behind an attempt's news. Every open editor reads it at each heartbeat, so reads share one statement. */
 import DataLoader from 'dataloader';
-import type { HeardCohort } from '../../../contract/announcements.ts';
-import type { AttemptNews } from '../../../contract/attempt-events.ts';
-import { Prisma } from '../../../prisma/generated/client.ts';
+import type { HeardCohort } from '#contract/announcements.ts';
+import type { AttemptNews } from '#contract/attempt-events.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { sessionHolds } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { heardCohorts } from '../announcement/heard-cohorts.ts';
 import { hasUnread } from '../conversation/lists.ts';
 import { database } from '../database.ts';
-import type { AttemptTimes } from '../../../records/attempt/state.ts';
-import { erasedName } from '../../../records/erasure/erased-name.ts';
+import type { AttemptTimes } from '#records/attempt/state.ts';
+import { erasedName } from '#records/erasure/erased-name.ts';
 
 type Row = AttemptTimes &
   Pick<AttemptNews, 'minutesGranted'> & {

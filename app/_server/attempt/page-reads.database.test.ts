@@ -1,7 +1,7 @@
 /** Each statement costs the site CPU time, and a class opens these pages many times a second. */
 import { expect, it } from 'vitest';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
-import { statementsOf } from '../../../prisma/testing/count-statements.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { statementsOf } from '#prisma/testing/count-statements.ts';
 import type { Actor } from '../account/actor.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { database } from '../database.ts';

@@ -1,7 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { findKata } from '../../../content/catalogue.ts';
-import { mayGrant, mayOpenHint, maySeeAttempt, maySeeKataTexts, maySeeOldWork, mayStart, mayWorkAt } from './policy.ts';
-import type { Hiding } from './policy.ts';
+import { findKata } from '#content/catalogue.ts';
+import {
+  mayGrant,
+  mayOpenHint,
+  maySeeAttempt,
+  maySeeKataTexts,
+  maySeeOldWork,
+  mayStart,
+  mayWorkAt,
+  type Hiding,
+} from './policy.ts';
 
 const actor = { id: 'a', name: 'Ada', email: 'a@example.test', operator: false };
 const operator = { ...actor, id: 'o', operator: true };

@@ -1,10 +1,9 @@
 /** Access rules for attempts, as pure functions. Every action and query checks them. */
-import type { Kata } from '../../../content/kata.ts';
-import { argumentLeastWords } from '../../../content/prose/argument.ts';
-import type { Mode } from '../../../contract/attempt.ts';
+import type { Kata } from '#content/kata.ts';
+import { argumentLeastWords } from '#content/prose/argument.ts';
+import type { Mode } from '#contract/attempt.ts';
 import type { Actor } from '../account/actor.ts';
-import { allowed, denied } from '../../../records/decision.ts';
-import type { Decision } from '../../../records/decision.ts';
+import { allowed, denied, type Decision } from '#records/decision.ts';
 import { missing } from '../refusal.ts';
 
 /** Only the attempt's learner may save, submit and open hints. */

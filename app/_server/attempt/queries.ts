@@ -3,18 +3,16 @@
  * not exist.
  */
 import { z } from 'zod';
-import { findKata } from '../../../content/catalogue.ts';
-import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
-import type { KataTexts } from '../../../content/kata-files/read-kata.ts';
-import type { Work } from '../../../contract/newest-draft.ts';
+import { findKata } from '#content/catalogue.ts';
+import { readKataTexts, type KataTexts } from '#content/kata-files/read-kata.ts';
+import type { Work } from '#contract/newest-draft.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { readsWork } from '../incident/work-sight.ts';
-import { attemptDetail } from './detail.ts';
-import type { AttemptDetail } from './detail.ts';
+import { attemptDetail, type AttemptDetail } from './detail.ts';
 import { listHidings } from './hiding.ts';
 import { maySeeAttempt, maySeeKataTexts, maySeeOldWork } from './policy.ts';
-import { takesWork } from '../../../records/attempt/state.ts';
+import { takesWork } from '#records/attempt/state.ts';
 import { selectWork } from './work.ts';
 
 export type { AttemptDetail } from './detail.ts';

@@ -1,5 +1,5 @@
 /** How much one account may write in a day, so that nobody fills the disk. */
-import { Prisma } from '../../../prisma/generated/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { inWords, tryAgainIn } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
 

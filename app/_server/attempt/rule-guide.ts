@@ -1,6 +1,6 @@
 /** Tells a verdict where the prompt states each rule, and which hint helps with it. */
-import { findKata } from '../../../content/catalogue.ts';
-import { guidedRules, type RuleGuide } from '../../../content/kata-files/markers.ts';
+import { findKata } from '#content/catalogue.ts';
+import { guidedRules, type RuleGuide } from '#content/kata-files/markers.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectKataTexts } from './queries.ts';
 

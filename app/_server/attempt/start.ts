@@ -1,21 +1,20 @@
 /** Starts an attempt. Two concurrent starts create one attempt. */
 import { z } from 'zod';
-import { findKata } from '../../../content/catalogue.ts';
-import type { Kata } from '../../../content/kata.ts';
-import { modes } from '../../../contract/attempt.ts';
-import { languageSchema } from '../../../contract/languages.ts';
-import type { Prisma } from '../../../prisma/generated/client.ts';
-import { allowed, denied, type Decision } from '../../../records/decision.ts';
+import { findKata } from '#content/catalogue.ts';
+import type { Kata } from '#content/kata.ts';
+import { modes } from '#contract/attempt.ts';
+import { languageSchema } from '#contract/languages.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { allowed, denied, type Decision } from '#records/decision.ts';
 import type { Actor } from '../account/actor.ts';
 import { isOffered, notOfferedWords } from '../account/offered-languages.ts';
-import { now } from '../../../records/clock.ts';
+import { now } from '#records/clock.ts';
 import { database } from '../database.ts';
 import { mayAnalyse, selectOptionalShown } from '../incident/for-learner.ts';
 import { answerJson } from '../json-action.ts';
 import { missing, type Refused } from '../refusal.ts';
 import { lockNewest } from './current.ts';
-import { attemptDetail } from './detail.ts';
-import type { AttemptDetail } from './detail.ts';
+import { attemptDetail, type AttemptDetail } from './detail.ts';
 import { openAttempt } from './open.ts';
 import { mayStart } from './policy.ts';
 

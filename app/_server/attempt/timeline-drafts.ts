@@ -3,13 +3,13 @@
  * tens of megabytes of them.
  */
 import { setImmediate } from 'node:timers/promises';
-import { findKata } from '../../../content/catalogue.ts';
-import { readKataTexts } from '../../../content/kata-files/read-kata.ts';
-import { decodeText } from '../../../contract/text/codec.ts';
-import type { Attempt } from '../../../prisma/generated/client.ts';
+import { findKata } from '#content/catalogue.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { decodeText } from '#contract/text/codec.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
-import { modeOf } from '../../../records/attempt/mode.ts';
-import { untouched } from '../../../records/attempt/untouched.ts';
+import { modeOf } from '#records/attempt/mode.ts';
+import { untouched } from '#records/attempt/untouched.ts';
 import { selectWork } from './work.ts';
 
 /** In lines. */

@@ -1,24 +1,20 @@
 /** The events of one attempt, in order. */
-import { findKata } from '../../../content/catalogue.ts';
-import { countWords } from '../../../content/prose/prose.ts';
-import type { End, Mode } from '../../../contract/attempt.ts';
-import type { Language } from '../../../contract/languages.ts';
-import type { ShownOutcome } from '../../../contract/shown-outcome.ts';
+import { findKata } from '#content/catalogue.ts';
+import { countWords } from '#content/prose/prose.ts';
+import type { End, Mode } from '#contract/attempt.ts';
+import type { Language } from '#contract/languages.ts';
+import type { ShownOutcome } from '#contract/shown-outcome.ts';
 import type { Actor } from '../account/actor.ts';
-import { now } from '../../../records/clock.ts';
+import { now } from '#records/clock.ts';
 import { database } from '../database.ts';
-import { listWritings } from '../review/queries.ts';
-import type { WritingRow } from '../review/queries.ts';
-import { listSubmissions } from '../submission/queries.ts';
-import type { SubmissionRow } from '../submission/queries.ts';
+import { listWritings, type WritingRow } from '../review/queries.ts';
+import { listSubmissions, type SubmissionRow } from '../submission/queries.ts';
 import { sightOfAttempt } from './history-sight.ts';
-import { modeOf } from '../../../records/attempt/mode.ts';
-import { attemptState, inTime, usedMs } from '../../../records/attempt/state.ts';
-import type { AttemptState } from '../../../records/attempt/state.ts';
-import { measureDrafts } from './timeline-drafts.ts';
-import type { Measure } from './timeline-drafts.ts';
-import { decodeProse } from '../../../records/attempt/stored-prose.ts';
-import { nameOrErased } from '../../../records/erasure/erased-name.ts';
+import { modeOf } from '#records/attempt/mode.ts';
+import { attemptState, inTime, usedMs, type AttemptState } from '#records/attempt/state.ts';
+import { measureDrafts, type Measure } from './timeline-drafts.ts';
+import { decodeProse } from '#records/attempt/stored-prose.ts';
+import { nameOrErased } from '#records/erasure/erased-name.ts';
 
 export type TimelineEvent = { at: Date } & (
   | { kind: 'started' }

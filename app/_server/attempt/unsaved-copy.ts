@@ -3,14 +3,13 @@
  * text for comparison.
  */
 import { z } from 'zod';
-import { draftLimitBytes, proseSchema, sameProse } from '../../../contract/draft.ts';
-import type { Prose } from '../../../contract/draft.ts';
-import { encodeText, decodeText } from '../../../contract/text/codec.ts';
+import { draftLimitBytes, proseSchema, sameProse, type Prose } from '#contract/draft.ts';
+import { encodeText, decodeText } from '#contract/text/codec.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../json-action.ts';
 import { sightOfAttempt } from './history-sight.ts';
-import { decodeProse } from '../../../records/attempt/stored-prose.ts';
+import { decodeProse } from '#records/attempt/stored-prose.ts';
 
 const copySchema = z.object({
   attempt: z.uuid(),

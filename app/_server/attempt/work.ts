@@ -1,14 +1,14 @@
 /** The initial content of an editor that has no local copy. */
-import type { Kata } from '../../../content/kata.ts';
-import type { KataTexts } from '../../../content/kata-files/read-kata.ts';
-import type { Mode } from '../../../contract/attempt.ts';
-import type { Language } from '../../../contract/languages.ts';
-import type { Work } from '../../../contract/newest-draft.ts';
-import { decodeText } from '../../../contract/text/codec.ts';
-import type { Attempt } from '../../../prisma/generated/client.ts';
+import type { Kata } from '#content/kata.ts';
+import type { KataTexts } from '#content/kata-files/read-kata.ts';
+import type { Mode } from '#contract/attempt.ts';
+import type { Language } from '#contract/languages.ts';
+import type { Work } from '#contract/newest-draft.ts';
+import { decodeText } from '#contract/text/codec.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
-import { decodeProse } from '../../../records/attempt/stored-prose.ts';
-import { untouched } from '../../../records/attempt/untouched.ts';
+import { decodeProse } from '#records/attempt/stored-prose.ts';
+import { untouched } from '#records/attempt/untouched.ts';
 
 /** Programs that read a draft's route may rely on a source in each of these. */
 const alwaysSent: readonly Language[] = ['typescript', 'javascript'];

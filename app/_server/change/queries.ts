@@ -1,14 +1,12 @@
 /** Queries for the pages that show the change log. */
 import { z } from 'zod';
 import { notFound } from 'next/navigation';
-import type { Prisma } from '../../../prisma/generated/client.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { mayManageAccounts } from '../account/policy.ts';
 import type { Actor } from '../account/actor.ts';
-import { selectManagedCohort } from '../cohort/managed.ts';
-import type { ManagedCohort } from '../cohort/managed.ts';
+import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
-import { changeDetails } from '../../../records/change/changes.ts';
-import type { ChangeKind, ChangeOf } from '../../../records/change/changes.ts';
+import { changeDetails, type ChangeKind, type ChangeOf } from '#records/change/changes.ts';
 
 export type ChangeRow = ChangeOf & {
   id: string;

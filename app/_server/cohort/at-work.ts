@@ -1,10 +1,10 @@
 /** Lists a cohort's open attempts so that instructors can grant extra time. */
 import { cache } from 'react';
-import type { Mode } from '../../../contract/attempt.ts';
+import type { Mode } from '#contract/attempt.ts';
 import type { Actor } from '../account/actor.ts';
-import { now } from '../../../records/clock.ts';
+import { now } from '#records/clock.ts';
 import { database } from '../database.ts';
-import { isAtWork } from '../../../records/attempt/state.ts';
+import { isAtWork } from '#records/attempt/state.ts';
 import { selectOptionalCohort } from './queries.ts';
 
 export type AtWork = {

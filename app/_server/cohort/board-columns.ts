@@ -1,7 +1,7 @@
 /** The columns of a cohort's board. Pure. */
-import { variants } from '../../../content/catalogue.ts';
-import { hasPoints } from '../../../content/course/course.ts';
-import { kataOf, type Syllabus } from '../../../content/course/syllabus.ts';
+import { variants } from '#content/catalogue.ts';
+import { hasPoints } from '#content/course/course.ts';
+import { kataOf, type Syllabus } from '#content/course/syllabus.ts';
 import { momentOf } from '../assignment/moment-of.ts';
 import type { BoardColumn } from './board.ts';
 

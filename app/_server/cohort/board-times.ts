@@ -1,11 +1,11 @@
 /** How long a cohort's learners took to pass each kata. Pure. */
-import { catalogue } from '../../../content/catalogue.ts';
-import type { Measured } from '../../../content/course/measure.ts';
-import { remembered } from '../../../content/course/remembered.ts';
-import { kataOf, type Syllabus } from '../../../content/course/syllabus.ts';
-import { isWhole } from '../../../content/standing/evidence.ts';
-import type { Evidence, WhyNot } from '../../../content/standing/standing.ts';
-import { medianOf } from '../../../content/trouble/broken-rules.ts';
+import { catalogue } from '#content/catalogue.ts';
+import type { Measured } from '#content/course/measure.ts';
+import { remembered } from '#content/course/remembered.ts';
+import { kataOf, type Syllabus } from '#content/course/syllabus.ts';
+import { isWhole } from '#content/standing/evidence.ts';
+import type { Evidence, WhyNot } from '#content/standing/standing.ts';
+import { medianOf } from '#content/trouble/broken-rules.ts';
 import type { KataTimes } from './board.ts';
 
 export function timesOf(learners: readonly Measured[], { requirements, optional }: Syllabus): KataTimes[] {

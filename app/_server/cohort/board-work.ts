@@ -1,16 +1,16 @@
 /** A learner's row on a cohort's board. Points and lateness come from the same credits as the gradebook's. Pure. */
-import { isPasted } from '../../../content/attempt/arrival.ts';
-import { hasPoints } from '../../../content/course/course.ts';
-import { duePartsOf, latenessOf, totalOf, type Due } from '../../../content/course/credit.ts';
-import type { Measured } from '../../../content/course/measure.ts';
-import { remembered } from '../../../content/course/remembered.ts';
-import { kataOf, type Syllabus } from '../../../content/course/syllabus.ts';
-import { isWhole } from '../../../content/standing/evidence.ts';
-import type { RequirementStanding } from '../../../content/standing/standing.ts';
-import { stagesHeld } from '../../../content/trouble/progress.ts';
-import type { TryInLanguage } from '../../../content/trouble/rule-language.ts';
-import { sincePass, type Stuck } from '../../../content/trouble/stuck.ts';
-import type { StuckWords } from '../../../content/trouble/stuck-words.ts';
+import { isPasted } from '#content/attempt/arrival.ts';
+import { hasPoints } from '#content/course/course.ts';
+import { duePartsOf, latenessOf, totalOf, type Due } from '#content/course/credit.ts';
+import type { Measured } from '#content/course/measure.ts';
+import { remembered } from '#content/course/remembered.ts';
+import { kataOf, type Syllabus } from '#content/course/syllabus.ts';
+import { isWhole } from '#content/standing/evidence.ts';
+import type { RequirementStanding } from '#content/standing/standing.ts';
+import { stagesHeld } from '#content/trouble/progress.ts';
+import type { TryInLanguage } from '#content/trouble/rule-language.ts';
+import { sincePass, type Stuck } from '#content/trouble/stuck.ts';
+import type { StuckWords } from '#content/trouble/stuck-words.ts';
 import type { BoardCell, BoardWork } from './board.ts';
 
 export interface RowTerms {

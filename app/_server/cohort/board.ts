@@ -1,7 +1,7 @@
 /** An instructor's overview of a cohort, as plain values that a page can pass to the browser. */
-import type { Lateness } from '../../../content/course/credit.ts';
-import type { RequirementState } from '../../../content/standing/standing.ts';
-import type { StuckWords } from '../../../content/trouble/stuck-words.ts';
+import type { Lateness } from '#content/course/credit.ts';
+import type { RequirementState } from '#content/standing/standing.ts';
+import type { StuckWords } from '#content/trouble/stuck-words.ts';
 
 /** If there is no room for all of its columns, the board shows the variants apart. */
 export type ColumnSet = 'standard' | 'variants';

@@ -1,5 +1,5 @@
 /** Cheaper ways to pass hundreds of values through Prisma, which converts each one several times over. */
-import { Prisma } from '../../../prisma/generated/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 
 /** Selects a timestamp as ms since 1970. `moment` is SQL, never input. */
 export const ms = (moment: string): Prisma.Sql => Prisma.raw(`round(date_part('epoch', ${moment}) * 1000)`);

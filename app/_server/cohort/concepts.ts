@@ -1,6 +1,6 @@
 /** Which concepts a cohort misses in the spotting drill. */
-import type { MissedConcept } from '../../../content/concepts/missed.ts';
-import { missedConcepts, type AlikeAnswers } from '../../../content/spotting/missed.ts';
+import type { MissedConcept } from '#content/concepts/missed.ts';
+import { missedConcepts, type AlikeAnswers } from '#content/spotting/missed.ts';
 import { database } from '../database.ts';
 import type { SharingLearner } from './managed.ts';
 

@@ -5,8 +5,7 @@ import { emailSchema } from '../account/fields.ts';
 import { currentActor, type Actor } from '../account/session.ts';
 import { answerJson } from '../json-action.ts';
 import { missing, type Refused } from '../refusal.ts';
-import { findAppointee } from './members.ts';
-import type { Appointee } from './members.ts';
+import { findAppointee, type Appointee } from './members.ts';
 
 export type Found = { kind: 'found'; appointee: Appointee } | Refused;
 

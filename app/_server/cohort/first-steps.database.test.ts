@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
 import { selectInstallationSteps } from '../installation/first-steps.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

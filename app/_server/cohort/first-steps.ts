@@ -1,7 +1,7 @@
 /**
  * What a new cohort still needs before its first day. It is computed from the records, so nobody ticks anything off.
  */
-import { courseOf } from '../../../content/course/course.ts';
+import { courseOf } from '#content/course/course.ts';
 import { storedZone } from '../assignment/time-zone.ts';
 import { database } from '../database.ts';
 import { countInvitations } from '../roster/queries.ts';

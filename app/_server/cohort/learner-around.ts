@@ -2,10 +2,10 @@
  * The context of a learner's attempts: who granted them time, which hints they opened, when they last saved, and which
  * rules they broke.
  */
-import { rulesIn } from '../../../content/trouble/broken-rules.ts';
-import { progressIn } from '../../../content/trouble/progress.ts';
-import type { Try } from '../../../content/trouble/stuck.ts';
-import { nameOrErased } from '../../../records/erasure/erased-name.ts';
+import { rulesIn } from '#content/trouble/broken-rules.ts';
+import { progressIn } from '#content/trouble/progress.ts';
+import type { Try } from '#content/trouble/stuck.ts';
+import { nameOrErased } from '#records/erasure/erased-name.ts';
 import { database } from '../database.ts';
 
 export interface Granted {

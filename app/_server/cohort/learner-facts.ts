@@ -1,14 +1,22 @@
 /** Reads what many learners have done and are doing, regardless of what their cohort has set. */
-import type { Activity, Tried } from '../../../content/course/measure.ts';
-import { remembered } from '../../../content/course/remembered.ts';
-import { forCohort } from '../../../content/standing/cohort-count.ts';
-import type { AttemptRecord, ReviewState, StandingRecord } from '../../../content/standing/standing-record.ts';
-import type { OpenAttempt } from '../../../content/trouble/stuck.ts';
-import { isAtWork, usedMs } from '../../../records/attempt/state.ts';
-import { now } from '../../../records/clock.ts';
+import type { Activity, Tried } from '#content/course/measure.ts';
+import { remembered } from '#content/course/remembered.ts';
+import { forCohort } from '#content/standing/cohort-count.ts';
+import type { AttemptRecord, ReviewState, StandingRecord } from '#content/standing/standing-record.ts';
+import type { OpenAttempt } from '#content/trouble/stuck.ts';
+import { isAtWork, usedMs } from '#records/attempt/state.ts';
+import { now } from '#records/clock.ts';
 import { dateOf } from './bulk-sql.ts';
-import { readActivity, readPasses, readWritings } from './learner-rows.ts';
-import type { ActivityRow, AttemptColumns, PassRow, UnendedRow, WritingRow } from './learner-rows.ts';
+import {
+  readActivity,
+  readPasses,
+  readWritings,
+  type ActivityRow,
+  type AttemptColumns,
+  type PassRow,
+  type UnendedRow,
+  type WritingRow,
+} from './learner-rows.ts';
 import { readVersions } from './rows-by-learner.ts';
 import { readTries } from './tries.ts';
 

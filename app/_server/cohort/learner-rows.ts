@@ -2,8 +2,8 @@
  * Reads many learners at once, in one query per kind of row. It reads no sources or traces, and only the columns that a
  * cohort's page needs. No query checks a policy. Moments are in ms since 1970.
  */
-import type { AttemptRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
-import { Prisma } from '../../../prisma/generated/client.ts';
+import type { AttemptRecord, SubmissionRecord, WritingRecord } from '#content/standing/standing-record.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { ms, uuids } from './bulk-sql.ts';
 import { rowsByLearner } from './rows-by-learner.ts';

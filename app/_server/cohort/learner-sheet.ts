@@ -1,13 +1,12 @@
 /** A learner's activity as their instructors see it. Takes a fixed number of queries and reads at most one trace. */
-import type { IncidentTitles } from '../../../content/katas/outage-postmortem/own-incident.ts';
-import { forCohort } from '../../../content/standing/cohort-count.ts';
-import type { KataScores } from '../../../content/standing/level-scores.ts';
-import { standingOf } from '../../../content/standing/standard.ts';
-import type { AttemptRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
-import type { Standing } from '../../../content/standing/standing.ts';
-import type { Try } from '../../../content/trouble/stuck.ts';
-import type { StuckWords } from '../../../content/trouble/stuck-words.ts';
-import { stuckWords } from '../../../content/trouble/stuck-words.ts';
+import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
+import { forCohort } from '#content/standing/cohort-count.ts';
+import type { KataScores } from '#content/standing/level-scores.ts';
+import { standingOf } from '#content/standing/standard.ts';
+import type { AttemptRecord, SubmissionRecord, WritingRecord } from '#content/standing/standing-record.ts';
+import type { Standing } from '#content/standing/standing.ts';
+import type { Try } from '#content/trouble/stuck.ts';
+import { stuckWords, type StuckWords } from '#content/trouble/stuck-words.ts';
 import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import { maySeeOldWork } from '../attempt/policy.ts';
@@ -19,12 +18,10 @@ import { selectScores } from '../level/wins.ts';
 import { listRecords } from '../standing/records.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '../submission/rule-titles.ts';
 import type { LearnerPlace } from './learner.ts';
-import { readAround, readResults } from './learner-around.ts';
-import type { Around } from './learner-around.ts';
+import { readAround, readResults, type Around } from './learner-around.ts';
 import { listLearnerFacts } from './learner-facts.ts';
 import { readSyllabus } from './syllabus.ts';
-import { failedTryOf, selectTrouble } from './trouble.ts';
-import type { Trouble } from './trouble.ts';
+import { failedTryOf, selectTrouble, type Trouble } from './trouble.ts';
 
 export type SheetSubmission = SubmissionRecord & Pick<Try, 'rules' | 'progress'>;
 

@@ -1,14 +1,13 @@
 /** The page for one learner: who may open it, and whether its figures match the records. */
 import { randomUUID } from 'node:crypto';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { internalErrorVerdict } from '../../../contract/internal-error.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
+import { internalErrorVerdict } from '#contract/internal-error.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { selectOptionalPlace } from './learner.ts';
-import { selectLearnerSheet } from './learner-sheet.ts';
-import type { LearnerSheet } from './learner-sheet.ts';
+import { selectLearnerSheet, type LearnerSheet } from './learner-sheet.ts';
 
 withServerDatabase();
 

@@ -5,8 +5,7 @@ import { storedZone } from '../assignment/time-zone.ts';
 import { database } from '../database.ts';
 import { isUuid } from '../uuid.ts';
 import { ms } from './bulk-sql.ts';
-import { mayManageCohort } from './policy.ts';
-import type { Role } from './policy.ts';
+import { mayManageCohort, type Role } from './policy.ts';
 
 export type CohortRow = {
   id: string;

@@ -1,4 +1,4 @@
-import type { Prisma } from '../../../prisma/generated/client.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import type { Role } from './policy.ts';
 

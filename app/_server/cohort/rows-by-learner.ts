@@ -3,7 +3,7 @@
  * for the versions, so the answer is never stale. An unchanged learner keeps the same array, by which `remembered`
  * knows its earlier results.
  */
-import type { Prisma } from '../../../prisma/generated/client.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { uuids } from './bulk-sql.ts';
 

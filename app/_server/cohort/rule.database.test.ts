@@ -1,11 +1,11 @@
 /** A rule's page counts only shared work, and its figures match the submissions. */
 import { randomUUID } from 'node:crypto';
 import { beforeAll, expect, it } from 'vitest';
-import { medianOf } from '../../../content/trouble/broken-rules.ts';
-import { vignettes } from '../../../content/spotting/vignettes.ts';
-import type { Language } from '../../../contract/languages.ts';
-import type { Violation } from '../../../contract/verdict.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
+import { medianOf } from '#content/trouble/broken-rules.ts';
+import { vignettes } from '#content/spotting/vignettes.ts';
+import type { Language } from '#contract/languages.ts';
+import type { Violation } from '#contract/verdict.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

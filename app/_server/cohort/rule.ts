@@ -2,14 +2,14 @@
  * Shows a cohort's managers how it fares with one rule: who broke it, how often, and the clearest execution that breaks
  * it.
  */
-import { triedIn, type Tried } from '../../../content/course/measure.ts';
-import { clearestOf } from '../../../content/trouble/clearest.ts';
-import { familyOf, languageOfRule } from '../../../content/trouble/rule-language.ts';
-import { findKata } from '../../../content/catalogue.ts';
-import type { Kata } from '../../../content/kata.ts';
-import { findRule, ruleIn, type RuleWords } from '../../../content/kata-files/read-rules.ts';
-import type { Language } from '../../../contract/languages.ts';
-import { violationSchema, type Violation } from '../../../contract/verdict.ts';
+import { triedIn, type Tried } from '#content/course/measure.ts';
+import { clearestOf } from '#content/trouble/clearest.ts';
+import { familyOf, languageOfRule } from '#content/trouble/rule-language.ts';
+import { findKata } from '#content/catalogue.ts';
+import type { Kata } from '#content/kata.ts';
+import { findRule, ruleIn, type RuleWords } from '#content/kata-files/read-rules.ts';
+import type { Language } from '#contract/languages.ts';
+import { violationSchema, type Violation } from '#contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
 import { readCourse } from '../assignment/read-course.ts';
 import { database } from '../database.ts';

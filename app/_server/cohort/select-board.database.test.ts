@@ -1,11 +1,11 @@
 /** Checks every dashboard figure against an independent count, from the learner's own records or the raw rows. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { variants } from '../../../content/catalogue.ts';
-import { forCohort } from '../../../content/standing/cohort-count.ts';
-import { standingOf } from '../../../content/standing/standard.ts';
-import type { Submission } from '../../../prisma/generated/client.ts';
+import { variants } from '#content/catalogue.ts';
+import { forCohort } from '#content/standing/cohort-count.ts';
+import { standingOf } from '#content/standing/standard.ts';
+import type { Submission } from '#prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
-import { withClock } from '../../../records/clock.ts';
+import { withClock } from '#records/clock.ts';
 import { database } from '../database.ts';
 import { listRecords } from '../standing/records.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

@@ -1,9 +1,9 @@
 /** A cohort counts only what an instructor accepted, and that never costs learners their own standing. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { goodGithubAnalysis } from '../../../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
-import { countsLess } from '../../../content/standing/cohort-count.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
+import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { countsLess } from '#content/standing/cohort-count.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { removeAndEndSessions } from '../account/end-sessions.ts';
 import { database } from '../database.ts';

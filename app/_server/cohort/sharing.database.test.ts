@@ -1,7 +1,7 @@
 /** What instructors see of a learner's work, and that nobody else sees it. */
 import { randomUUID } from 'node:crypto';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { listComparable } from '../attempt/comparable.ts';
 import { selectAttemptNews } from '../attempt/events.ts';

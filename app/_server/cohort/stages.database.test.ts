@@ -1,11 +1,11 @@
 /** What instructors and History make of unfinished verdicts, and of a pass of a part. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { findRule } from '../../../content/kata-files/read-rules.ts';
-import { failedWith, passedWith, ruleThat } from '../../../contract/testing/verdicts.ts';
-import type { StageResult } from '../../../contract/verdict.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
-import { withClock } from '../../../records/clock.ts';
+import { findRule } from '#content/kata-files/read-rules.ts';
+import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import type { StageResult } from '#contract/verdict.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { withClock } from '#records/clock.ts';
 import { listAttempts } from '../attempt/history.ts';
 import { selectOptionalTimeline } from '../attempt/timeline.ts';
 import { database } from '../database.ts';

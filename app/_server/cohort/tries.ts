@@ -1,10 +1,10 @@
 /** Reads every judged submission of many learners, from one index. Checks no policy. */
-import type { Tried } from '../../../content/course/measure.ts';
-import { rulesIn } from '../../../content/trouble/broken-rules.ts';
-import { progressIn } from '../../../content/trouble/progress.ts';
-import type { TryInLanguage } from '../../../content/trouble/rule-language.ts';
-import { languageSchema } from '../../../contract/languages.ts';
-import { Prisma } from '../../../prisma/generated/client.ts';
+import type { Tried } from '#content/course/measure.ts';
+import { rulesIn } from '#content/trouble/broken-rules.ts';
+import { progressIn } from '#content/trouble/progress.ts';
+import type { TryInLanguage } from '#content/trouble/rule-language.ts';
+import { languageSchema } from '#contract/languages.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { dateOf, ms, uuids } from './bulk-sql.ts';
 import { rowsByLearner, type Versions } from './rows-by-learner.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Stuck } from '../../../content/trouble/stuck.ts';
+import type { Stuck } from '#content/trouble/stuck.ts';
 import { failedTryOf } from './trouble.ts';
 
 const kata = 'raft-election';

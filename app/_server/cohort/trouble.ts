@@ -1,9 +1,8 @@
 /** Illustrates what a learner is stuck on with one submission: the rule, the execution that breaks it, and the code. */
-import type { Stuck } from '../../../content/trouble/stuck.ts';
-import type { SubmissionRecord } from '../../../content/standing/standing-record.ts';
-import { decodeText } from '../../../contract/text/codec.ts';
-import { verdictSchema } from '../../../contract/verdict.ts';
-import type { Counterexample, Verdict, Violation } from '../../../contract/verdict.ts';
+import type { Stuck } from '#content/trouble/stuck.ts';
+import type { SubmissionRecord } from '#content/standing/standing-record.ts';
+import { decodeText } from '#contract/text/codec.ts';
+import { verdictSchema, type Counterexample, type Verdict, type Violation } from '#contract/verdict.ts';
 import { database } from '../database.ts';
 import type { TitleOfRule } from '../submission/rule-titles.ts';
 

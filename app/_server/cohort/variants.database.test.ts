@@ -1,9 +1,9 @@
 /** Follows three learners' work on a variant to the board, the exports and their own dates. */
 import Papa from 'papaparse';
 import { beforeAll, expect, test } from 'vitest';
-import { internalErrorVerdict } from '../../../contract/internal-error.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
-import { withClock } from '../../../records/clock.ts';
+import { internalErrorVerdict } from '#contract/internal-error.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { withClock } from '#records/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { selectOptionalExport } from '../export/select-export.ts';

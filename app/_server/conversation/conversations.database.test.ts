@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, expect, it } from 'vitest';
-import { commentsMax, conversationsMax, type Discussed, waitingMax } from '../../../contract/conversation.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
-import { statementsOf } from '../../../prisma/testing/count-statements.ts';
+import { commentsMax, conversationsMax, type Discussed, waitingMax } from '#contract/conversation.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { statementsOf } from '#prisma/testing/count-statements.ts';
 import type { Actor } from '../account/actor.ts';
 import { ownRecords } from '../account/own-records.ts';
 import { attemptEvents } from '../attempt/events.ts';

@@ -1,13 +1,13 @@
 /** Adds a comment at a place. A learner's makes the conversation wait, and an instructor's answers it. */
 import { z } from 'zod';
-import { commentLengthMax, type Discussed, placeSchema } from '../../../contract/conversation.ts';
-import { decodeText } from '../../../contract/text/codec.ts';
-import { plainText } from '../../../contract/text/plain-text.ts';
-import { verdictSchema } from '../../../contract/verdict.ts';
-import { keepChange } from '../../../records/change/keep-change.ts';
-import { now } from '../../../records/clock.ts';
-import { allowed, type Decision } from '../../../records/decision.ts';
-import { queueAnswerNotice } from '../../../records/mail/outbox.ts';
+import { commentLengthMax, type Discussed, placeSchema } from '#contract/conversation.ts';
+import { decodeText } from '#contract/text/codec.ts';
+import { plainText } from '#contract/text/plain-text.ts';
+import { verdictSchema } from '#contract/verdict.ts';
+import { keepChange } from '#records/change/keep-change.ts';
+import { now } from '#records/clock.ts';
+import { allowed, type Decision } from '#records/decision.ts';
+import { queueAnswerNotice } from '#records/mail/outbox.ts';
 import type { Actor } from '../account/actor.ts';
 import { answerJson } from '../json-action.ts';
 import { changeDiscussion, type Transaction } from './change.ts';

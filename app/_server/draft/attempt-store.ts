@@ -1,9 +1,9 @@
 /** Stores an attempt's draft as a history of revisions, under a lock on the attempt's row. */
-import { findKata } from '../../../content/catalogue.ts';
-import { draftSaveSchema } from '../../../contract/draft.ts';
-import type { Attempt, Prisma } from '../../../prisma/generated/client.ts';
-import { endOf } from '../../../records/attempt/mode.ts';
-import { takesWork } from '../../../records/attempt/state.ts';
+import { findKata } from '#content/catalogue.ts';
+import { draftSaveSchema } from '#contract/draft.ts';
+import type { Attempt, Prisma } from '#prisma/generated/client.ts';
+import { endOf } from '#records/attempt/mode.ts';
+import { takesWork } from '#records/attempt/state.ts';
 import { lockAttempt, lockNewest } from '../attempt/current.ts';
 import { keepRevision } from '../attempt/keep-revision.ts';
 import { openAttempt } from '../attempt/open.ts';

@@ -2,8 +2,8 @@
  * Remembers the end of each attempt's history, so that a save need not read it. A head is only a guess, which the save's
  * own statement checks.
  */
-import type { Attempt } from '../../../prisma/generated/client.ts';
-import { sizeOf } from '../../../records/attempt/stored-draft.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
+import { sizeOf } from '#records/attempt/stored-draft.ts';
 import type { AttemptFacts, Revision } from '../attempt/keep-revision.ts';
 import { keptPerMinute } from '../attempt/merging.ts';
 import { database } from '../database.ts';

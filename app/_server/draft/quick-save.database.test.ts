@@ -2,12 +2,12 @@
 import { randomUUID } from 'node:crypto';
 import pg from 'pg';
 import { describe, expect, it } from 'vitest';
-import { byDepth } from '../../../contract/testing/depth.ts';
-import { draftAnswerSchema } from '../../../contract/draft.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
-import { statementsOf } from '../../../prisma/testing/count-statements.ts';
-import { eventually } from '../../../prisma/testing/eventually.ts';
-import { withClock } from '../../../records/clock.ts';
+import { byDepth } from '#contract/testing/depth.ts';
+import { draftAnswerSchema } from '#contract/draft.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { statementsOf } from '#prisma/testing/count-statements.ts';
+import { eventually } from '#prisma/testing/eventually.ts';
+import { withClock } from '#records/clock.ts';
 import { attemptEvents } from '../attempt/events.ts';
 import { dailyBytes } from '../attempt/quota.ts';
 import { database, databaseUrl } from '../database.ts';

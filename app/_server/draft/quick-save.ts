@@ -2,10 +2,10 @@
  * The usual save, in one statement: new text in an attempt, on top of its newest revision. It refuses nothing. In any
  * other case it writes nothing, and save.ts decides under a lock.
  */
-import { draftLimitBytes, draftSaveSchema } from '../../../contract/draft.ts';
-import { pagesChannel } from '../../../contract/queue.ts';
-import { Prisma } from '../../../prisma/generated/client.ts';
-import { sizeOf } from '../../../records/attempt/stored-draft.ts';
+import { draftLimitBytes, draftSaveSchema } from '#contract/draft.ts';
+import { pagesChannel } from '#contract/queue.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+import { sizeOf } from '#records/attempt/stored-draft.ts';
 import { sessionHolds } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { draftNews, mergerOf, type AttemptFacts, type Revision } from '../attempt/keep-revision.ts';

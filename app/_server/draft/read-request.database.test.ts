@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { draftSchema } from '../../../contract/draft.ts';
-import { newestDraftSchema } from '../../../contract/newest-draft.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
+import { draftSchema } from '#contract/draft.ts';
+import { newestDraftSchema } from '#contract/newest-draft.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import type { Actor } from '../account/actor.ts';

@@ -2,9 +2,9 @@
 import { randomUUID } from 'node:crypto';
 import pg from 'pg';
 import { describe, expect, it, vi } from 'vitest';
-import { draftAnswerSchema, type Draft } from '../../../contract/draft.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
-import { eventually } from '../../../prisma/testing/eventually.ts';
+import { draftAnswerSchema, type Draft } from '#contract/draft.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { eventually } from '#prisma/testing/eventually.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectOptionalAttempt } from '../attempt/queries.ts';
 import { dailyBytes } from '../attempt/quota.ts';

@@ -2,11 +2,11 @@
  * Saves a draft of any kind. Each revision has one winner, no save silently overwrites another, and a repeated save
  * counts once. quick-save.ts takes the usual case first.
  */
-import { arrivedInTime } from '../../../contract/attempt.ts';
-import { draftLimitBytes, draftTooLarge, type LeisureText } from '../../../contract/draft.ts';
-import type { Prisma } from '../../../prisma/generated/client.ts';
-import { decodeDraft, sizeOf, type NewDraft } from '../../../records/attempt/stored-draft.ts';
-import { now } from '../../../records/clock.ts';
+import { arrivedInTime } from '#contract/attempt.ts';
+import { draftLimitBytes, draftTooLarge, type LeisureText } from '#contract/draft.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { decodeDraft, sizeOf, type NewDraft } from '#records/attempt/stored-draft.ts';
+import { now } from '#records/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { admitDraft } from '../attempt/quota.ts';
 import { database } from '../database.ts';

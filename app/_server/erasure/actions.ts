@@ -2,11 +2,11 @@
 /** The forms of erasure: two in Settings, and two for operators. */
 import { refresh } from 'next/cache';
 import { z } from 'zod';
-import { fieldLengthMax, type FormState } from '../../../contract/form-state.ts';
-import { plainText } from '../../../contract/text/plain-text.ts';
-import { plainEmail } from '../../../records/account/email-address.ts';
-import { eraseAccount } from '../../../records/erasure/erase.ts';
-import { ledgerIn } from '../../../records/erasure/ledger.ts';
+import { fieldLengthMax, type FormState } from '#contract/form-state.ts';
+import { plainText } from '#contract/text/plain-text.ts';
+import { plainEmail } from '#records/account/email-address.ts';
+import { eraseAccount } from '#records/erasure/erase.ts';
+import { ledgerIn } from '#records/erasure/ledger.ts';
 import { proofSchema } from '../account/fields.ts';
 import { mayManageAccounts } from '../account/policy.ts';
 import { refusalOfProof } from '../account/proof.ts';

@@ -1,9 +1,9 @@
 /** Finds the backups and set-aside databases on this machine that hold certain accounts. */
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isDailyBackup } from '../../../contract/backup-status.ts';
-import { readRowIds } from '../../../prisma/backup/row-ids.ts';
-import { withPatience } from '../../../prisma/patience.ts';
+import { isDailyBackup } from '#contract/backup-status.ts';
+import { readRowIds } from '#prisma/backup/row-ids.ts';
+import { withPatience } from '#prisma/patience.ts';
 import { backupDirectory, dataDirectory, isDatabaseBuiltIn } from '../settings.ts';
 
 /** We cannot look into an `unreadable` file or a `set-aside` database, so either may hold anyone. */

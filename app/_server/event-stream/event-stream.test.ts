@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Concern, Watched } from './event-stream.ts';
-import { eventStream } from './event-stream.ts';
+import { eventStream, type Concern, type Watched } from './event-stream.ts';
 import type { Listener } from './news.ts';
 import { streamsPerAccount } from './open-streams.ts';
 

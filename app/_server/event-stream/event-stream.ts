@@ -2,8 +2,8 @@
  * Streams one object's state as server-sent events until it is done. Every message holds the whole state, so missing
  * one does no harm.
  */
-import { encodeText } from '../../../contract/text/codec.ts';
-import type { PieceOfNews } from '../../../contract/queue.ts';
+import { encodeText } from '#contract/text/codec.ts';
+import type { PieceOfNews } from '#contract/queue.ts';
 import type { Listener } from './news.ts';
 import { holdStream } from './open-streams.ts';
 

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeEach, expect, it, onTestFinished } from 'vitest';
-import { internalErrorVerdict } from '../../../contract/internal-error.ts';
-import type { JudgingJob } from '../../../contract/queue.ts';
-import { statementsOf } from '../../../prisma/testing/count-statements.ts';
-import { createRecords } from '../../../worker/records.ts';
-import { takeTurn } from '../../../worker/take-turn.ts';
+import { internalErrorVerdict } from '#contract/internal-error.ts';
+import type { JudgingJob } from '#contract/queue.ts';
+import { statementsOf } from '#prisma/testing/count-statements.ts';
+import { createRecords } from '#worker/records.ts';
+import { takeTurn } from '#worker/take-turn.ts';
 import type { Actor } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { database } from '../database.ts';

@@ -2,9 +2,8 @@
  * Delivers news of changes made by workers and other site processes. Each process has one LISTEN connection, and fans
  * the news out in memory.
  */
-import { judgingChannel, newsSchema, pagesChannel } from '../../../contract/queue.ts';
-import type { PieceOfNews } from '../../../contract/queue.ts';
-import { Connection } from '../../../prisma/connection.ts';
+import { judgingChannel, newsSchema, pagesChannel, type PieceOfNews } from '#contract/queue.ts';
+import { Connection } from '#prisma/connection.ts';
 
 /** Null means that news may have been missed, so the listener must read everything again. */
 export type Listener = (news: PieceOfNews | null) => void;

@@ -1,6 +1,5 @@
 import { databaseUrl } from '../database.ts';
-import { createNews } from './news.ts';
-import type { News } from './news.ts';
+import { createNews, type News } from './news.ts';
 
 const shared = globalThis as typeof globalThis & { quorumDojoNews?: News };
 

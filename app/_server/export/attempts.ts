@@ -1,10 +1,9 @@
 /** The export of attempts and their results. */
-import type { AttemptRecord } from '../../../content/standing/standing-record.ts';
-import { inTime, usedMs } from '../../../records/attempt/state.ts';
-import { erasedName } from '../../../records/erasure/erased-name.ts';
+import type { AttemptRecord } from '#content/standing/standing-record.ts';
+import { inTime, usedMs } from '#records/attempt/state.ts';
+import { erasedName } from '#records/erasure/erased-name.ts';
 import { database } from '../database.ts';
-import { secondsOf } from './table.ts';
-import type { Table } from './table.ts';
+import { secondsOf, type Table } from './table.ts';
 
 type Row = AttemptRecord & {
   accountId: string;

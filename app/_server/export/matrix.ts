@@ -1,16 +1,15 @@
 /** The cohort's matrix: one row per learner, with five columns per requirement of the standard and four per variant. */
-import { variants } from '../../../content/catalogue.ts';
-import { courseOf } from '../../../content/course/course.ts';
-import { measure } from '../../../content/course/measure.ts';
-import { syllabusOf } from '../../../content/course/syllabus.ts';
-import { standard } from '../../../content/standing/standard.ts';
-import { exportedStuckWords } from '../../../content/trouble/stuck-words.ts';
-import { now } from '../../../records/clock.ts';
+import { variants } from '#content/catalogue.ts';
+import { courseOf } from '#content/course/course.ts';
+import { measure } from '#content/course/measure.ts';
+import { syllabusOf } from '#content/course/syllabus.ts';
+import { standard } from '#content/standing/standard.ts';
+import { exportedStuckWords } from '#content/trouble/stuck-words.ts';
+import { now } from '#records/clock.ts';
 import type { BoardCell, BoardWork as Work } from '../cohort/board.ts';
 import { workOf } from '../cohort/board-work.ts';
 import { listLearnerFacts } from '../cohort/learner-facts.ts';
-import { secondsOf } from './table.ts';
-import type { Cell, Table } from './table.ts';
+import { secondsOf, type Cell, type Table } from './table.ts';
 
 /** The matrix measures the completion standard and every variant, regardless of what a cohort has set. */
 const syllabus = syllabusOf(courseOf({ languages: [], incidents: [], assignments: [] }));

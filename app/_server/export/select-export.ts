@@ -1,5 +1,5 @@
 /** Exports a cohort's records as a file, for its managers. */
-import { encodeText } from '../../../contract/text/codec.ts';
+import { encodeText } from '#contract/text/codec.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectOptionalCohort } from '../cohort/queries.ts';
 import { attempts } from './attempts.ts';
@@ -7,8 +7,7 @@ import { fileNameOf, type ExportedFile } from './exported-file.ts';
 import { formats } from './formats.ts';
 import { matrix } from './matrix.ts';
 import { submissions } from './submissions.ts';
-import { columnNames, rowsOf } from './table.ts';
-import type { Table } from './table.ts';
+import { columnNames, rowsOf, type Table } from './table.ts';
 
 const tables = { matrix, attempts, submissions };
 

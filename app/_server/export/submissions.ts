@@ -1,10 +1,9 @@
 /** The export of submissions, without their sources. */
-import type { AttemptRecord, SubmissionRecord } from '../../../content/standing/standing-record.ts';
-import { rulesIn } from '../../../content/trouble/broken-rules.ts';
-import { inTime, usedMs } from '../../../records/attempt/state.ts';
+import type { AttemptRecord, SubmissionRecord } from '#content/standing/standing-record.ts';
+import { rulesIn } from '#content/trouble/broken-rules.ts';
+import { inTime, usedMs } from '#records/attempt/state.ts';
 import { database } from '../database.ts';
-import { secondsOf } from './table.ts';
-import type { Table } from './table.ts';
+import { secondsOf, type Table } from './table.ts';
 
 type Row = Pick<AttemptRecord, 'mode' | 'number' | 'startedAt' | 'deadlineAt'> &
   Pick<SubmissionRecord, 'id' | 'kata' | 'at' | 'language' | 'outcome' | 'pastedPercent' | 'part'> & {

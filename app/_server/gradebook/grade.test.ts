@@ -1,8 +1,17 @@
 import { expect, test } from 'vitest';
-import { usualTerms } from '../../../content/course/course.ts';
-import type { ReviewState, StandingRecord } from '../../../content/standing/standing-record.ts';
-import { accepted, analysis, argument, attempt, explanation } from '../../../content/testing/standing-records.ts';
-import { into, returned, submission, waiting } from '../../../content/testing/standing-records.ts';
+import { usualTerms } from '#content/course/course.ts';
+import type { ReviewState, StandingRecord } from '#content/standing/standing-record.ts';
+import {
+  accepted,
+  analysis,
+  argument,
+  attempt,
+  explanation,
+  into,
+  returned,
+  submission,
+  waiting,
+} from '#content/testing/standing-records.ts';
 import { gradesOf } from './grade.ts';
 
 const kata = 'idempotent-payments';

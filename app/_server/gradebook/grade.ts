@@ -1,8 +1,7 @@
 /** A learner's result in each set kata, as the gradebook and their page show it. Pure. */
-import { findKata } from '../../../content/catalogue.ts';
-import { creditsOf, duePartsOf, latenessOf } from '../../../content/course/credit.ts';
-import type { Credit, Due, Lateness } from '../../../content/course/credit.ts';
-import type { StandingRecord } from '../../../content/standing/standing-record.ts';
+import { findKata } from '#content/catalogue.ts';
+import { creditsOf, duePartsOf, latenessOf, type Credit, type Due, type Lateness } from '#content/course/credit.ts';
+import type { StandingRecord } from '#content/standing/standing-record.ts';
 import type { CohortCourse } from '../assignment/read-course.ts';
 
 export interface Grade extends Due, Pick<Credit, 'kata' | 'points' | 'metMs'> {

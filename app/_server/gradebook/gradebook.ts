@@ -1,5 +1,5 @@
 /** A cohort's gradebook, before it is laid out as a file. */
-import type { SetKata } from '../../../content/course/course.ts';
+import type { SetKata } from '#content/course/course.ts';
 import type { Grade } from './grade.ts';
 
 export interface Gradebook {

@@ -1,6 +1,6 @@
 /** At full depth, opens both plain gradebooks in a real LibreOffice. */
 import { describe, expect, test } from 'vitest';
-import { isFull } from '../../../contract/testing/depth.ts';
+import { isFull } from '#contract/testing/depth.ts';
 import { plainCsv } from './plain.ts';
 import { hasLibreOffice, openInLibreOffice } from './testing/libreoffice.ts';
 import { someGradebook, zoe } from './testing/some-gradebook.ts';

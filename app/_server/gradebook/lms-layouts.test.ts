@@ -1,8 +1,8 @@
 /** Restates what each importer asks of a file. docs/gradebook.md names the sources. */
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
-import { catalogue } from '../../../content/catalogue.ts';
-import { usualTerms } from '../../../content/course/course.ts';
+import { catalogue } from '#content/catalogue.ts';
+import { usualTerms } from '#content/course/course.ts';
 import type { Gradebook } from './gradebook.ts';
 import { brightspaceCsv, canvasCsv, moodleCsv } from './lms-layouts.ts';
 import { grade, someGradebook, zoe } from './testing/some-gradebook.ts';

@@ -5,7 +5,7 @@
  * because an empty cell can erase a grade. No file has a byte order mark, which an importer may take for part of the
  * first heading.
  */
-import { defuseFormulas } from '../../../contract/text/defuse-formulas.ts';
+import { defuseFormulas } from '#contract/text/defuse-formulas.ts';
 import { csvLines, literalCsvLines } from '../export/formats.ts';
 import { titleOf } from './grade.ts';
 import { isGraded, type Gradebook, type GradedRow } from './gradebook.ts';

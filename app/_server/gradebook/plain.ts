@@ -2,7 +2,7 @@
  * The plain gradebook's columns, for the CSV file and the workbook. As in every export, a column keeps its name and its
  * meaning.
  */
-import { totalOf, type Lateness } from '../../../content/course/credit.ts';
+import { totalOf, type Lateness } from '#content/course/credit.ts';
 import { wallAt } from '../assignment/moment-of.ts';
 import { presentName, zoneWords } from '../assignment/zones.ts';
 import { byteOrderMark, csvLines } from '../export/formats.ts';

@@ -1,11 +1,11 @@
 /** The gradebook, the cohort's page, a learner's page and their home must agree, for any history. */
 import { beforeAll, expect, test } from 'vitest';
-import { findKata } from '../../../content/catalogue.ts';
-import { totalOf, type Lateness } from '../../../content/course/credit.ts';
-import { requiredKatas } from '../../../content/standing/required-katas.ts';
-import { randomOf } from '../../../grader/sim/random.ts';
-import type { Prisma } from '../../../prisma/generated/client.ts';
-import { withClock } from '../../../records/clock.ts';
+import { findKata } from '#content/catalogue.ts';
+import { totalOf, type Lateness } from '#content/course/credit.ts';
+import { requiredKatas } from '#content/standing/required-katas.ts';
+import { randomOf } from '#grader/sim/random.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { withClock } from '#records/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import type { NextDate } from '../assignment/next-date.ts';
 import { selectOptionalPlace } from '../cohort/learner.ts';

@@ -1,6 +1,6 @@
 /** The plain gradebook as a workbook. Its cells have types, so no spreadsheet has to guess what an id or a date is. */
 import writeExcelFile, { type Cell } from 'write-excel-file/node';
-import { visibleText } from '../../../content/words/visible-text.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import type { Gradebook } from './gradebook.ts';
 import { plainColumns, type PlainCell } from './plain.ts';
 

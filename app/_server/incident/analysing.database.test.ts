@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { creditsOf } from '../../../content/course/credit.ts';
-import { incidents } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
+import { creditsOf } from '#content/course/credit.ts';
+import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { readCourse } from '../assignment/read-course.ts';
 import { start } from '../attempt/start.ts';
 import { archiveCohort } from '../cohort/cohorts.ts';
@@ -15,8 +15,18 @@ import { selectRecords, selectStanding } from '../standing/queries.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { choose } from './choose.ts';
 import { listWithoutPoints, selectOptionalShown } from './for-learner.ts';
-import { added, allMet, analysisOf, drafted, fields, handedIn, kata } from './testing/own-incident.ts';
-import { quotation, reviewed, someCohort } from './testing/own-incident.ts';
+import {
+  added,
+  allMet,
+  analysisOf,
+  drafted,
+  fields,
+  handedIn,
+  kata,
+  quotation,
+  reviewed,
+  someCohort,
+} from './testing/own-incident.ts';
 import { selectIncidentTitles } from './titles.ts';
 import { setWithdrawn } from './withdraw.ts';
 

@@ -1,8 +1,8 @@
 /** Saves which incidents earn a cohort's points, and logs it. */
 import { z } from 'zod';
-import { offersEnough, tooFewTicked } from '../../../content/course/incident-choice.ts';
-import { fieldLimits } from '../../../content/katas/outage-postmortem/structure.ts';
-import { keepChange } from '../../../records/change/keep-change.ts';
+import { offersEnough, tooFewTicked } from '#content/course/incident-choice.ts';
+import { fieldLimits } from '#content/katas/outage-postmortem/structure.ts';
+import { keepChange } from '#records/change/keep-change.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';

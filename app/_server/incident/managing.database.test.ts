@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { ownIncidentsMax } from '../../../content/course/own-incident-fields.ts';
-import { incidents } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
+import { ownIncidentsMax } from '#content/course/own-incident-fields.ts';
+import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { choose } from './choose.ts';

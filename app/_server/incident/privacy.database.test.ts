@@ -1,8 +1,8 @@
 /** Plants a marker in an incident's title, link, text and key, and in the work on it, and searches what outsiders get. */
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { ownSlug } from '../../../content/katas/outage-postmortem/own-incident.ts';
-import { now } from '../../../records/clock.ts';
+import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
+import { now } from '#records/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { exportOwnData } from '../account/own-data.ts';
 import { selectAttemptSubject } from '../attempt/attempt-subject.ts';
@@ -34,8 +34,18 @@ import { sessionFor, someActor, withServerDatabase } from '../testing/database.t
 import { listOffers, selectOptionalShown } from './for-learner.ts';
 import { selectOptionalCohortIncidents } from './select-choice.ts';
 import { selectOptionalEdited } from './select-own.ts';
-import { added, analysisOf, drafted, fields, handedIn, kata, marker } from './testing/own-incident.ts';
-import { quotation, reviewed, someCohort } from './testing/own-incident.ts';
+import {
+  added,
+  analysisOf,
+  drafted,
+  fields,
+  handedIn,
+  kata,
+  marker,
+  quotation,
+  reviewed,
+  someCohort,
+} from './testing/own-incident.ts';
 import { selectIncidentTitles } from './titles.ts';
 import { isWithheld } from './work-sight.ts';
 

@@ -1,11 +1,14 @@
 /** Adds or edits an instructor's own incident, and logs it. Nothing here or elsewhere fetches its link. */
 import { z } from 'zod';
-import { ownIncidentFieldsSchema, ownIncidentsMax } from '../../../content/course/own-incident-fields.ts';
-import type { OwnIncidentFields } from '../../../content/course/own-incident-fields.ts';
-import { ownSlug } from '../../../content/katas/outage-postmortem/own-incident.ts';
-import type { Prisma } from '../../../prisma/generated/client.ts';
-import { keepChange } from '../../../records/change/keep-change.ts';
-import { now } from '../../../records/clock.ts';
+import {
+  ownIncidentFieldsSchema,
+  ownIncidentsMax,
+  type OwnIncidentFields,
+} from '#content/course/own-incident-fields.ts';
+import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { keepChange } from '#records/change/keep-change.ts';
+import { now } from '#records/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';

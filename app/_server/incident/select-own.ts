@@ -1,8 +1,8 @@
 /** Reads instructors' own incidents. To an outsider, every answer is the same as if the incident did not exist. */
 import { createHash } from 'node:crypto';
-import type { OwnIncidentFields } from '../../../content/course/own-incident-fields.ts';
-import { ownIdOf, ownSlug } from '../../../content/katas/outage-postmortem/own-incident.ts';
-import type { OwnIncident } from '../../../prisma/generated/client.ts';
+import type { OwnIncidentFields } from '#content/course/own-incident-fields.ts';
+import { ownIdOf, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
+import type { OwnIncident } from '#prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { knownTo, managedBy } from './policy.ts';

@@ -1,7 +1,7 @@
 /** The one way in which a page learns the titles of instructors' own incidents. */
 import { cache } from 'react';
-import { ownSlug, type IncidentTitles } from '../../../content/katas/outage-postmortem/own-incident.ts';
-import { visibleText } from '../../../content/words/visible-text.ts';
+import { ownSlug, type IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { knownTo, managedBy } from './policy.ts';

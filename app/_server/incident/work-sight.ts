@@ -2,7 +2,7 @@
  * Narrows sharing for work on an own incident. An analysis and its drafts quote and retell the incident, so the
  * learner's other cohorts learn only that it exists, and its state.
  */
-import { isOwnIncident } from '../../../content/katas/outage-postmortem/own-incident.ts';
+import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Actor } from '../account/actor.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';

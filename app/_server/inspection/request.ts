@@ -1,10 +1,10 @@
 /** The route behind the marks and the formatter of a language whose compiler is on the workers. */
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
-import { findKata } from '../../../content/catalogue.ts';
-import { languageRecords, languageSchema } from '../../../contract/languages.ts';
-import { sourceLimitBytes } from '../../../contract/request.ts';
-import { byteLength } from '../../../contract/text/codec.ts';
+import { findKata } from '#content/catalogue.ts';
+import { languageRecords, languageSchema } from '#contract/languages.ts';
+import { sourceLimitBytes } from '#contract/request.ts';
+import { byteLength } from '#contract/text/codec.ts';
 import type { Session } from '../account/session-token.ts';
 import { limits } from '../limit/limits.ts';
 import { missing, refused, signedOut } from '../refusal.ts';

@@ -1,13 +1,8 @@
 /** Reads the status that this machine's daily backup last reported. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import {
-  backupStatusFile,
-  backupStatusSchema,
-  strayStatusFile,
-  type BackupStatus,
-} from '../../../contract/backup-status.ts';
-import { withPatience } from '../../../prisma/patience.ts';
+import { backupStatusFile, backupStatusSchema, strayStatusFile, type BackupStatus } from '#contract/backup-status.ts';
+import { withPatience } from '#prisma/patience.ts';
 import { backupDirectory, dataDirectory, makesDailyBackups } from '../settings.ts';
 
 export interface Backup extends BackupStatus {

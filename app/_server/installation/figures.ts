@@ -5,10 +5,10 @@
 import { readFile } from 'node:fs/promises';
 import { availableParallelism, loadavg } from 'node:os';
 import { join } from 'node:path';
-import { readAddedLanguages } from '../../../contract/command/added-languages.ts';
-import type { Language } from '../../../contract/languages.ts';
-import { withPatience } from '../../../prisma/patience.ts';
-import { now } from '../../../records/clock.ts';
+import { readAddedLanguages } from '#contract/command/added-languages.ts';
+import type { Language } from '#contract/languages.ts';
+import { withPatience } from '#prisma/patience.ts';
+import { now } from '#records/clock.ts';
 import { database } from '../database.ts';
 import { type MailFigures, readMailFigures } from '../mail/queries.ts';
 import { isDatabaseBuiltIn, choicePlace, siteUpSeconds } from '../settings.ts';

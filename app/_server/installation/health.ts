@@ -1,5 +1,5 @@
 /** Whether the site can do its work, for load balancers and monitors. */
-import { withPatience } from '../../../prisma/patience.ts';
+import { withPatience } from '#prisma/patience.ts';
 import { database } from '../database.ts';
 
 export type Health =

@@ -1,5 +1,5 @@
 /** What pages know of the levels: goals, pars and wins. Programs, hints and lessons leave only through requests.ts. */
-import type { KataScores, LevelScore } from '../../../content/standing/level-scores.ts';
+import type { KataScores, LevelScore } from '#content/standing/level-scores.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { selectSolutionAccess } from '../solution/access.ts';
 import type { SolutionAccess } from '../solution/policy.ts';

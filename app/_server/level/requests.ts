@@ -3,10 +3,10 @@
  * refusal is JSON with a `message`, and our own failures are 503.
  */
 import { z } from 'zod';
-import { playLevel } from '../../../content/levels/play.ts';
-import { lessonOf, puzzleOf } from '../../../content/levels/texts.ts';
-import type { Win } from '../../../contract/level.ts';
-import { movesMax, movesSchema, type Position } from '../../../contract/steering.ts';
+import { playLevel } from '#content/levels/play.ts';
+import { lessonOf, puzzleOf } from '#content/levels/texts.ts';
+import type { Win } from '#contract/level.ts';
+import { movesMax, movesSchema, type Position } from '#contract/steering.ts';
 import type { Actor } from '../account/actor.ts';
 import { json } from '../json-answer.ts';
 import { overLimit, type LimitName } from '../limit/over-limit.ts';

@@ -1,5 +1,5 @@
 /** Counts a try as part of another statement, in the row that `createLimiter` keeps for the same limit and key. */
-import { Prisma } from '../../../prisma/generated/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 
 export type Limit = readonly [name: string, tries: number, seconds: number];
 

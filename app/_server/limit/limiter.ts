@@ -1,6 +1,10 @@
 /** Counts tries in PostgreSQL, so that all site processes share the counts and a restart keeps them. */
-import { RateLimiterMemory, RateLimiterPostgres, RateLimiterRes } from 'rate-limiter-flexible';
-import type { RateLimiterAbstract } from 'rate-limiter-flexible';
+import {
+  RateLimiterMemory,
+  RateLimiterPostgres,
+  RateLimiterRes,
+  type RateLimiterAbstract,
+} from 'rate-limiter-flexible';
 import { database } from '../database.ts';
 
 export type Taken =

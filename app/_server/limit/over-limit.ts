@@ -1,6 +1,5 @@
 /** What a user reads after exceeding a rate limit. */
-import { refused } from '../refusal.ts';
-import type { Refused } from '../refusal.ts';
+import { refused, type Refused } from '../refusal.ts';
 import { tryAgainIn } from './in-words.ts';
 import { limits } from './limits.ts';
 

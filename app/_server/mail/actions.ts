@@ -2,12 +2,12 @@
 /** The forms about one's own mail, and the operator's test. */
 import { refresh } from 'next/cache';
 import { z } from 'zod';
-import type { FormState } from '../../../contract/form-state.ts';
-import { mailIsOn } from '../../../contract/mail-settings.ts';
-import { now } from '../../../records/clock.ts';
-import { allowed, denied } from '../../../records/decision.ts';
-import { confirmAddress } from '../../../records/mail/confirmation.ts';
-import { queueConfirmation } from '../../../records/mail/outbox.ts';
+import type { FormState } from '#contract/form-state.ts';
+import { mailIsOn } from '#contract/mail-settings.ts';
+import { now } from '#records/clock.ts';
+import { allowed, denied } from '#records/decision.ts';
+import { confirmAddress } from '#records/mail/confirmation.ts';
+import { queueConfirmation } from '#records/mail/outbox.ts';
 import { requireActor } from '../account/session.ts';
 import { database } from '../database.ts';
 import { answerForm, type Outcome } from '../form-action.ts';

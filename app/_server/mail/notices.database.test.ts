@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { someFailure } from '../conversation/testing/request.ts';
 import { writeComment } from '../conversation/write-comment.ts';
 import { database } from '../database.ts';

@@ -1,15 +1,15 @@
 /** Queries about publishers' texts. Only operators may read the texts themselves. */
-import { compareQuotation, type Verbatim } from '../../../content/katas/outage-postmortem/findings.ts';
-import { findIncident, incidents } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
-import { isOwnIncident } from '../../../content/katas/outage-postmortem/own-incident.ts';
-import { visibleText } from '../../../content/words/visible-text.ts';
-import { decodeText } from '../../../contract/text/codec.ts';
+import { compareQuotation, type Verbatim } from '#content/katas/outage-postmortem/findings.ts';
+import { findIncident, incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
+import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { decodeText } from '#contract/text/codec.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { selectOptionalOwnReport } from '../incident/select-own.ts';
 import type { WritingDetail } from '../review/queries.ts';
 import { mayManagePublications } from './policy.ts';
-import { selectOptionalText, type StoredText } from '../../../records/publication/stored-text.ts';
+import { selectOptionalText, type StoredText } from '#records/publication/stored-text.ts';
 
 export type PublicationRow = {
   incident: string;

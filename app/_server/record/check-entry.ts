@@ -1,6 +1,6 @@
 /** Checks whether the stored work still supports an entry of a completion record. Pure. */
-import { isGivenUp } from '../../../content/standing/evidence.ts';
-import type { StandingRecord, SubmissionRecord, WritingRecord } from '../../../content/standing/standing-record.ts';
+import { isGivenUp } from '#content/standing/evidence.ts';
+import type { StandingRecord, SubmissionRecord, WritingRecord } from '#content/standing/standing-record.ts';
 import type { RecordEntry, RecordWriting, TextHashes } from './snapshot.ts';
 
 export type EntryCheck =

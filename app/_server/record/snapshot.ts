@@ -6,9 +6,9 @@ import type {
   Evidence,
   RequirementStanding,
   Standing,
-} from '../../../content/standing/standing.ts';
-import type { WritingRecord } from '../../../content/standing/standing-record.ts';
-import { modes } from '../../../contract/attempt.ts';
+} from '#content/standing/standing.ts';
+import type { WritingRecord } from '#content/standing/standing-record.ts';
+import { modes } from '#contract/attempt.ts';
 
 const mode = z.enum(modes);
 

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { explanationsPerPage } from '../../../contract/review-limits.ts';
-import { statementsOf } from '../../../prisma/testing/count-statements.ts';
+import { explanationsPerPage } from '#contract/review-limits.ts';
+import { statementsOf } from '#prisma/testing/count-statements.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

@@ -1,11 +1,11 @@
 /** Accepts a page of explanations in one transaction, with the same number of statements for one as for a full page. */
 import { z } from 'zod';
-import { explanationsPerPage } from '../../../contract/review-limits.ts';
-import type { Prisma } from '../../../prisma/generated/client.ts';
-import { keepChanges } from '../../../records/change/keep-change.ts';
-import { now } from '../../../records/clock.ts';
-import { queueReviewNotices } from '../../../records/mail/outbox.ts';
-import { tellAll } from '../../../records/queue.ts';
+import { explanationsPerPage } from '#contract/review-limits.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { keepChanges } from '#records/change/keep-change.ts';
+import { now } from '#records/clock.ts';
+import { queueReviewNotices } from '#records/mail/outbox.ts';
+import { tellAll } from '#records/queue.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../json-action.ts';

@@ -1,13 +1,11 @@
 /** The earlier versions of a writing that answers a return. */
-import { decodeWriting } from '../../../records/writing/texts.ts';
+import { decodeWriting, type WritingText } from '#records/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { readsWork } from '../incident/work-sight.ts';
 import { maySeeWriting } from './policy.ts';
-import { detailsOf, withReviews } from './queries.ts';
-import type { ReviewDetail, WritingDetail } from './queries.ts';
+import { detailsOf, withReviews, type ReviewDetail, type WritingDetail } from './queries.ts';
 import { standpointOf } from './standpoint.ts';
-import type { WritingText } from '../../../records/writing/texts.ts';
 
 export type EarlierVersion = { id: string; createdAt: Date; text: WritingText; reviews: ReviewDetail[] };
 

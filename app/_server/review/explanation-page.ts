@@ -1,13 +1,12 @@
 /** The data for a kata's explanation page: earlier submissions, and the text that may be written now. */
-import type { Draft, LeisureText } from '../../../contract/draft.ts';
+import type { Draft, LeisureText } from '#contract/draft.ts';
 import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import { maySeeKataTexts } from '../attempt/policy.ts';
 import { selectOptionalLeisureDraft } from './leisure-drafts.ts';
 import { explanationOf, nextText } from './leisure.ts';
 import { mayHandInAgain } from './policy.ts';
-import { listWritings, selectOptionalWriting } from './queries.ts';
-import type { WritingDetail } from './queries.ts';
+import { listWritings, selectOptionalWriting, type WritingDetail } from './queries.ts';
 
 export type ExplanationPage = {
   /** Newest first. */

@@ -1,18 +1,16 @@
 /** Submits prose outside an attempt: an explanation, or a revision of returned work. */
 import { z } from 'zod';
-import { findExplanationTask } from '../../../content/prose/explanations.ts';
-import { tell } from '../../../records/queue.ts';
+import { findExplanationTask } from '#content/prose/explanations.ts';
+import { tell } from '#records/queue.ts';
 import type { Actor } from '../account/actor.ts';
 import { handInRefusal } from '../attempt/quota.ts';
-import { now } from '../../../records/clock.ts';
+import { now } from '#records/clock.ts';
 import { database } from '../database.ts';
-import { handInWriting } from '../../../records/writing/hand-in.ts';
-import type { WritingHandedIn } from '../../../records/writing/hand-in.ts';
+import { handInWriting, type WritingHandedIn } from '#records/writing/hand-in.ts';
 import { answerJson } from '../json-action.ts';
 import { refused, changedElsewhere, missing } from '../refusal.ts';
 import { dropLeisureDraft, leisureRevision, revisionField } from './leisure-drafts.ts';
-import { explanationOf, nextText, selectLatest } from './leisure.ts';
-import type { About } from './leisure.ts';
+import { explanationOf, nextText, selectLatest, type About } from './leisure.ts';
 import { mayHandInAgain } from './policy.ts';
 
 const explanationSchema = z.object({ kata: z.string().max(100), sentence: z.string(), revision: revisionField });

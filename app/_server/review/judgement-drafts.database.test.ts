@@ -1,8 +1,8 @@
 /** Unsent reviews and self-assessments. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { leisureName, type LeisureText, type Prose } from '../../../contract/draft.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
+import { leisureName, type LeisureText, type Prose } from '#contract/draft.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { removeAndEndSessions } from '../account/end-sessions.ts';
 import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';

@@ -1,10 +1,8 @@
 /** An unsent review or self-assessment: which text it is, who writes it, and whether it can still be edited. */
-import { leisureName } from '../../../contract/draft.ts';
-import type { LeisureText } from '../../../contract/draft.ts';
-import type { Prisma } from '../../../prisma/generated/client.ts';
+import { leisureName, type LeisureText } from '#contract/draft.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
-import { selectLatest } from './leisure.ts';
-import type { LeisureState, ProseText } from './leisure.ts';
+import { selectLatest, type LeisureState, type ProseText } from './leisure.ts';
 import { mayReview, maySelfAssess } from './policy.ts';
 import { detailsOf, withReviews } from './queries.ts';
 import { standpointOf } from './standpoint.ts';

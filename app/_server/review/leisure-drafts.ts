@@ -1,19 +1,15 @@
 /** Reads, writes and deletes leisure drafts. Each text has one row, which goes once the text is submitted. */
 import { z } from 'zod';
-import { leisureName } from '../../../contract/draft.ts';
-import type { Draft, LeisureText } from '../../../contract/draft.ts';
-import type { Prisma } from '../../../prisma/generated/client.ts';
-import { decodeDraft, type StoredDraft } from '../../../records/attempt/stored-draft.ts';
+import { leisureName, type Draft, type LeisureText } from '#contract/draft.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { decodeDraft, type StoredDraft } from '#records/attempt/stored-draft.ts';
 import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
-import { maySeeKataTexts } from '../attempt/policy.ts';
-import type { Hiding } from '../attempt/policy.ts';
+import { maySeeKataTexts, type Hiding } from '../attempt/policy.ts';
 import { database } from '../database.ts';
-import { allowed } from '../../../records/decision.ts';
-import type { Decision } from '../../../records/decision.ts';
+import { allowed, type Decision } from '#records/decision.ts';
 import { selectJudgementState } from './judgement.ts';
-import { selectProseState } from './leisure.ts';
-import type { LeisureState } from './leisure.ts';
+import { selectProseState, type LeisureState } from './leisure.ts';
 
 type Transaction = Prisma.TransactionClient;
 

@@ -2,14 +2,12 @@
  * Prose written outside an attempt: an explanation, or the answer to a return. Finds out which text comes next, and
  * whether it can still be edited.
  */
-import { findExplanationTask } from '../../../content/prose/explanations.ts';
-import { leisureName } from '../../../contract/draft.ts';
-import type { LeisureText } from '../../../contract/draft.ts';
-import type { Prisma } from '../../../prisma/generated/client.ts';
-import { writingState } from './state.ts';
-import type { WritingState } from './state.ts';
-import type { WritingKind } from '../../../records/writing/texts.ts';
-import { nameOrErased } from '../../../records/erasure/erased-name.ts';
+import { findExplanationTask } from '#content/prose/explanations.ts';
+import { leisureName, type LeisureText } from '#contract/draft.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { writingState, type WritingState } from './state.ts';
+import type { WritingKind } from '#records/writing/texts.ts';
+import { nameOrErased } from '#records/erasure/erased-name.ts';
 
 type Transaction = Prisma.TransactionClient;
 

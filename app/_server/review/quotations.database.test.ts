@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { goodGithubAnalysis } from '../../../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import type { Actor } from '../account/actor.ts';
 import { end } from '../attempt/end.ts';
-import { handInRest } from '../../../records/attempt/hand-in-rest.ts';
-import { withClock } from '../../../records/clock.ts';
+import { handInRest } from '#records/attempt/hand-in-rest.ts';
+import { withClock } from '#records/clock.ts';
 import { database } from '../database.ts';
 import { quotedIn } from '../publication/queries.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

@@ -1,11 +1,11 @@
 /** The transaction that records a review or a self-assessment. Only one runs at a time per writing. */
 import type { z } from 'zod';
-import type { Rubric } from '../../../content/prose/rubric.ts';
-import type { Prisma } from '../../../prisma/generated/client.ts';
-import { now } from '../../../records/clock.ts';
-import type { Decision } from '../../../records/decision.ts';
-import { nameOrErased } from '../../../records/erasure/erased-name.ts';
-import { rubricOf } from '../../../records/writing/rubric-of.ts';
+import type { Rubric } from '#content/prose/rubric.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { now } from '#records/clock.ts';
+import type { Decision } from '#records/decision.ts';
+import { nameOrErased } from '#records/erasure/erased-name.ts';
+import { rubricOf } from '#records/writing/rubric-of.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { refused, changedElsewhere, missing, type Refused } from '../refusal.ts';

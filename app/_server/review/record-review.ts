@@ -1,13 +1,12 @@
 /** The two ways to judge a writing: an instructor's review and the writer's self-assessment. */
 import { z } from 'zod';
-import { assess, marksSchema } from '../../../content/prose/rubric.ts';
-import type { Rubric } from '../../../content/prose/rubric.ts';
-import { counted } from '../../../contract/text/counted.ts';
-import { wellFormedJson } from '../../../contract/text/sanitise.ts';
-import { keepChange } from '../../../records/change/keep-change.ts';
-import { allowed, denied, type Decision } from '../../../records/decision.ts';
-import { queueReviewNotices } from '../../../records/mail/outbox.ts';
-import { tell } from '../../../records/queue.ts';
+import { assess, marksSchema, type Rubric } from '#content/prose/rubric.ts';
+import { counted } from '#contract/text/counted.ts';
+import { wellFormedJson } from '#contract/text/sanitise.ts';
+import { keepChange } from '#records/change/keep-change.ts';
+import { allowed, denied, type Decision } from '#records/decision.ts';
+import { queueReviewNotices } from '#records/mail/outbox.ts';
+import { tell } from '#records/queue.ts';
 import type { Actor } from '../account/actor.ts';
 import { answerJson } from '../json-action.ts';
 import { refused, missing } from '../refusal.ts';
@@ -15,8 +14,7 @@ import { nextReview } from './judgement.ts';
 import { revisionField } from './leisure-drafts.ts';
 import { mayReview, maySelfAssess } from './policy.ts';
 import { remarksSchema } from './queries.ts';
-import { recordJudgement, type Reviewed } from './record-judgement.ts';
-import type { Conclusion, JudgedWriting } from './record-judgement.ts';
+import { recordJudgement, type Reviewed, type Conclusion, type JudgedWriting } from './record-judgement.ts';
 import { cohortBetween } from './standpoint.ts';
 import { changeSince } from './state.ts';
 

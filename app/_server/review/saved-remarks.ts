@@ -1,10 +1,10 @@
 /** The remarks that a reviewer keeps for further reviews. Nobody else sees them, so they are not in the change log. */
 import { z } from 'zod';
-import { remarkLengthMax, savedRemarksMax } from '../../../contract/review-limits.ts';
-import { plainText } from '../../../contract/text/plain-text.ts';
-import type { Prisma } from '../../../prisma/generated/client.ts';
-import { now } from '../../../records/clock.ts';
-import { allowed, denied, type Decision } from '../../../records/decision.ts';
+import { remarkLengthMax, savedRemarksMax } from '#contract/review-limits.ts';
+import { plainText } from '#contract/text/plain-text.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { now } from '#records/clock.ts';
+import { allowed, denied, type Decision } from '#records/decision.ts';
 import type { Actor } from '../account/actor.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { database } from '../database.ts';

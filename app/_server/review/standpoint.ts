@@ -1,11 +1,10 @@
 /** How two people are related through open cohorts. */
-import { ownIdOf } from '../../../content/katas/outage-postmortem/own-incident.ts';
-import type { Prisma } from '../../../prisma/generated/client.ts';
+import { ownIdOf } from '#content/katas/outage-postmortem/own-incident.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
-import { isOfCohort } from './policy.ts';
-import type { Standpoint } from './policy.ts';
-import type { WritingKind } from '../../../records/writing/texts.ts';
+import { isOfCohort, type Standpoint } from './policy.ts';
+import type { WritingKind } from '#records/writing/texts.ts';
 
 /** A text's subject, writer and submission time. */
 type Judged = {

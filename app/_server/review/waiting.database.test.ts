@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { ownSlug } from '../../../content/katas/outage-postmortem/own-incident.ts';
-import { internalErrorVerdict } from '../../../contract/internal-error.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
+import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
+import { internalErrorVerdict } from '#contract/internal-error.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { selectArgumentCode } from './argument-code.ts';

@@ -1,21 +1,17 @@
 'use server';
 /** The server actions for a cohort's People page. */
 import { z } from 'zod';
-import type { FormState } from '../../../contract/form-state.ts';
-import { counted } from '../../../contract/text/counted.ts';
-import { currentActor, requireActor } from '../account/session.ts';
-import type { Actor } from '../account/session.ts';
+import type { FormState } from '#contract/form-state.ts';
+import { counted } from '#contract/text/counted.ts';
+import { currentActor, requireActor, type Actor } from '../account/session.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
-import { answerForm } from '../form-action.ts';
-import type { Outcome } from '../form-action.ts';
+import { answerForm, type Outcome } from '../form-action.ts';
 import { answerJson } from '../json-action.ts';
 import { overLimit } from '../limit/over-limit.ts';
 import { refused, missing } from '../refusal.ts';
 import { correctInvitation } from './correct-invitation.ts';
-import { importRoster } from './import-roster.ts';
-import type { Imported } from './import-roster.ts';
-import { removeInvitation, replaceLink, selectOptionalInvitation } from './invitation.ts';
-import type { Invitation } from './invitation.ts';
+import { importRoster, type Imported } from './import-roster.ts';
+import { removeInvitation, replaceLink, selectOptionalInvitation, type Invitation } from './invitation.ts';
 import { cohortMails, mailInvitations } from './mail-invitations.ts';
 import { matchLearner } from './match-learner.ts';
 import { readApart } from './reading/read-apart.ts';

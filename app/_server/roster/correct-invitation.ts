@@ -1,13 +1,12 @@
 /** Corrects one person's name, email, student ID or section. Their link stays the same. */
-import { plainEmail } from '../../../records/account/email-address.ts';
+import { plainEmail } from '#records/account/email-address.ts';
 import { nameSchema } from '../account/fields.ts';
-import { keepChange } from '../../../records/change/keep-change.ts';
+import { keepChange } from '#records/change/keep-change.ts';
 import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';
 import { refused } from '../refusal.ts';
 import { detailsOf } from './details.ts';
-import { isOpen } from './invitation.ts';
-import type { Invitation } from './invitation.ts';
+import { isOpen, type Invitation } from './invitation.ts';
 import { isUnmatched } from './person.ts';
 import { findProblems } from './problems.ts';
 import { listPeople } from './queries.ts';

@@ -3,12 +3,11 @@
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { emailSchema, nameSchema, newPasswordSchema } from '../account/fields.ts';
-import type { FormState } from '../../../contract/form-state.ts';
+import type { FormState } from '#contract/form-state.ts';
 import { mayChoosePassword } from '../account/policy.ts';
 import { requireActor } from '../account/session.ts';
 import { anybody } from '../account/visitor.ts';
-import { answerForm } from '../form-action.ts';
-import type { Outcome } from '../form-action.ts';
+import { answerForm, type Outcome } from '../form-action.ts';
 import { refused } from '../refusal.ts';
 import { thisArrival } from '../sign-on/cookies.ts';
 import { enter } from '../sign-on/enter.ts';

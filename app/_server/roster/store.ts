@@ -1,5 +1,5 @@
 /** Writes a roster's invitations, in one statement for all rows. With 2,000, Prisma would hold up the site. */
-import type { Prisma } from '../../../prisma/generated/client.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import type { Details } from './details.ts';
 
 export type Kept = Details & { name: string; email: string };

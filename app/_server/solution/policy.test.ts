@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { AttemptRecord, SubmissionRecord } from '../../../content/standing/standing-record.ts';
-import { afterDeadline, attempt, submission } from '../../../content/testing/standing-records.ts';
+import type { AttemptRecord, SubmissionRecord } from '#content/standing/standing-record.ts';
+import { afterDeadline, attempt, submission } from '#content/testing/standing-records.ts';
 import type { Place } from '../cohort/only-teaches.ts';
 import { accessToSolutions } from './policy.ts';
 

@@ -1,6 +1,6 @@
 /** Who may see a kata's own solutions. */
-import { isGivenUp } from '../../../content/standing/evidence.ts';
-import type { AttemptRecord, StandingRecord, SubmissionRecord } from '../../../content/standing/standing-record.ts';
+import { isGivenUp } from '#content/standing/evidence.ts';
+import type { AttemptRecord, StandingRecord, SubmissionRecord } from '#content/standing/standing-record.ts';
 import { onlyTeaches, type Place } from '../cohort/only-teaches.ts';
 
 export type SolutionAccess =

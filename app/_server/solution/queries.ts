@@ -1,14 +1,14 @@
 /** The only way from a kata's solutions and its mistakes in the wild to a page. */
-import type { Kata } from '../../../content/kata.ts';
+import type { Kata } from '#content/kata.ts';
 import type { Actor } from '../account/actor.ts';
 import { isOffered } from '../account/offered-languages.ts';
 import { selectSolutionAccess } from './access.ts';
 import type { SolutionAccess } from './policy.ts';
-import { readSolutions, type KataSolution } from '../../../content/solution-files/read-solutions.ts';
+import { readSolutions, type KataSolution } from '#content/solution-files/read-solutions.ts';
 import { listWild, type RuleInTheWild } from './wild.ts';
 
 export type { RuleInTheWild } from './wild.ts';
-export type { KataSolution } from '../../../content/solution-files/read-solutions.ts';
+export type { KataSolution } from '#content/solution-files/read-solutions.ts';
 
 export type RefusedSolutions = Exclude<SolutionAccess, { kind: 'shown' }>;
 export type SeenSolutions =

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { findKata } from '../../../content/catalogue.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
+import { findKata } from '#content/catalogue.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { violation } from '../cohort/testing/random-history.ts';
 import { database } from '../database.ts';

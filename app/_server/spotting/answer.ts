@@ -1,12 +1,12 @@
 /** Records an answer to a vignette once, and only then reveals what the vignette shows. */
 import { z } from 'zod';
-import { conceptId, type ConceptId } from '../../../content/concepts/concept-ids.ts';
-import { judgeSpotting } from '../../../content/spotting/judge-spotting.ts';
-import { nextReturn, nextVignettes, type SpottingAnswer } from '../../../content/spotting/next-vignettes.ts';
-import type { Vignette } from '../../../content/spotting/vignette.ts';
-import { findVignette } from '../../../content/spotting/vignettes.ts';
-import { now } from '../../../records/clock.ts';
-import { allowed, denied, type Decision } from '../../../records/decision.ts';
+import { conceptId, type ConceptId } from '#content/concepts/concept-ids.ts';
+import { judgeSpotting } from '#content/spotting/judge-spotting.ts';
+import { nextReturn, nextVignettes, type SpottingAnswer } from '#content/spotting/next-vignettes.ts';
+import type { Vignette } from '#content/spotting/vignette.ts';
+import { findVignette } from '#content/spotting/vignettes.ts';
+import { now } from '#records/clock.ts';
+import { allowed, denied, type Decision } from '#records/decision.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../json-action.ts';

@@ -1,18 +1,12 @@
 /** Queries for the spotting drill: the learner's next question, and their accuracy per concept. */
-import type { ConceptAccuracy } from '../../../content/concepts/accuracy.ts';
-import { accuracyByConcept } from '../../../content/spotting/accuracy.ts';
-import {
-  dailyVignettes,
-  newPerDay,
-  newToday,
-  nextReturn,
-  nextVignettes,
-} from '../../../content/spotting/next-vignettes.ts';
-import { vignetteFor, type VignetteQuestion } from '../../../content/spotting/vignettes.ts';
-import { now } from '../../../records/clock.ts';
+import type { ConceptAccuracy } from '#content/concepts/accuracy.ts';
+import { accuracyByConcept } from '#content/spotting/accuracy.ts';
+import { dailyVignettes, newPerDay, newToday, nextReturn, nextVignettes } from '#content/spotting/next-vignettes.ts';
+import { vignetteFor, type VignetteQuestion } from '#content/spotting/vignettes.ts';
+import { now } from '#records/clock.ts';
 import { database } from '../database.ts';
 
-export type { VignetteQuestion } from '../../../content/spotting/vignettes.ts';
+export type { VignetteQuestion } from '#content/spotting/vignettes.ts';
 
 export type SpottingNow =
   /**

@@ -1,15 +1,15 @@
 /** What a page needs to suggest a next step: the learner's standing, their own time limits and their courses. */
-import type { Kata } from '../../../content/kata.ts';
-import { forCohort } from '../../../content/standing/cohort-count.ts';
-import { nextBestStep } from '../../../content/standing/next-best-step.ts';
-import { standingOf } from '../../../content/standing/standard.ts';
-import type { NextBestStep, Standing } from '../../../content/standing/standing.ts';
+import type { Kata } from '#content/kata.ts';
+import { forCohort } from '#content/standing/cohort-count.ts';
+import { nextBestStep } from '#content/standing/next-best-step.ts';
+import { standingOf } from '#content/standing/standard.ts';
+import type { NextBestStep, Standing } from '#content/standing/standing.ts';
 import type { Actor } from '../account/actor.ts';
 import { asOffered } from '../account/offered-languages.ts';
 import { agendaOf, type Agenda } from '../assignment/agenda.ts';
 import { courseProgressOf, type CourseProgress } from '../assignment/course-progress.ts';
 import { ownCoursesOf } from '../assignment/own-course.ts';
-import { now } from '../../../records/clock.ts';
+import { now } from '#records/clock.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { selectOwnKatas } from '../extra-time/queries.ts';
 import { selectRecords } from './queries.ts';

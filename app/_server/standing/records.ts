@@ -2,22 +2,22 @@
  * Reads the records behind standings and repetition. It takes a few queries for any number of learners, and
  * never reads a source or a trace.
  */
-import { readRules, type RuleWords } from '../../../content/kata-files/read-rules.ts';
-import { isOwnIncident } from '../../../content/katas/outage-postmortem/own-incident.ts';
+import { readRules, type RuleWords } from '#content/kata-files/read-rules.ts';
+import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import type {
   AttemptRecord,
   Reviewer,
   StandingRecord,
   SubmissionRecord,
   WritingRecord,
-} from '../../../content/standing/standing-record.ts';
-import { Prisma, type Writing } from '../../../prisma/generated/client.ts';
-import { decodeWriting } from '../../../records/writing/texts.ts';
+} from '#content/standing/standing-record.ts';
+import { Prisma, type Writing } from '#prisma/generated/client.ts';
+import { decodeWriting } from '#records/writing/texts.ts';
 import { database } from '../database.ts';
-import { endOf, modeOf } from '../../../records/attempt/mode.ts';
+import { endOf, modeOf } from '#records/attempt/mode.ts';
 import type { Hiding } from '../attempt/policy.ts';
-import { usedMs } from '../../../records/attempt/state.ts';
-import { erasedName } from '../../../records/erasure/erased-name.ts';
+import { usedMs } from '#records/attempt/state.ts';
+import { erasedName } from '#records/erasure/erased-name.ts';
 import { isOfCohort } from '../review/policy.ts';
 import { selfAcceptance, writingState, type ReviewRecord } from '../review/state.ts';
 import { summaryOf, type Gist } from '../submission/summary.ts';

@@ -3,13 +3,13 @@
  * clock are faked.
  */
 import { expect, it } from 'vitest';
-import { graceMs, type Mode } from '../../../contract/attempt.ts';
-import { internalErrorVerdict } from '../../../contract/internal-error.ts';
-import type { Verdict } from '../../../contract/verdict.ts';
+import { graceMs, type Mode } from '#contract/attempt.ts';
+import { internalErrorVerdict } from '#contract/internal-error.ts';
+import type { Verdict } from '#contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
 import { end } from '../attempt/end.ts';
 import { start } from '../attempt/start.ts';
-import { withClock } from '../../../records/clock.ts';
+import { withClock } from '#records/clock.ts';
 import { database } from '../database.ts';
 import { handIn } from '../submission/hand-in.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

@@ -1,9 +1,8 @@
 'use server';
 /** The same as requests.ts, for programs that call server actions. Refusals are values, never redirects. */
-import type { HandedIn } from '../../../contract/hand-in.ts';
+import type { HandedIn } from '#contract/hand-in.ts';
 import { currentActor } from '../account/session.ts';
-import { handIn } from './hand-in.ts';
-import type { HandIn } from './hand-in.ts';
+import { handIn, type HandIn } from './hand-in.ts';
 
 /** Submits the source to be judged and kept. */
 export async function submitSolution(input: HandIn): Promise<HandedIn> {

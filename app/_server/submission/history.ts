@@ -1,10 +1,9 @@
 /** The context of one submission in its learner's history. */
-import { type ShownOutcome, shownOutcome } from '../../../contract/shown-outcome.ts';
-import type { Verdict } from '../../../contract/verdict.ts';
+import { type ShownOutcome, shownOutcome } from '#contract/shown-outcome.ts';
+import type { Verdict } from '#contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
-import { listSubmissions } from './queries.ts';
-import type { SubmissionDetail, SubmissionRow } from './queries.ts';
+import { listSubmissions, type SubmissionDetail, type SubmissionRow } from './queries.ts';
 import { quoted, readRuleTitles } from './rule-titles.ts';
 import type { Gist } from './summary.ts';
 

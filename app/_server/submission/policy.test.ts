@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { catalogue } from '../../../content/catalogue.ts';
+import { catalogue } from '#content/catalogue.ts';
 import { mayHandIn, maySee, mayTakeOver } from './policy.ts';
 
 const actor = { id: 'a', name: 'Ada', email: 'a@example.test', operator: false };

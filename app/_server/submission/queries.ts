@@ -1,18 +1,18 @@
 /** Queries about submissions, for pages. They treat forbidden work as if it did not exist. */
 import { z } from 'zod';
-import { readRules } from '../../../content/kata-files/read-rules.ts';
-import type { Mode } from '../../../contract/attempt.ts';
-import type { SubmissionRow } from '../../../contract/hand-in.ts';
-import { languageSchema, type Language } from '../../../contract/languages.ts';
-import type { SubmissionState } from '../../../contract/progress.ts';
-import { decodeText } from '../../../contract/text/codec.ts';
-import { Prisma, type HandedInBy } from '../../../prisma/generated/client.ts';
+import { readRules } from '#content/kata-files/read-rules.ts';
+import type { Mode } from '#contract/attempt.ts';
+import type { SubmissionRow } from '#contract/hand-in.ts';
+import { languageSchema, type Language } from '#contract/languages.ts';
+import type { SubmissionState } from '#contract/progress.ts';
+import { decodeText } from '#contract/text/codec.ts';
+import { Prisma, type HandedInBy } from '#prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { withInstructorNotes } from '../announcement/instructor-notes.ts';
 import { listHidings } from '../attempt/hiding.ts';
-import { modeOf } from '../../../records/attempt/mode.ts';
+import { modeOf } from '#records/attempt/mode.ts';
 import { maySeeOldWork } from '../attempt/policy.ts';
-import { inTime, usedMs } from '../../../records/attempt/state.ts';
+import { inTime, usedMs } from '#records/attempt/state.ts';
 import { listOwnCohorts } from '../cohort/own-memberships.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';

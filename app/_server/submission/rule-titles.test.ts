@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findRule } from '../../../content/kata-files/read-rules.ts';
+import { findRule } from '#content/kata-files/read-rules.ts';
 import { quoted, readRuleTitles } from './rule-titles.ts';
 
 const [kata, rule] = ['idempotent-payments', 'handler-under-30-lines'];

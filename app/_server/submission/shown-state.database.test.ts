@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { findRule } from '../../../content/kata-files/read-rules.ts';
-import { failedWith, passedWith, ruleThat } from '../../../contract/testing/verdicts.ts';
-import type { Verdict } from '../../../contract/verdict.ts';
-import type { Attempt } from '../../../prisma/generated/client.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
+import { findRule } from '#content/kata-files/read-rules.ts';
+import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import type { Verdict } from '#contract/verdict.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { jobEvents } from '../event-stream/job-events.ts';

@@ -2,11 +2,11 @@
  * A submission's state as one reader gets it. Pages and event streams go through here, so that a hidden rule never
  * leaves the server.
  */
-import { readRules, ruleIn } from '../../../content/kata-files/read-rules.ts';
-import { languageSchema } from '../../../contract/languages.ts';
-import type { Explained, SubmissionState } from '../../../contract/progress.ts';
-import { type RuleResult, rulesOf, type Verdict, violationsOf } from '../../../contract/verdict.ts';
-import type { Submission } from '../../../prisma/generated/client.ts';
+import { readRules, ruleIn } from '#content/kata-files/read-rules.ts';
+import { languageSchema } from '#contract/languages.ts';
+import type { Explained, SubmissionState } from '#contract/progress.ts';
+import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict.ts';
+import type { Submission } from '#prisma/generated/client.ts';
 import type { Hiding } from '../attempt/policy.ts';
 import { database } from '../database.ts';
 import { submissionState, type StateRow } from './state.ts';

@@ -1,9 +1,8 @@
 /** The state of a submission or run, as its page receives it. */
 import type { z } from 'zod';
-import { runStateSchema, submissionStateSchema } from '../../../contract/progress.ts';
-import type { RunState, SubmissionState } from '../../../contract/progress.ts';
-import { internalErrorReport, internalErrorVerdict } from '../../../contract/internal-error.ts';
-import type { Run, Submission } from '../../../prisma/generated/client.ts';
+import { runStateSchema, submissionStateSchema, type RunState, type SubmissionState } from '#contract/progress.ts';
+import { internalErrorReport, internalErrorVerdict } from '#contract/internal-error.ts';
+import type { Run, Submission } from '#prisma/generated/client.ts';
 import { placeOf } from './line.ts';
 
 export type StateRow = Pick<Submission, 'id' | 'kata' | 'state' | 'schedulesExplored' | 'schedulesPlanned' | 'verdict'>;

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
-import type { Verdict } from '../../../contract/verdict.ts';
-import { internalErrorVerdict } from '../../../contract/internal-error.ts';
-import { budgetMs } from '../../../contract/turns.ts';
-import { someAttempt } from '../../../prisma/testing/attempt.ts';
-import { sendJob } from '../../../records/queue.ts';
+import type { Verdict } from '#contract/verdict.ts';
+import { internalErrorVerdict } from '#contract/internal-error.ts';
+import { budgetMs } from '#contract/turns.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { sendJob } from '#records/queue.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

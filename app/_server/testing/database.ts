@@ -1,6 +1,6 @@
 /** Points the server at a temporary database for the duration of a test file. */
 import { randomUUID } from 'node:crypto';
-import { withTestDatabase } from '../../../prisma/testing/database.ts';
+import { withTestDatabase } from '#prisma/testing/database.ts';
 import type { Actor } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { database } from '../database.ts';

@@ -2,8 +2,8 @@
 /** The forms behind the list of tokens in Settings. */
 import { refresh } from 'next/cache';
 import { z } from 'zod';
-import { lifetimesDays, scopes } from '../../../contract/api/token.ts';
-import type { FormState } from '../../../contract/form-state.ts';
+import { lifetimesDays, scopes } from '#contract/api/token.ts';
+import type { FormState } from '#contract/form-state.ts';
 import { nameSchema, proofSchema } from '../account/fields.ts';
 import { refusalOfProof } from '../account/proof.ts';
 import { currentSession, requireActor } from '../account/session.ts';

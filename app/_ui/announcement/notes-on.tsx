@@ -2,8 +2,8 @@
 /** Instructors' notes beside the rules of a verdict. */
 import { GraduationCap } from 'lucide-react';
 import { createContext, use } from 'react';
-import { visibleText } from '../../../content/words/visible-text.ts';
-import type { InstructorNote } from '../../../contract/announcements.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { InstructorNote } from '#contract/announcements.ts';
 import { icon } from '../icon.ts';
 import { PlainText } from '../prose/plain-text.tsx';
 

@@ -1,8 +1,8 @@
 /** A cohort's notice, as its learners read it. */
 import { Megaphone } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { visibleText } from '../../../content/words/visible-text.ts';
-import type { Notice } from '../../../contract/announcements.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Notice } from '#contract/announcements.ts';
 import { icon } from '../icon.ts';
 import { Moment } from '../moment.tsx';
 import { PlainText } from '../prose/plain-text.tsx';

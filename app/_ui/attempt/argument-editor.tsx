@@ -6,7 +6,7 @@
 import { useState, type Ref } from 'react';
 import ReactMarkdown from 'react-markdown';
 import remarkGfm from 'remark-gfm';
-import { argumentLeastWords, checkArgument } from '../../../content/prose/argument.ts';
+import { argumentLeastWords, checkArgument } from '#content/prose/argument.ts';
 import { Check, CircleDashed } from 'lucide-react';
 import { untranslated } from '../prose/untranslated.tsx';
 import { Status } from '../status.tsx';

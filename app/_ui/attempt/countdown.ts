@@ -2,7 +2,7 @@
  * The time left in an attempt, by the server's clock. Pure. It never trusts the browser's time of day, only the time
  * elapsed since the server last reported its own.
  */
-import { counted } from '../../../contract/text/counted.ts';
+import { counted } from '#contract/text/counted.ts';
 
 /** The server's time at one moment of this page's monotonic clock (`performance.now()`). All in milliseconds. */
 export interface ServerClock {

@@ -1,7 +1,7 @@
 /** The names and descriptions of the three modes, as learners see them. */
-import type { Kata } from '../../../content/kata.ts';
-import type { Mode } from '../../../contract/attempt.ts';
-import { counted, ordinal } from '../../../contract/text/counted.ts';
+import type { Kata } from '#content/kata.ts';
+import type { Mode } from '#contract/attempt.ts';
+import { counted, ordinal } from '#contract/text/counted.ts';
 import type { PageAttempt } from './page-attempt.ts';
 
 export const modeNames: Record<Mode, string> = { practice: 'Practice', timed: 'Timed', 'from-memory': 'From memory' };

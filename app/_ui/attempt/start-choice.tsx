@@ -4,9 +4,9 @@
  * keep their own state, and CSS shows the words that go with the chosen mode (`data-if`).
  */
 import { useCallback, useEffect, useId, useRef, useState, type ReactNode } from 'react';
-import type { Kata } from '../../../content/kata.ts';
-import { modes, type Mode } from '../../../contract/attempt.ts';
-import { languageRecords, type Language } from '../../../contract/languages.ts';
+import type { Kata } from '#content/kata.ts';
+import { modes, type Mode } from '#contract/attempt.ts';
+import { languageRecords, type Language } from '#contract/languages.ts';
 import { Button } from '../button.tsx';
 import { WithCode } from '../prose/with-code.tsx';
 import { FromMemoryDialog } from './from-memory-dialog.tsx';

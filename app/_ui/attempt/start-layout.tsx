@@ -2,9 +2,9 @@
 /** The frame of every kata's start page: a wide text to read, and beside it the form that starts an attempt. */
 import { Check } from 'lucide-react';
 import { Fragment, useRef, type ReactNode } from 'react';
-import { catalogue } from '../../../content/catalogue.ts';
-import type { Kata } from '../../../content/kata.ts';
-import { isVariant, kataFamily, numberOf, onService } from '../../../content/variants.ts';
+import { catalogue } from '#content/catalogue.ts';
+import type { Kata } from '#content/kata.ts';
+import { isVariant, kataFamily, numberOf, onService } from '#content/variants.ts';
 import { useCaughtKeys } from '../desk/use-shortcuts.ts';
 import { icon } from '../icon.ts';
 import { Link } from '../link.tsx';

@@ -1,8 +1,8 @@
 /** Tells a learner of an instructor's comment, and leads to it. */
 import { MessageSquareText } from 'lucide-react';
 import type { MouseEventHandler } from 'react';
-import { visibleText } from '../../../content/words/visible-text.ts';
-import { placePath, type UnreadComment } from '../../../contract/conversation.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { placePath, type UnreadComment } from '#contract/conversation.ts';
 import { buttonClass } from '../button.tsx';
 import { icon } from '../icon.ts';
 import { Link } from '../link.tsx';

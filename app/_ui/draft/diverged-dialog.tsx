@@ -4,7 +4,7 @@
  * chosen stays in the history.
  */
 import { useId, useState } from 'react';
-import { counted } from '../../../contract/text/counted.ts';
+import { counted } from '#contract/text/counted.ts';
 import { Button } from '../button.tsx';
 import { compareLines } from '../editor/line-difference.ts';
 import { Modal } from '../shell/modal.tsx';

@@ -1,13 +1,7 @@
 /** Sends one save to the server, and interprets the answer for the editor. */
-import {
-  draftAnswerSchema,
-  draftLimitBytes,
-  draftTooLarge,
-  leisureName,
-  type DraftSave,
-} from '../../../contract/draft.ts';
-import type { Language } from '../../../contract/languages.ts';
-import { byteLength } from '../../../contract/text/codec.ts';
+import { draftAnswerSchema, draftLimitBytes, draftTooLarge, leisureName, type DraftSave } from '#contract/draft.ts';
+import type { Language } from '#contract/languages.ts';
+import { byteLength } from '#contract/text/codec.ts';
 import type { DraftContent, ServerDraft, Trouble } from './draft-sync.ts';
 import type { CopyOwner } from './local-copy.ts';
 import { draftFor } from './prose-language.ts';

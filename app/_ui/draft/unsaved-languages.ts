@@ -2,10 +2,10 @@
  * Tracks text in several languages, although a draft holds only one. A learner who switches language before a save has
  * unsaved text in both. Pure.
  */
-import { draftLimitBytes } from '../../../contract/draft.ts';
-import type { Language } from '../../../contract/languages.ts';
-import type { Work } from '../../../contract/newest-draft.ts';
-import { byteLength } from '../../../contract/text/codec.ts';
+import { draftLimitBytes } from '#contract/draft.ts';
+import type { Language } from '#contract/languages.ts';
+import type { Work } from '#contract/newest-draft.ts';
+import { byteLength } from '#contract/text/codec.ts';
 import type { DraftContent } from './draft-sync.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** What the editor tells a learner who asked it to format. */
-import type { Formatted } from '../../../content/source/format-source.ts';
+import type { Formatted } from '#content/source/format-source.ts';
 import type { Hindrance } from './inspector.ts';
 
 export type FormatOutcome =

@@ -1,6 +1,6 @@
 /** Turns what the server found in a Go source into what the editor shows. Pure. */
-import type { Problem } from '../../../contract/inspection.ts';
-import { countGoLines } from '../../../content/source/go-line-count.ts';
+import type { Problem } from '#contract/inspection.ts';
+import { countGoLines } from '#content/source/go-line-count.ts';
 import type { FormatOutcome } from './format-report.ts';
 import type { Finding } from './inspector.ts';
 import type { TypeState } from './type-state.ts';

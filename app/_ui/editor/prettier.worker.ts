@@ -2,8 +2,8 @@
  * Formats a source, or counts a function's lines as the judge does. Prettier takes long enough to delay typing, and is
  * large enough to download only once for both.
  */
-import { formatSource } from '../../../content/source/format-source.ts';
-import { countLines } from '../../../content/source/line-count.ts';
+import { formatSource } from '#content/source/format-source.ts';
+import { countLines } from '#content/source/line-count.ts';
 import type { FormatterQuestion, FormatterReply } from './ask-formatter.ts';
 
 type Question = Exclude<FormatterQuestion, { kind: 'check' }>;

@@ -1,6 +1,6 @@
 /** Checks a Python solution against its contract. Without basedpyright, Ruff still finds syntax errors. Client only. */
-import { pythonModuleOf } from '../../../content/kata.ts';
-import type { SyntaxProblem } from '../../../content/source/format-python.ts';
+import { pythonModuleOf } from '#content/kata.ts';
+import type { SyntaxProblem } from '#content/source/format-python.ts';
 import type { CheckerTask } from './language-support.ts';
 import type { monaco, Monaco } from './monaco.ts';
 import { openPython, type Diagnostic } from './python-document.ts';

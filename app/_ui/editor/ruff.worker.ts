@@ -1,7 +1,7 @@
 /** Formats Python, counts a function's lines as the judge does, and finds syntax errors. */
 import binary from '@astral-sh/ruff-wasm-web/ruff_wasm_bg.wasm';
-import { formatPython, syntaxErrorsIn } from '../../../content/source/format-python.ts';
-import { countPythonLines, ruffIsSound, startRuff } from '../../../content/source/python-line-count.ts';
+import { formatPython, syntaxErrorsIn } from '#content/source/format-python.ts';
+import { countPythonLines, ruffIsSound, startRuff } from '#content/source/python-line-count.ts';
 import type { FormatterQuestion, FormatterReply } from './ask-formatter.ts';
 
 const started = fetch(new URL(binary, import.meta.url)).then(async (file) => startRuff(await file.arrayBuffer()));

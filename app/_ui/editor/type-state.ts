@@ -1,6 +1,6 @@
 /** The language service's latest report on the solution. The editor claims nothing until the service has answered. */
-import type { LineCount } from '../../../content/source/line-count.ts';
-import { counted } from '../../../contract/text/counted.ts';
+import type { LineCount } from '#content/source/line-count.ts';
+import { counted } from '#contract/text/counted.ts';
 import type { ContractProblem } from './contract.ts';
 import type { Hindrance } from './inspector.ts';
 

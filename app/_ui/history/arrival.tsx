@@ -1,6 +1,6 @@
 /** How the text of a submission arrived, for instructors. */
 import { ClipboardPaste } from 'lucide-react';
-import { arrivalWords, isPasted } from '../../../content/attempt/arrival.ts';
+import { arrivalWords, isPasted } from '#content/attempt/arrival.ts';
 import { smallIcon } from '../icon.ts';
 
 /** Renders nothing for a submission from before this was recorded. */

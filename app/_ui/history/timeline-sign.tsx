@@ -1,6 +1,5 @@
 /** An event's sign on the axis: a plain stop, or for a submission the glyph of its outcome. */
-import { Clock, Flag, Lightbulb, Pencil, Play, Plus } from 'lucide-react';
-import type { LucideIcon } from 'lucide-react';
+import { Clock, Flag, Lightbulb, Pencil, Play, Plus, type LucideIcon } from 'lucide-react';
 import { smallIcon } from '../icon.ts';
 import { outcomes, toneClass } from '../status.tsx';
 import type { TimelineGlyph } from './timeline-item.ts';

@@ -1,7 +1,7 @@
 'use client';
 /** An attempt from start to end along a vertical axis. The mouse or the C key marks versions to compare. */
 import { useEffect, useRef, useState } from 'react';
-import { visibleText } from '../../../content/words/visible-text.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import { Link } from '../link.tsx';
 import { isWriting } from '../shell/keys.ts';
 import { shortcutOf } from '../shell/shortcut.ts';

@@ -2,8 +2,8 @@
 /** What became of a mail. */
 import { CircleDashed, X } from 'lucide-react';
 import { useEffect } from 'react';
-import { visibleText } from '../../../content/words/visible-text.ts';
-import type { Delivery } from '../../../contract/mail-delivery.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Delivery } from '#contract/mail-delivery.ts';
 import { Moment } from '../moment.tsx';
 import { Held, Status } from '../status.tsx';
 import { useRefresh } from '../use-refresh.ts';

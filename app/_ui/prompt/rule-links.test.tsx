@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { guidedRules } from '../../../content/kata-files/markers.ts';
+import { guidedRules } from '#content/kata-files/markers.ts';
 import { placeOf } from './place.ts';
 import { RuleGuideProvider, RuleLinks } from './rule-links.tsx';
 

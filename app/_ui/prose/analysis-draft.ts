@@ -2,9 +2,9 @@
  * Converts between an analysis and a draft's prose. Pure. A draft may be malformed or come from another version of the
  * page.
  */
-import { citedIn } from '../../../content/katas/outage-postmortem/citations.ts';
-import type { Analysis } from '../../../content/katas/outage-postmortem/structure.ts';
-import type { Prose } from '../../../contract/draft.ts';
+import { citedIn } from '#content/katas/outage-postmortem/citations.ts';
+import type { Analysis } from '#content/katas/outage-postmortem/structure.ts';
+import type { Prose } from '#contract/draft.ts';
 
 export const emptyAnalysis = (incident: string): Analysis => ({
   incident,

@@ -1,10 +1,10 @@
 'use client';
 /** The six questions, a field for each, and the quotation. */
 import { useId, useImperativeHandle, useRef, useState, type ReactNode, type Ref } from 'react';
-import { leastWordsPerAnswer } from '../../../content/katas/outage-postmortem/findings.ts';
-import { questions } from '../../../content/katas/outage-postmortem/questions.ts';
-import { wordsPerAnswer, type Analysis } from '../../../content/katas/outage-postmortem/structure.ts';
-import { counted } from '../../../contract/text/counted.ts';
+import { leastWordsPerAnswer } from '#content/katas/outage-postmortem/findings.ts';
+import { questions } from '#content/katas/outage-postmortem/questions.ts';
+import { wordsPerAnswer, type Analysis } from '#content/katas/outage-postmortem/structure.ts';
+import { counted } from '#contract/text/counted.ts';
 import { withAnswer } from './analysis-draft.ts';
 import { AnswerField, type AnswerFieldHandle } from './answer-field.tsx';
 import { PaintedText } from './painted-text.tsx';

@@ -5,8 +5,8 @@
  * behind it highlights citations.
  */
 import { useId, useImperativeHandle, useLayoutEffect, useRef, useState, type KeyboardEvent, type Ref } from 'react';
-import type { Concept } from '../../../content/concepts/concept.ts';
-import { conceptNumber } from '../../../content/katas/outage-postmortem/citations.ts';
+import type { Concept } from '#content/concepts/concept.ts';
+import { conceptNumber } from '#content/katas/outage-postmortem/citations.ts';
 import { shortcutOf } from '../shell/shortcut.ts';
 import { ConceptMenu } from './concept-menu.tsx';
 import { findConcepts } from './find-concepts.ts';

@@ -1,6 +1,6 @@
 /** The checks that an analysis must pass before it is submitted, one per line with its status. */
 import { Check, CircleDashed, Flag } from 'lucide-react';
-import { totalWords, type Finding } from '../../../content/katas/outage-postmortem/findings.ts';
+import { totalWords, type Finding } from '#content/katas/outage-postmortem/findings.ts';
 import { Status } from '../status.tsx';
 
 export function CheckList({ findings }: { findings: readonly Finding[] }) {

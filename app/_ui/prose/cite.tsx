@@ -1,6 +1,6 @@
 /** A citation, shown as the concept's name. */
-import type { ConceptId } from '../../../content/concepts/concept-ids.ts';
-import { conceptOf } from '../../../content/concepts/concepts.ts';
+import type { ConceptId } from '#content/concepts/concept-ids.ts';
+import { conceptOf } from '#content/concepts/concepts.ts';
 
 export function Cite({ concept }: { concept: ConceptId }) {
   return (

@@ -1,6 +1,6 @@
 /** The fifteen concepts, with their numbers and the answers that cite them. Clicking one cites it. */
-import { concepts } from '../../../content/concepts/concepts.ts';
-import { citedIn, conceptNumber } from '../../../content/katas/outage-postmortem/citations.ts';
+import { concepts } from '#content/concepts/concepts.ts';
+import { citedIn, conceptNumber } from '#content/katas/outage-postmortem/citations.ts';
 
 interface ConceptListProps {
   answers: readonly string[];

@@ -1,8 +1,8 @@
 'use client';
 /** Suggests concepts below a typed `@`. The focus stays in the field. */
 import { useLayoutEffect, useRef } from 'react';
-import type { Concept } from '../../../content/concepts/concept.ts';
-import { conceptNumber } from '../../../content/katas/outage-postmortem/citations.ts';
+import type { Concept } from '#content/concepts/concept.ts';
+import { conceptNumber } from '#content/katas/outage-postmortem/citations.ts';
 
 interface ConceptMenuProps {
   id: string;

@@ -2,9 +2,9 @@
  * An incident's one-line name. An instructor's own incident has its title only if the caller passes `titles`, from
  * app/_server/incident/titles.ts, so a page that forgets them reveals nothing.
  */
-import type { Incident } from '../../../content/katas/outage-postmortem/incident.ts';
-import { findIncident } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
-import { isOwnIncident, type IncidentTitles } from '../../../content/katas/outage-postmortem/own-incident.ts';
+import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
+import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
+import { isOwnIncident, type IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 
 const day = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'UTC' });
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { goodGithubAnalysis } from '../../../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
-import { analysisSchema } from '../../../content/katas/outage-postmortem/structure.ts';
+import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { analysisSchema } from '#content/katas/outage-postmortem/structure.ts';
 import { emptyAnalysis } from './analysis-draft.ts';
 import { flagged, holds, liveFindings } from './live-findings.ts';
 

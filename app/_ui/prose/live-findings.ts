@@ -2,8 +2,8 @@
  * The checks that the page runs on an analysis. It checks the form itself, and the server checks the quotation's
  * wording. Pure.
  */
-import { verbatimFinding, type Finding } from '../../../content/katas/outage-postmortem/findings.ts';
-import { checkAnalysis, type Analysis } from '../../../content/katas/outage-postmortem/structure.ts';
+import { verbatimFinding, type Finding } from '#content/katas/outage-postmortem/findings.ts';
+import { checkAnalysis, type Analysis } from '#content/katas/outage-postmortem/structure.ts';
 import type { QuotationKnown } from './use-quotation-check.ts';
 
 /** Omits the incident check, because the page sets the incident. The quotation's status never blocks submitting. */

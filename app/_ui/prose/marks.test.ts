@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Rubric } from '../../../content/prose/rubric.ts';
+import type { Rubric } from '#content/prose/rubric.ts';
 import { markedCount, nextLine } from './marks.ts';
 
 const rubric: Rubric = {

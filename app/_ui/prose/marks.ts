@@ -1,5 +1,5 @@
 /** The three marks for a rubric line, and the order in which lines are marked. Pure. */
-import type { Mark, Marks, Rubric } from '../../../content/prose/rubric.ts';
+import type { Mark, Marks, Rubric } from '#content/prose/rubric.ts';
 
 /** In the order of the keys 1, 2 and 3. */
 export const markOrder: readonly Mark[] = ['met', 'partly', 'missing'];

@@ -2,7 +2,7 @@
  * Shows a short text that one person wrote for another, and treats it as hostile. It keeps line breaks and sets code in
  * backticks as code. It makes no links, and shows characters that would reorder or hide text.
  */
-import { visibleText } from '../../../content/words/visible-text.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 
 /** Captures the lines between two fences. The first may name a language. */
 const fenced = /(?:^|\n+)```[\w+-]*\n([^]*?)\n```(?:\n+|$)/;

@@ -1,8 +1,8 @@
 'use client';
 /** Resolves a conflict between two editors of one text, field by field. */
 import { useId, useState } from 'react';
-import { visibleText } from '../../../content/words/visible-text.ts';
-import { counted } from '../../../contract/text/counted.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { counted } from '#contract/text/counted.ts';
 import type { Kept } from '../draft/draft-keeper.ts';
 import type { DraftContent, ServerDraft } from '../draft/draft-sync.ts';
 import { RefusalNote } from '../attempt/refusal-text.tsx';

@@ -1,4 +1,4 @@
-import { bareQuotation } from '../../../content/katas/outage-postmortem/quotation.ts';
+import { bareQuotation } from '#content/katas/outage-postmortem/quotation.ts';
 
 /**
  * Links to a quotation in a report with a text fragment (WICG, Scroll to Text Fragment), so that the browser scrolls to

@@ -1,7 +1,7 @@
 /** Shows whether a quotation occurs in the publisher's text, with an icon and words. */
 import { CircleDashed, ExternalLink, Flag, Quote } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Verbatim } from '../../../content/katas/outage-postmortem/findings.ts';
+import type { Verbatim } from '#content/katas/outage-postmortem/findings.ts';
 import { smallIcon } from '../icon.ts';
 import { Status } from '../status.tsx';
 import { quotationLink } from './quotation-link.ts';

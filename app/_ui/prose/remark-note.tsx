@@ -1,5 +1,5 @@
 /** A reviewer's remark, in the margin beside its subject or below the whole text. */
-import { visibleText } from '../../../content/words/visible-text.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 
 export interface Remark {
   /** A rubric line's id, or '' for the whole text. */

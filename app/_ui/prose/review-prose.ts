@@ -2,8 +2,8 @@
  * Converts between a review or self-assessment and a draft's prose. Pure. A draft may be malformed or come from another
  * version of the page.
  */
-import { markSchema, type Mark, type Marks, type Rubric } from '../../../content/prose/rubric.ts';
-import type { Prose } from '../../../contract/draft.ts';
+import { markSchema, type Mark, type Marks, type Rubric } from '#content/prose/rubric.ts';
+import type { Prose } from '#contract/draft.ts';
 import { markNames, markOrder } from './marks.ts';
 import type { ProseShape } from './prose-shape.ts';
 

@@ -2,8 +2,8 @@
 /** A key's lines with their marks. They are editable if `onMark` is given. */
 import { Check, CircleDashed, Circle } from 'lucide-react';
 import { useId, type ReactNode } from 'react';
-import type { Mark, Marks, Rubric } from '../../../content/prose/rubric.ts';
-import { visibleText } from '../../../content/words/visible-text.ts';
+import type { Mark, Marks, Rubric } from '#content/prose/rubric.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import { Status, type Tone } from '../status.tsx';
 import { markNames, markOrder } from './marks.ts';
 import { ProseText } from './prose-text.tsx';

@@ -1,6 +1,6 @@
 /** Marks an analysis that the deadline submitted with what it lacks. Its reviewer and its writer see the same note. */
 import { Flag } from 'lucide-react';
-import { shortcomingsOf } from '../../../content/katas/outage-postmortem/shortcomings.ts';
+import { shortcomingsOf } from '#content/katas/outage-postmortem/shortcomings.ts';
 import { smallIcon } from '../icon.ts';
 import type { WrittenText } from './writing-text.tsx';
 

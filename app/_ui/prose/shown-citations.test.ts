@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { conceptIds } from '../../../content/concepts/concept-ids.ts';
-import { citationOf } from '../../../content/katas/outage-postmortem/citations.ts';
+import { conceptIds } from '#content/concepts/concept-ids.ts';
+import { citationOf } from '#content/katas/outage-postmortem/citations.ts';
 import { analysisOf, emptyAnalysis, proseOf, withAnswer } from './analysis-draft.ts';
 import { findConcepts } from './find-concepts.ts';
 import { askedAt, chipBefore, insertedChip, keptText, shownPieces, shownText } from './shown-citations.ts';

@@ -2,8 +2,8 @@
  * Citations in a plain-text field. `[[failure-detectors]]` is shown as `⟦Failure detectors⟧`, which the field paints as
  * a chip. No keyboard has those brackets. Pure; positions are in UTF-16 code units.
  */
-import { conceptOf, concepts } from '../../../content/concepts/concepts.ts';
-import { citationOf, piecesOf } from '../../../content/katas/outage-postmortem/citations.ts';
+import { conceptOf, concepts } from '#content/concepts/concepts.ts';
+import { citationOf, piecesOf } from '#content/katas/outage-postmortem/citations.ts';
 
 const chip = /⟦([^⟦⟧]{1,60})⟧/g;
 const idsByName = new Map(concepts.map(({ id, name }) => [name, id]));

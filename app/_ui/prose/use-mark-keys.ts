@@ -1,7 +1,7 @@
 'use client';
 /** The keys 1, 2 and 3 mark the current line and move to the next, except while the user types in a field. */
 import { useLayoutEffect, useRef } from 'react';
-import type { Mark, Marks, Rubric } from '../../../content/prose/rubric.ts';
+import type { Mark, Marks, Rubric } from '#content/prose/rubric.ts';
 import { isShortcut } from '../shell/shortcut.ts';
 import { markOrder, nextLine } from './marks.ts';
 

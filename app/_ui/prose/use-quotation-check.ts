@@ -4,7 +4,7 @@
  * leaves the server.
  */
 import { useEffect, useState } from 'react';
-import type { Verbatim } from '../../../content/katas/outage-postmortem/findings.ts';
+import type { Verbatim } from '#content/katas/outage-postmortem/findings.ts';
 
 export type QuotationCheck = (given: {
   incident: string;

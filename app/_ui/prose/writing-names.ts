@@ -1,6 +1,6 @@
 /** The name of each kind of writing. */
-import { findKata } from '../../../content/catalogue.ts';
-import type { IncidentTitles } from '../../../content/katas/outage-postmortem/own-incident.ts';
+import { findKata } from '#content/catalogue.ts';
+import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { WrittenText } from './writing-text.tsx';
 import { incidentInSentence } from './incident-name.ts';
 

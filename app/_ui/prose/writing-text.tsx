@@ -1,12 +1,11 @@
 /** Displays a submitted writing of any kind, with its citations, its quotation, and remarks beside their subjects. */
 import type { ReactNode } from 'react';
-import { concepts } from '../../../content/concepts/concepts.ts';
-import { citedIn } from '../../../content/katas/outage-postmortem/citations.ts';
-import type { Analysis } from '../../../content/katas/outage-postmortem/structure.ts';
-import { questions } from '../../../content/katas/outage-postmortem/questions.ts';
-import { wordsPerAnswer } from '../../../content/katas/outage-postmortem/structure.ts';
-import { visibleText } from '../../../content/words/visible-text.ts';
-import { counted } from '../../../contract/text/counted.ts';
+import { concepts } from '#content/concepts/concepts.ts';
+import { citedIn } from '#content/katas/outage-postmortem/citations.ts';
+import { wordsPerAnswer, type Analysis } from '#content/katas/outage-postmortem/structure.ts';
+import { questions } from '#content/katas/outage-postmortem/questions.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { counted } from '#contract/text/counted.ts';
 import { ProseText } from './prose-text.tsx';
 import { QuotationFlag, QuotationState, ReportLink, type Quoted } from './quotation-state.tsx';
 import { RemarkNote, type Remark } from './remark-note.tsx';

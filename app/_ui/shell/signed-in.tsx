@@ -3,7 +3,7 @@
  * workbench has a different one.
  */
 import type { ReactNode } from 'react';
-import { catalogue } from '../../../content/catalogue.ts';
+import { catalogue } from '#content/catalogue.ts';
 import { CommandsProvider } from './commands.tsx';
 import { destinationsFor, type Teaching } from './destinations.ts';
 

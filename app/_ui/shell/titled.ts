@@ -1,5 +1,5 @@
 /** A page's title. Narrow tabs cut off the end, so the most specific part comes first. */
-import { visibleText } from '../../../content/words/visible-text.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 
 /** Joins the parts that exist. They may hold names that people chose. */
 export const titled = (...parts: readonly (string | null | undefined)[]): { title: string } => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Trace, TraceEvent } from '../../../contract/trace.ts';
-import { partOf } from '../../../grader/kit/with-events.ts';
+import type { Trace, TraceEvent } from '#contract/trace.ts';
+import { partOf } from '#grader/kit/with-events.ts';
 import { tellingOf } from '../story/telling.ts';
 import { describeTrace } from './describe.ts';
 import { layoutSpaceTime } from './layout.ts';

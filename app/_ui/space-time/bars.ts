@@ -1,8 +1,8 @@
 /** Lays out leases and sessions as bars to the left of their holders' lanes. */
-import { duration } from '../../../content/words/moment.ts';
-import { inLine } from '../../../content/words/reading.ts';
-import { lapsesOf } from '../../../content/words/spans.ts';
-import type { Trace } from '../../../contract/trace.ts';
+import { duration } from '#content/words/moment.ts';
+import { inLine } from '#content/words/reading.ts';
+import { lapsesOf } from '#content/words/spans.ts';
+import type { Trace } from '#contract/trace.ts';
 import type { Stretch } from './lanes.ts';
 import type { TimeScale } from './time-scale.ts';
 

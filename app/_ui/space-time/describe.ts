@@ -1,11 +1,11 @@
 /** Describes the diagram for screen readers: one sentence for the whole, and one per event. */
-import { wordsOf } from '../../../content/words/lookup.ts';
-import type { Names } from '../../../content/words/names.ts';
-import { capitalised } from '../../../content/words/reading.ts';
-import { spanInWords } from '../../../content/words/spans.ts';
-import type { Telling } from '../../../content/words/telling.ts';
-import { counted } from '../../../contract/text/counted.ts';
-import type { Trace } from '../../../contract/trace.ts';
+import { wordsOf } from '#content/words/lookup.ts';
+import type { Names } from '#content/words/names.ts';
+import { capitalised } from '#content/words/reading.ts';
+import { spanInWords } from '#content/words/spans.ts';
+import type { Telling } from '#content/words/telling.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { Trace } from '#contract/trace.ts';
 import { momentOf } from '../story/moment-of.ts';
 import { namesOf } from '../story/names.ts';
 import { tellingOf } from '../story/telling.ts';

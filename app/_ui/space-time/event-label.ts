@@ -1,5 +1,5 @@
 /** The variants of an event's label, longest first: whole if lanes are far apart, otherwise wrapped or brief. */
-import type { EventWords } from '../../../content/words/telling.ts';
+import type { EventWords } from '#content/words/telling.ts';
 import { clipped, wrapped } from './text-width.ts';
 
 /** Lanes this many pixels apart have room for whole labels. */

@@ -3,9 +3,9 @@
  * receive, and the relation is transitive. It accepts any trace, because a learner's may contain receives that nothing
  * sent.
  */
-import { messagesSent } from '../../../content/words/messages.ts';
-import { isLinkFault } from '../../../contract/faults.ts';
-import type { Trace, TraceEvent } from '../../../contract/trace.ts';
+import { messagesSent } from '#content/words/messages.ts';
+import { isLinkFault } from '#contract/faults.ts';
+import type { Trace, TraceEvent } from '#contract/trace.ts';
 
 /** Each event's direct causes, as indices; `null` for a network event. */
 export type Causality = readonly (readonly number[] | null)[];

@@ -1,9 +1,9 @@
 /** Lays out each lane: its look over time, its crashes, restarts and pauses, and any records that it holds. */
-import type { LaneLook } from '../../../content/words/diagram-words.ts';
-import { wordsOf } from '../../../content/words/lookup.ts';
-import { playedByJudge } from '../../../content/words/on-lane.ts';
-import { conditionEndedBy, faults, isNodeFault, type NodeFaultKind } from '../../../contract/faults.ts';
-import type { Trace } from '../../../contract/trace.ts';
+import type { LaneLook } from '#content/words/diagram-words.ts';
+import { wordsOf } from '#content/words/lookup.ts';
+import { playedByJudge } from '#content/words/on-lane.ts';
+import { conditionEndedBy, faults, isNodeFault, type NodeFaultKind } from '#contract/faults.ts';
+import type { Trace } from '#contract/trace.ts';
 import { isOfNetwork } from './happened-before.ts';
 
 export interface Stretch {

@@ -3,11 +3,11 @@
  * lane per node; a horizontal diagram swaps the axes when it is drawn. The layout computes a violation's causal cone
  * itself, from process order and messages.
  */
-import type { LegendWords } from '../../../content/words/diagram-words.ts';
-import { wordsOf } from '../../../content/words/lookup.ts';
-import { playedByJudge } from '../../../content/words/on-lane.ts';
-import type { Telling } from '../../../content/words/telling.ts';
-import type { Trace } from '../../../contract/trace.ts';
+import type { LegendWords } from '#content/words/diagram-words.ts';
+import { wordsOf } from '#content/words/lookup.ts';
+import { playedByJudge } from '#content/words/on-lane.ts';
+import type { Telling } from '#content/words/telling.ts';
+import type { Trace } from '#contract/trace.ts';
 import type { Line } from '../story/lines.ts';
 import { tellingOf } from '../story/telling.ts';
 import { pastOf } from './cone.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { paidTwice } from '../../../content/katas/idempotent-payments/words/testing/paid-twice.ts';
+import { paidTwice } from '#content/katas/idempotent-payments/words/testing/paid-twice.ts';
 import { exchange } from './exchange.ts';
 import { layoutSpaceTime, type SpaceTimeLayout } from './layout.ts';
 import { silentCauses, troubleReading } from './legibility.ts';

@@ -1,8 +1,8 @@
 /** Lays out each message as a line from its send to its end: received, lost, or still in flight when the trace ends. */
-import { wordsOf } from '../../../content/words/lookup.ts';
-import { playedByJudge } from '../../../content/words/on-lane.ts';
-import { isLate, type Passage, passagesOf } from '../../../content/words/passages.ts';
-import type { Trace } from '../../../contract/trace.ts';
+import { wordsOf } from '#content/words/lookup.ts';
+import { playedByJudge } from '#content/words/on-lane.ts';
+import { isLate, type Passage, passagesOf } from '#content/words/passages.ts';
+import type { Trace } from '#contract/trace.ts';
 import type { CutBand } from './cuts.ts';
 import type { Point } from './geometry.ts';
 import type { MessageLine } from './message-line.ts';

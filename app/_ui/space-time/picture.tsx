@@ -4,8 +4,8 @@
  * ring, and redraws no marks. It draws only what is near the viewport.
  */
 import { useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
-import { wordsOf } from '../../../content/words/lookup.ts';
-import type { Trace } from '../../../contract/trace.ts';
+import { wordsOf } from '#content/words/lookup.ts';
+import type { Trace } from '#contract/trace.ts';
 import type { Line } from '../story/lines.ts';
 import { tellingOf } from '../story/telling.ts';
 import { stopAt } from './cursor.ts';

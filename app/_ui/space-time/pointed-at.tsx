@@ -2,8 +2,8 @@
  * A caption for the event under the pointer, and how the others relate to it. It lies over the content after the
  * diagram, so that nothing moves and no room stays empty.
  */
-import { wordsOf } from '../../../content/words/lookup.ts';
-import type { Trace } from '../../../contract/trace.ts';
+import { wordsOf } from '#content/words/lookup.ts';
+import type { Trace } from '#contract/trace.ts';
 import { momentOf } from '../story/moment-of.ts';
 import { describeEvent, outcomeOf, spokenEvent } from './describe.ts';
 import type { Relation } from './happened-before.ts';

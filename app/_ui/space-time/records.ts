@@ -1,5 +1,5 @@
 /** Lays out the records that a lane holds, as one stroke per write and another if it outstays its expiry. */
-import type { Records } from '../../../content/words/diagram-words.ts';
+import type { Records } from '#content/words/diagram-words.ts';
 import type { RecordStroke } from './lanes.ts';
 import type { TimeScale } from './time-scale.ts';
 

@@ -2,7 +2,7 @@
  * Positions the start of replies from nodes that the judge plays. No event says when they were sent, so each starts
  * between its request's arrival and its own receipt. That way no node seems to answer a request before it arrives.
  */
-import type { DiagramWords } from '../../../content/words/diagram-words.ts';
+import type { DiagramWords } from '#content/words/diagram-words.ts';
 import type { MessageLine } from './message-line.ts';
 
 /** When a request arrives if nothing else says: a fraction of the way from its send to the receipt of its reply. */

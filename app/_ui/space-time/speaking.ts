@@ -3,7 +3,7 @@
  * room and the layout runs again. Small diagrams, which people read in full, get several rounds; traces of thousands of
  * events get one.
  */
-import type { Telling } from '../../../content/words/telling.ts';
+import type { Telling } from '#content/words/telling.ts';
 import { barHalf } from './bars.ts';
 import { around, type Box } from './geometry.ts';
 import { type Label, place } from './labels.ts';

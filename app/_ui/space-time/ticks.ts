@@ -2,9 +2,9 @@
  * The time axis: round moments, close enough together to estimate any other. After a long gap, such as a day in which a
  * key expires, a stretch starts with its moment in full and counts on from there.
  */
-import { wordsOf } from '../../../content/words/lookup.ts';
-import { duration } from '../../../content/words/moment.ts';
-import type { Trace } from '../../../contract/trace.ts';
+import { wordsOf } from '#content/words/lookup.ts';
+import { duration } from '#content/words/moment.ts';
+import type { Trace } from '#contract/trace.ts';
 import type { Box, Segment } from './geometry.ts';
 import type { Direction } from './sizes.ts';
 import { textWidth } from './text-width.ts';

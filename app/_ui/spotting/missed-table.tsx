@@ -1,6 +1,6 @@
 /** Which concepts a group misses, the most missed first. */
-import { conceptOf } from '../../../content/concepts/concepts.ts';
-import type { MissedConcept } from '../../../content/concepts/missed.ts';
+import { conceptOf } from '#content/concepts/concepts.ts';
+import type { MissedConcept } from '#content/concepts/missed.ts';
 import { LedgerHead } from '../ledger-head.tsx';
 import { Link } from '../link.tsx';
 

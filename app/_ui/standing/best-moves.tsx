@@ -1,5 +1,5 @@
 /** The moves of someone's shortest win of a level, and how many of them are over par. */
-import type { LevelScore } from '../../../content/standing/level-scores.ts';
+import type { LevelScore } from '#content/standing/level-scores.ts';
 
 export function BestMoves({ best, par }: Pick<LevelScore, 'best' | 'par'>) {
   if (best === null)

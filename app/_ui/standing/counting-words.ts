@@ -1,6 +1,6 @@
 /** Says in a few words why evidence counts or doesn't. Pure. */
-import type { Evidence, WhyNot } from '../../../content/standing/standing.ts';
-import type { ReviewState, SubmissionRecord } from '../../../content/standing/standing-record.ts';
+import type { Evidence, WhyNot } from '#content/standing/standing.ts';
+import type { ReviewState, SubmissionRecord } from '#content/standing/standing-record.ts';
 
 const reasons: Record<WhyNot, string> = {
   practice: 'practice, not counted',

@@ -1,5 +1,5 @@
 /** The standard's next step, shown at the end of a piece of work. */
-import type { NextBestStep } from '../../../content/standing/standing.ts';
+import type { NextBestStep } from '#content/standing/standing.ts';
 import { buttonClass } from '../button.tsx';
 import { Link } from '../link.tsx';
 

@@ -2,7 +2,7 @@
  * A requirement's state as a word and a glyph: full, half, a node within a node, or empty. The ring uses the same
  * glyphs.
  */
-import type { RequirementStanding, RequirementState } from '../../../content/standing/standing.ts';
+import type { RequirementStanding, RequirementState } from '#content/standing/standing.ts';
 
 /** Draws the node at `x`, `y`, in the enclosing SVG's units. */
 export function RequirementNode({

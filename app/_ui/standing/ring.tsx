@@ -1,5 +1,5 @@
 /** Draws a standing in the shape of the logo: one node per requirement, with neighbours joined if both are met. */
-import type { RequirementState, Standing } from '../../../content/standing/standing.ts';
+import type { RequirementState, Standing } from '#content/standing/standing.ts';
 import { requirementWord, RequirementNode } from './requirement-state.tsx';
 import { layoutRing, ringSizes, type RingSize } from './ring-layout.ts';
 

@@ -1,5 +1,5 @@
 /** The ring with every requirement met. */
-import { countInWords } from '../../../content/standing/count-in-words.ts';
+import { countInWords } from '#content/standing/count-in-words.ts';
 import { RequirementRing } from './ring.tsx';
 
 export const Seal = ({ requirements }: { requirements: readonly unknown[] }) => (

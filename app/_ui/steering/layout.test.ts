@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { positionIn } from '../../../content/levels/testing/games.ts';
+import { positionIn } from '#content/levels/testing/games.ts';
 import { overlap, grown } from '../space-time/geometry.ts';
 import { labelOf } from './labels.ts';
 import { bendOf, columnsOf, coneOf, layOut } from './layout.ts';

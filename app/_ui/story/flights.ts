@@ -1,11 +1,11 @@
 /** Finds the messages that are in flight after an event. */
-import { isUnreceived, messagesSent } from '../../../content/words/messages.ts';
-import { moment, type TimeUnit } from '../../../content/words/moment.ts';
-import type { Names } from '../../../content/words/names.ts';
-import { openSpans, type Span } from '../../../content/words/open-spans.ts';
-import { typeInLine } from '../../../content/words/spelling.ts';
-import type { Flight } from '../../../content/words/state-view.ts';
-import type { Trace, TraceMessage } from '../../../contract/trace.ts';
+import { isUnreceived, messagesSent } from '#content/words/messages.ts';
+import { moment, type TimeUnit } from '#content/words/moment.ts';
+import type { Names } from '#content/words/names.ts';
+import { openSpans, type Span } from '#content/words/open-spans.ts';
+import { typeInLine } from '#content/words/spelling.ts';
+import type { Flight } from '#content/words/state-view.ts';
+import type { Trace, TraceMessage } from '#contract/trace.ts';
 
 /** Nobody reads more than this. */
 const mostShown = 40;

@@ -1,8 +1,8 @@
 /** Folds runs of events that change nothing, such as heartbeats, into one line. */
-import { wordsOf } from '../../../content/words/lookup.ts';
-import { eventsAfterCutChanges } from '../../../content/words/partitions.ts';
-import { before } from '../../../content/words/scene.ts';
-import type { Trace } from '../../../contract/trace.ts';
+import { wordsOf } from '#content/words/lookup.ts';
+import { eventsAfterCutChanges } from '#content/words/partitions.ts';
+import { before } from '#content/words/scene.ts';
+import type { Trace } from '#contract/trace.ts';
 import type { Line } from './lines.ts';
 import { sceneOf } from './scene.ts';
 

@@ -1,8 +1,8 @@
 /** Names a trace's lanes in its kata's words. */
-import { wordsOf } from '../../../content/words/lookup.ts';
-import type { Names } from '../../../content/words/names.ts';
-import { clip } from '../../../content/words/reading.ts';
-import type { Trace } from '../../../contract/trace.ts';
+import { wordsOf } from '#content/words/lookup.ts';
+import type { Names } from '#content/words/names.ts';
+import { clip } from '#content/words/reading.ts';
+import type { Trace } from '#contract/trace.ts';
 
 export function namesOf(trace: Trace): Names {
   const { laneNoun: noun, laneName, laneInText } = wordsOf(trace);

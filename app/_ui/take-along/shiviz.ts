@@ -3,8 +3,8 @@
  * parses the log, and the second is the delimiter between executions. Each event follows as two lines: its text, then
  * its host and vector clock. ShiViz expects this order by default, so the log can also be pasted.
  */
-import { ofKata } from '../../../content/words/lookup.ts';
-import type { Trace } from '../../../contract/trace.ts';
+import { ofKata } from '#content/words/lookup.ts';
+import type { Trace } from '#contract/trace.ts';
 import { gapInWords } from '../story/gaps.ts';
 import { momentOf } from '../story/moment-of.ts';
 import { namesOf } from '../story/names.ts';

@@ -2,8 +2,8 @@
  * An execution as plain text, for a mail, an issue or a screen reader: the sentence with its numbers, then a line for
  * each event.
  */
-import { ofKata } from '../../../content/words/lookup.ts';
-import { counted } from '../../../contract/text/counted.ts';
+import { ofKata } from '#content/words/lookup.ts';
+import { counted } from '#contract/text/counted.ts';
 import { linesOf } from '../story/fold.ts';
 import { gapBefore } from '../story/gaps.ts';
 import type { Line } from '../story/lines.ts';

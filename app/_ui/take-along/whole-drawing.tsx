@@ -4,7 +4,7 @@
  */
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { ofKata } from '../../../content/words/lookup.ts';
+import { ofKata } from '#content/words/lookup.ts';
 import { Drawing, Heads } from '../space-time/drawing.tsx';
 import { layoutSpaceTime, type SpaceTimeLayout } from '../space-time/layout.ts';
 import { LegendMarks } from '../space-time/legend-marks.tsx';

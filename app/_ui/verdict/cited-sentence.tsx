@@ -1,6 +1,6 @@
 'use client';
 /** A violation's sentence with the numbers of its causes. Each number leads to its event. */
-import { visibleText } from '../../../content/words/visible-text.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import { citedParts, type Citing } from './citations.ts';
 
 interface CitedSentenceProps {

@@ -5,7 +5,7 @@
  */
 import { ChevronRight } from 'lucide-react';
 import { useId, useState, type KeyboardEvent } from 'react';
-import { counted } from '../../../contract/text/counted.ts';
+import { counted } from '#contract/text/counted.ts';
 import { smallIcon } from '../icon.ts';
 
 type Pair = readonly [number, number];

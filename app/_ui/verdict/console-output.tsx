@@ -1,5 +1,5 @@
 /** What the submission printed, as plain text. */
-import { visibleText } from '../../../content/words/visible-text.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 
 export function ConsoleOutput({ output }: { output: string }) {
   if (output === '') return null;

@@ -1,5 +1,5 @@
 /** Explains why an execution ended before any rule was judged. Verdicts and runs share it. */
-import { visibleText } from '../../../content/words/visible-text.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import { Thrown } from './thrown.tsx';
 import { type Ending, explainEnding, lineOf } from './words.ts';
 

@@ -1,8 +1,8 @@
 /** Draws the table that a kata's words make of a trace. */
 import { Fragment, type ReactNode, useMemo } from 'react';
-import { wordsOf } from '../../../content/words/lookup.ts';
-import type { TableCell, TableColumn, TraceTable } from '../../../content/words/trace-table.ts';
-import type { Trace } from '../../../contract/trace.ts';
+import { wordsOf } from '#content/words/lookup.ts';
+import type { TableCell, TableColumn, TraceTable } from '#content/words/trace-table.ts';
+import type { Trace } from '#contract/trace.ts';
 import type { Relation } from '../space-time/happened-before.ts';
 import { sceneOf } from '../story/scene.ts';
 import { CauseNumber } from './cause-number.tsx';

@@ -1,9 +1,9 @@
 'use client';
 /** A counterexample as a diagram and a folded table. Pointing at an event in one marks it in the other. */
 import { type ReactNode, useMemo, useState } from 'react';
-import { ofKata, wordsOf } from '../../../content/words/lookup.ts';
-import { counted } from '../../../contract/text/counted.ts';
-import type { Counterexample } from '../../../contract/verdict.ts';
+import { ofKata, wordsOf } from '#content/words/lookup.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { Counterexample } from '#contract/verdict.ts';
 import { SpaceTime } from '../space-time/space-time.tsx';
 import { sceneOf } from '../story/scene.ts';
 import { EventTable } from './event-table.tsx';

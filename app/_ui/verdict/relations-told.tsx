@@ -2,8 +2,8 @@
  * Describes the event under the pointer, and counts the events before it, after it and concurrent with it. Given a
  * second event, it explains how the two relate.
  */
-import { visibleText } from '../../../content/words/visible-text.ts';
-import type { Trace } from '../../../contract/trace.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Trace } from '#contract/trace.ts';
 import { describeEvent } from '../space-time/describe.ts';
 import type { Causality, Relation } from '../space-time/happened-before.ts';
 import { momentOf } from '../story/moment-of.ts';

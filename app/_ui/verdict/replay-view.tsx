@@ -2,11 +2,11 @@
 /** The answer to "Did my fix help?": what the counterexample's schedule did on the edited code, and its picture. */
 import { Check, Info, type LucideIcon } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { ofKata } from '../../../content/words/lookup.ts';
-import type { ReplayFinding, ReplayReport } from '../../../contract/run-report.ts';
-import { counted } from '../../../contract/text/counted.ts';
-import type { Trace } from '../../../contract/trace.ts';
-import type { Counterexample, Violation } from '../../../contract/verdict.ts';
+import { ofKata } from '#content/words/lookup.ts';
+import type { ReplayFinding, ReplayReport } from '#contract/run-report.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { Trace } from '#contract/trace.ts';
+import type { Counterexample, Violation } from '#contract/verdict.ts';
 import { DiamondX } from '../diamond-x.ts';
 import { WithCode } from '../prose/with-code.tsx';
 import { SpaceTime } from '../space-time/space-time.tsx';

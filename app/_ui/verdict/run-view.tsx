@@ -2,12 +2,12 @@
 /** A run's report: the trace that the learner's code produced, drawn and listed, but not checked against any rule. */
 import { Play } from 'lucide-react';
 import { useMemo } from 'react';
-import { ofKata, wordsOf } from '../../../content/words/lookup.ts';
-import { visibleText } from '../../../content/words/visible-text.ts';
-import type { RunReport } from '../../../contract/run-report.ts';
-import { shownOutcome } from '../../../contract/shown-outcome.ts';
-import { isUnfinished } from '../../../contract/stages.ts';
-import { counted } from '../../../contract/text/counted.ts';
+import { ofKata, wordsOf } from '#content/words/lookup.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { RunReport } from '#contract/run-report.ts';
+import { shownOutcome } from '#contract/shown-outcome.ts';
+import { isUnfinished } from '#contract/stages.ts';
+import { counted } from '#contract/text/counted.ts';
 import { WithCode } from '../prose/with-code.tsx';
 import { outcomes, Status } from '../status.tsx';
 import { sceneOf } from '../story/scene.ts';

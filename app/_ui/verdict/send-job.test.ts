@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { afterEach, expect, it, vi } from 'vitest';
-import { bodyTooLarge } from '../../../contract/access/body-limits.ts';
+import { bodyTooLarge } from '#contract/access/body-limits.ts';
 import { sendJob } from './send-job.ts';
 
 afterEach(() => void vi.unstubAllGlobals());

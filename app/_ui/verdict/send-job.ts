@@ -1,8 +1,8 @@
 /** Sends one submission or run to the server, and interprets the answer. */
-import { bodyTooLarge } from '../../../contract/access/body-limits.ts';
-import { handedInSchema, type HandedIn } from '../../../contract/hand-in.ts';
-import type { Language } from '../../../contract/languages.ts';
-import type { ReplayChoice } from '../../../contract/replay.ts';
+import { bodyTooLarge } from '#contract/access/body-limits.ts';
+import { handedInSchema, type HandedIn } from '#contract/hand-in.ts';
+import type { Language } from '#contract/languages.ts';
+import type { ReplayChoice } from '#contract/replay.ts';
 
 export interface JobRequest {
   kata: string;

@@ -2,10 +2,10 @@
  * Trims an execution to what explains the violation. If its kata asks for it, this drops the events after the
  * violation, and timers that changed nothing, as in a node that polls its clock.
  */
-import { wordsOf } from '../../../content/words/lookup.ts';
-import { omittedAmong } from '../../../contract/omitted.ts';
-import type { Trace, TraceEvent } from '../../../contract/trace.ts';
-import type { Counterexample } from '../../../contract/verdict.ts';
+import { wordsOf } from '#content/words/lookup.ts';
+import { omittedAmong } from '#contract/omitted.ts';
+import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Counterexample } from '#contract/verdict.ts';
 
 export interface Told extends Pick<Counterexample, 'trace' | 'causes' | 'cited' | 'violatedAt'> {
   /** Messages that arrive only after its last event. */

@@ -1,15 +1,15 @@
 /**
  * The heading and summary of each kind of verdict. Numbers have units, and nothing reveals how the suite finds bugs.
  */
-import { wordsOfKata } from '../../../content/words/lookup.ts';
-import { partOnly } from '../../../content/words/part.ts';
-import { textIn } from '../../../content/words/reading.ts';
-import { visibleText } from '../../../content/words/visible-text.ts';
-import type { RunReport } from '../../../contract/run-report.ts';
-import { shownOutcome } from '../../../contract/shown-outcome.ts';
-import { notStartedSentence } from '../../../contract/stages.ts';
-import { counted } from '../../../contract/text/counted.ts';
-import type { StageResult, Verdict } from '../../../contract/verdict.ts';
+import { wordsOfKata } from '#content/words/lookup.ts';
+import { partOnly } from '#content/words/part.ts';
+import { textIn } from '#content/words/reading.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { RunReport } from '#contract/run-report.ts';
+import { shownOutcome } from '#contract/shown-outcome.ts';
+import { notStartedSentence } from '#contract/stages.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { StageResult, Verdict } from '#contract/verdict.ts';
 import { outcomes } from '../status.tsx';
 
 const number = new Intl.NumberFormat('en-GB');

@@ -1,8 +1,8 @@
 'use client';
 /** The short story of a kata of calls: a row per call, at the moment it takes effect. */
 import { Fragment, memo, type MouseEvent, useMemo } from 'react';
-import type { CallRow } from '../../../content/words/kata-words.ts';
-import { wordsOf } from '../../../content/words/lookup.ts';
+import type { CallRow } from '#content/words/kata-words.ts';
+import { wordsOf } from '#content/words/lookup.ts';
 import { describeEvent } from '../space-time/describe.ts';
 import { gapBefore } from '../story/gaps.ts';
 import { CauseNumber } from '../verdict/cause-number.tsx';

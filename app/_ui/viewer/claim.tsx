@@ -1,9 +1,9 @@
 'use client';
 /** The execution's claim: the rule, its source, and the sentence with the numbers of its causes. */
 import { memo } from 'react';
-import type { RuleWords } from '../../../content/kata-files/read-rules.ts';
-import { visibleText } from '../../../content/words/visible-text.ts';
-import type { Execution } from '../../../contract/execution.ts';
+import type { RuleWords } from '#content/kata-files/read-rules.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Execution } from '#contract/execution.ts';
 import { DiamondX } from '../diamond-x.ts';
 import { icon } from '../icon.ts';
 import { WithCode } from '../prose/with-code.tsx';

@@ -1,6 +1,6 @@
 /** Chooses which events get a line: the short story, or all of them. */
-import type { CallRow } from '../../../content/words/kata-words.ts';
-import { wordsOf } from '../../../content/words/lookup.ts';
+import type { CallRow } from '#content/words/kata-words.ts';
+import { wordsOf } from '#content/words/lookup.ts';
 import { pastOf } from '../space-time/cone.ts';
 import { causality } from '../space-time/happened-before.ts';
 import { linesOf } from '../story/fold.ts';

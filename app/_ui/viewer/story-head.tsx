@@ -1,7 +1,7 @@
 'use client';
 /** The list's header: its number of lines, and the switch between the short story and all events. */
 import { memo } from 'react';
-import { counted } from '../../../contract/text/counted.ts';
+import { counted } from '#contract/text/counted.ts';
 import type { Extent } from './shown-lines.ts';
 import type { Moves } from './use-stepping.ts';
 

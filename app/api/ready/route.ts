@@ -1,4 +1,4 @@
-import { selectReadiness } from '../../_server/installation/readiness.ts';
+import { selectReadiness } from '#server/installation/readiness.ts';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,4 +1,4 @@
-import type { Rubric, Rubrics } from '../../prose/rubric.ts';
+import type { Rubric, Rubrics } from '#content/prose/rubric.ts';
 
 const explanation: Rubric = {
   lines: [

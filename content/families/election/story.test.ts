@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { judge } from '../../../grader/sandbox/testing/shared-judge.ts';
+import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 
 test.each([
   ['election-on-etcd', 'one-key.ts', 'lease A1'],

@@ -1,3 +1,3 @@
-import { testContentOf } from '../../testing/content-contract.ts';
+import { testContentOf } from '#content/testing/content-contract.ts';
 
 await testContentOf('election-on-zookeeper');

@@ -1,5 +1,4 @@
-import type { Kata } from '../../kata.ts';
-import type { LineLimit } from '../../kata.ts';
+import type { Kata, LineLimit } from '#content/kata.ts';
 
 export const handlerLimit: LineLimit = { function: 'handlePayment', under: 30 };
 

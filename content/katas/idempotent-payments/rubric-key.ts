@@ -1,4 +1,4 @@
-import type { Rubric, Rubrics } from '../../prose/rubric.ts';
+import type { Rubric, Rubrics } from '#content/prose/rubric.ts';
 
 /** The IETF's idempotency-key-header draft, and the Amazon Builders’ Library on making retries safe. */
 const explanation: Rubric = {

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { testContentOf } from '../../testing/content-contract.ts';
+import { testContentOf } from '#content/testing/content-contract.ts';
 
 await testContentOf('logical-clocks', ({ nodes, events }) => {
   // Three processes, each of which both sends and receives.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { importSolution, readExample } from '../../testing/prompt-example.ts';
+import { importSolution, readExample } from '#content/testing/prompt-example.ts';
 import type * as Api from './api.d.ts';
 
 const { rows, read } = await readExample('logical-clocks');

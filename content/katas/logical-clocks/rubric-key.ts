@@ -1,4 +1,4 @@
-import type { Rubric, Rubrics } from '../../prose/rubric.ts';
+import type { Rubric, Rubrics } from '#content/prose/rubric.ts';
 
 /** Lamport 1978, section 2 (the clock condition, IR1 and IR2), and Mattern 1988. Either clock answers the question. */
 const explanation: Rubric = {

@@ -2,8 +2,8 @@
  * Finds the concepts that an answer cites, as `[[failure-detectors]]` or by name. The page uses it while the learner
  * writes, and so does code that later shows or counts an analysis. Pure.
  */
-import { conceptIds, isConceptId, type ConceptId } from '../../concepts/concept-ids.ts';
-import { namedIn } from '../../concepts/named-in.ts';
+import { conceptIds, isConceptId, type ConceptId } from '#content/concepts/concept-ids.ts';
+import { namedIn } from '#content/concepts/named-in.ts';
 
 /** Matches anything shaped like an id. Callers then check that it is one. */
 const citation = /\[\[([a-z-]{1,40})\]\]/g;

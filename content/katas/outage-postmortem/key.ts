@@ -3,7 +3,7 @@
  * The keys in `keys/` are secret until then, but their shape is public.
  */
 import { z } from 'zod';
-import { conceptIds } from '../../concepts/concept-ids.ts';
+import { conceptIds } from '#content/concepts/concept-ids.ts';
 
 const keyQuestionSchema = z.strictObject({
   /** Markdown, in our words. */

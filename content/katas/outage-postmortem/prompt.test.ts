@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { countWords } from '../../prose/prose.ts';
-import { readKataTexts } from '../../kata-files/read-kata.ts';
-import { readExample } from '../../testing/prompt-example.ts';
+import { countWords } from '#content/prose/prose.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { readExample } from '#content/testing/prompt-example.ts';
 import { leastWordsForReview, leastWordsPerAnswer, quotationWords, totalWords } from './findings.ts';
 import { incidents } from './incidents/incidents.ts';
 import { questions } from './questions.ts';

@@ -1,4 +1,4 @@
-import type { Rubric, RubricLine, Rubrics } from '../../prose/rubric.ts';
+import type { Rubric, RubricLine, Rubrics } from '#content/prose/rubric.ts';
 import type { Key } from './key.ts';
 import { keyOf } from './keys/keys.ts';
 import { isOwnIncident } from './own-incident.ts';

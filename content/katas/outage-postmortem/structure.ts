@@ -4,7 +4,7 @@
  * right.
  */
 import { z } from 'zod';
-import { countWords } from '../../prose/prose.ts';
+import { countWords } from '#content/prose/prose.ts';
 import { citedIn, withoutCitations } from './citations.ts';
 import {
   answersFinding,

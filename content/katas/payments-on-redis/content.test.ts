@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { testContentOf } from '../../testing/content-contract.ts';
+import { testContentOf } from '#content/testing/content-contract.ts';
 
 await testContentOf('payments-on-redis', ({ lanes, events }) => {
   // A payment and its retry, which doesn't charge again.

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { bareStore } from '../../families/payments/world/testing/bare-store.ts';
-import { payerOn } from '../../families/payments/world/testing/payer.ts';
-import { importSolution, readExample } from '../../testing/prompt-example.ts';
+import { bareStore } from '#content/families/payments/world/testing/bare-store.ts';
+import { payerOn } from '#content/families/payments/world/testing/payer.ts';
+import { importSolution, readExample } from '#content/testing/prompt-example.ts';
 import type * as Api from './api.d.ts';
 import { redis } from './world/redis.ts';
 

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { testContentOf } from '../../testing/content-contract.ts';
-import { labelsOfSample } from '../../testing/legible.ts';
+import { testContentOf } from '#content/testing/content-contract.ts';
+import { labelsOfSample } from '#content/testing/legible.ts';
 
 await testContentOf('raft-election', (sample) => {
   const { nodes, events } = sample;

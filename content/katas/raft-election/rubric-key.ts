@@ -1,4 +1,4 @@
-import type { Rubric, Rubrics } from '../../prose/rubric.ts';
+import type { Rubric, Rubrics } from '#content/prose/rubric.ts';
 
 /** Ongaro and Ousterhout 2014, figure 2 and section 5.2 (election safety). */
 const explanation: Rubric = {

@@ -1,9 +1,9 @@
 /** The judge's thread. It blocks while the program works, and leaves signals, time and processes to the main thread. */
 import { parentPort } from 'node:worker_threads';
-import type { Transport } from '../../../contract/guest-protocol.ts';
-import { converse } from '../../sandbox/child/conversation.ts';
-import { defaultLimits } from '../../sandbox/limits.ts';
-import type { RealmCommand } from '../../sandbox/realm-protocol.ts';
+import type { Transport } from '#contract/guest-protocol.ts';
+import { converse } from '#grader/sandbox/child/conversation.ts';
+import { defaultLimits } from '#grader/sandbox/limits.ts';
+import type { RealmCommand } from '#grader/sandbox/realm-protocol.ts';
 import { helloOf, Troubled } from '../protocol.ts';
 import { enterRealm } from '../realm.ts';
 import type { Reply, Request } from '../tasks.ts';

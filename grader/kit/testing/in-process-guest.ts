@@ -4,9 +4,9 @@
  */
 import { format } from 'node:util';
 import { transformSync } from 'esbuild';
-import type { Guest } from '../../../contract/judge-session.ts';
-import { isPromising } from '../../sandbox/guest-module.ts';
-import { createRandomness } from '../../sandbox/realm/randomness.ts';
+import type { Guest } from '#contract/judge-session.ts';
+import { isPromising } from '#grader/sandbox/guest-module.ts';
+import { createRandomness } from '#grader/sandbox/realm/randomness.ts';
 import { unhandled } from './in-time.ts';
 
 type Evaluate = (math: Math, console: object) => Record<string, unknown>;

@@ -1,5 +1,5 @@
-import type { Suite } from '../../../contract/judge-session.ts';
-import type { Steps } from '../../check/steps.ts';
+import type { Suite } from '#contract/judge-session.ts';
+import type { Steps } from '#grader/check/steps.ts';
 
 /** What promises were rejected with that nobody handled, while `inTime` listened for them. */
 export const unhandled: unknown[] = [];

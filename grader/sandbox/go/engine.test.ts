@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { suiteFiles } from '../../../content/kata-files/suite-files.ts';
-import { sample } from '../../../contract/testing/depth.ts';
-import { createJudge } from '../../judge.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { sample } from '#contract/testing/depth.ts';
+import { createJudge } from '#grader/judge.ts';
 import { defaultLimits } from '../limits.ts';
 import { judge } from '../testing/shared-judge.ts';
 import { createGoEngine } from './engine.ts';

@@ -6,10 +6,10 @@
 import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { suiteFiles } from '../../../content/kata-files/suite-files.ts';
-import { except } from '../../../contract/testing/depth.ts';
-import type { Verdict } from '../../../contract/verdict.ts';
-import { createJudge, type Judge } from '../../judge.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { except } from '#contract/testing/depth.ts';
+import type { Verdict } from '#contract/verdict.ts';
+import { createJudge, type Judge } from '#grader/judge.ts';
 import { complaints, judge as usual } from '../testing/shared-judge.ts';
 import { folderOf } from '../testing/verdict-folder.ts';
 import { rightNode, withRightNode } from './testing/right-node.ts';

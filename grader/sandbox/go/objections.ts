@@ -1,6 +1,6 @@
 /** Turns the builder's answer into what the learner must mend. Pure. */
-import { type Problem, problemsMax } from '../../../contract/inspection.ts';
-import { printable } from '../../../contract/text/sanitise.ts';
+import { type Problem, problemsMax } from '#contract/inspection.ts';
+import { printable } from '#contract/text/sanitise.ts';
 import type { Rejection } from '../engine.ts';
 import type { Limits } from '../limits.ts';
 import { type Export, exportOnLine } from './binding.ts';

@@ -4,14 +4,13 @@
  */
 import { init, parse as readModule, type Import } from 'es-module-lexer';
 import type { Loader } from 'esbuild';
-import { languageRecords, type EngineChoice, type Language } from '../../../contract/languages.ts';
-import type { ExportKind } from '../../../contract/judge-session.ts';
+import { languageRecords, type EngineChoice, type Language } from '#contract/languages.ts';
+import type { ExportKind } from '#contract/judge-session.ts';
 import { absentDefines, answerTypeof } from '../absent-globals.ts';
 import { tooDeep } from '../endings.ts';
 import { sharedParser, type Parsed, type Parser } from './parser.ts';
-import type { SourcePositions } from '../engine.ts';
+import type { SourcePositions, Rejection } from '../engine.ts';
 import { lineStarts, sourcePositions } from './source-positions.ts';
-import type { Rejection } from '../engine.ts';
 import { guestFile, wrapGuest } from '../guest-module.ts';
 import { missingExports } from './missing-exports.ts';
 import { characterAdvice, pasteMistake } from '../paste-mistakes.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sample } from '../../../contract/testing/depth.ts';
+import { sample } from '#contract/testing/depth.ts';
 import { judge } from '../testing/shared-judge.ts';
 
 /** A Raft node. The body of `start` begins at line 6. */

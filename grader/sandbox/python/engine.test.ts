@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { sample } from '../../../contract/testing/depth.ts';
+import { sample } from '#contract/testing/depth.ts';
 import { judge } from '../testing/shared-judge.ts';
 
 const nodeOf = (top: string, start: string): string => `${top}

@@ -6,9 +6,9 @@ import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { suiteFiles } from '../../../content/kata-files/suite-files.ts';
-import { except, isFull } from '../../../contract/testing/depth.ts';
-import { createJudge, type Judge } from '../../judge.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { except, isFull } from '#contract/testing/depth.ts';
+import { createJudge, type Judge } from '#grader/judge.ts';
 import type { Limits } from '../limits.ts';
 import { folderOf } from '../testing/verdict-folder.ts';
 import { imageFilesOf } from './image/images.ts';

@@ -1,10 +1,9 @@
 /** The guest's module as the suite sees it. */
-import type { ExportKind, Guest } from '../../../contract/judge-session.ts';
+import type { ExportKind, Guest } from '#contract/judge-session.ts';
 import { isPromising } from '../guest-module.ts';
 import type { Output } from './console.ts';
 import type { Errors } from './errors.ts';
-import type { OwnRealm } from './own-realm.ts';
-import type { GuestModule } from './own-realm.ts';
+import type { OwnRealm, GuestModule } from './own-realm.ts';
 import type { VirtualWorld } from './virtual-world.ts';
 
 /** Creates a guest whose instances share nothing with each other. */

@@ -2,16 +2,15 @@
  * The judge's side of the isolate. Only one function crosses the wall: it takes a command and returns a string that the
  * judge built. So no guest value is ever copied out, and a later microtask cannot change the reply.
  */
-import type { Facade, Transport } from '../../../contract/guest-protocol.ts';
-import type { CrashSite, Guest, JudgeSession, LocatedRemark, Suite } from '../../../contract/judge-session.ts';
-import type { Game, Steered } from '../../../contract/steering.ts';
+import type { Facade, Transport } from '#contract/guest-protocol.ts';
+import type { CrashSite, Guest, JudgeSession, LocatedRemark, Suite } from '#contract/judge-session.ts';
+import type { Game, Steered } from '#contract/steering.ts';
 import type { Exhausted } from '../outcome.ts';
 import { goOn, type RealmCommand, type RealmReply, rejected, waiting } from '../realm-protocol.ts';
 import { furnish } from './furnish.ts';
 import { createGuest, createWarmGuest, textsOf, wrongKind } from './guest.ts';
 import { harden } from './harden.ts';
-import type { OwnRealm } from './own-realm.ts';
-import type { GuestModule } from './own-realm.ts';
+import type { OwnRealm, GuestModule } from './own-realm.ts';
 
 /** A submission comes as a module of this realm, with a realm of its own in a warm isolate, or behind a transport. */
 type Submission = GuestModule | OwnRealm | Transport;

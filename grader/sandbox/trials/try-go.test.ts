@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isFull } from '../../../contract/testing/depth.ts';
+import { isFull } from '#contract/testing/depth.ts';
 import { judge } from '../testing/shared-judge.ts';
 import { tryGo } from './try-go.ts';
 

@@ -7,7 +7,7 @@
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { except, isFull } from '../../../contract/testing/depth.ts';
+import { except, isFull } from '#contract/testing/depth.ts';
 import { memoise } from '../memoise.ts';
 import { routedJudge } from '../testing/routed-judge.ts';
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
-import { mutantsOf } from '../../../content/testing/mutants.ts';
-import { byDepth } from '../../../contract/testing/depth.ts';
+import { mutantsOf } from '#content/testing/mutants.ts';
+import { byDepth } from '#contract/testing/depth.ts';
 import { routedJudge } from '../testing/routed-judge.ts';
 import { toyKata, toySolution } from '../testing/toy.ts';
 

@@ -5,7 +5,7 @@
  * directly. Its calls are put off with `ask` until it has nothing left to do. In the other direction, `tell` puts off
  * the program's code until the library has finished.
  */
-import { grouped } from '../../../contract/text/counted.ts';
+import { grouped } from '#contract/text/counted.ts';
 import type { Ground } from './ground.ts';
 import type { Cause, Deed, Life, Reply, Request, Turn } from './history.ts';
 import type { Types } from './service.ts';

@@ -1,8 +1,8 @@
 /** The command against real servers. Each test takes about 15 s, most of it waiting, so they run side by side. */
 import { execFileSync } from 'node:child_process';
 import { describe, expect, test, vi } from 'vitest';
-import { applied } from '../../../content/testing/mutants.ts';
-import { type Program, solutionsOf } from '../../../content/testing/solutions.ts';
+import { applied } from '#content/testing/mutants.ts';
+import { type Program, solutionsOf } from '#content/testing/solutions.ts';
 import { type File, liveCommand, pathTo, patiently, processes } from '../testing/command.ts';
 import { realServers } from '../testing/real-servers.ts';
 import type { LiveResult } from './result.ts';

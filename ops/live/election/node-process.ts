@@ -1,7 +1,7 @@
 /** The command's hold on one node: it starts the process, records what it reports, and watches its limits. */
 import { join } from 'node:path';
-import { counted } from '../../../contract/text/counted.ts';
-import type { SourcePositions } from '../../../grader/sandbox/engine.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { SourcePositions } from '#grader/sandbox/engine.ts';
 import type { Mishap } from '../outcome.ts';
 import { spawnSolution } from '../solution/process.ts';
 import type { Fault, NodeHistory } from './history.ts';

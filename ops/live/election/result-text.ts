@@ -1,5 +1,5 @@
 /** An election's result as a person reads it in a terminal. */
-import { counted } from '../../../contract/text/counted.ts';
+import { counted } from '#contract/text/counted.ts';
 import { cut, outcomeText } from '../outcome-text.ts';
 import { type LiveResult, seconds } from './result.ts';
 

@@ -1,9 +1,9 @@
 /** Seeded random calls, made on a real etcd through `live`'s client and on the judge's simulated one. */
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type { Compare, Etcd, Operation, WatchResponse } from '../../../content/katas/election-on-etcd/api.d.ts';
-import type { Call, Store } from '../../../content/katas/election-on-etcd/world/calls.ts';
-import { emptyStore, etcdService } from '../../../content/katas/election-on-etcd/world/service.ts';
-import { type Random, randomOf } from '../../../grader/sim/random.ts';
+import type { Compare, Etcd, Operation, WatchResponse } from '#content/katas/election-on-etcd/api.d.ts';
+import type { Call, Store } from '#content/katas/election-on-etcd/world/calls.ts';
+import { emptyStore, etcdService } from '#content/katas/election-on-etcd/world/service.ts';
+import { type Random, randomOf } from '#grader/sim/random.ts';
 import { etcdOver, openEtcd } from './node/etcd-client.ts';
 import { createTurns } from './node/turns.ts';
 import { realServers } from '../testing/real-servers.ts';

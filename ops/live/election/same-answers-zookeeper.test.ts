@@ -1,9 +1,9 @@
 /** Seeded random calls, made on a real ZooKeeper through `live`'s client and on the judge's simulated one. */
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type { WatchedEvent, Watcher, ZooKeeper } from '../../../content/katas/election-on-zookeeper/api.d.ts';
-import type { Call, Granted, Operation, Server } from '../../../content/katas/election-on-zookeeper/world/calls.ts';
-import { emptyServer, service } from '../../../content/katas/election-on-zookeeper/world/service.ts';
-import { type Random, randomOf } from '../../../grader/sim/random.ts';
+import type { WatchedEvent, Watcher, ZooKeeper } from '#content/katas/election-on-zookeeper/api.d.ts';
+import type { Call, Granted, Operation, Server } from '#content/katas/election-on-zookeeper/world/calls.ts';
+import { emptyServer, service } from '#content/katas/election-on-zookeeper/world/service.ts';
+import { type Random, randomOf } from '#grader/sim/random.ts';
 import { createTurns } from './node/turns.ts';
 import { connectZooKeeper } from './node/zookeeper-client.ts';
 import { realServers } from '../testing/real-servers.ts';

@@ -1,7 +1,7 @@
 /** The command against a real Redis and the built-in PostgreSQL. Each test takes about 5 s. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { mutantOf } from '../../../content/testing/mutants.ts';
-import { solutionsOf } from '../../../content/testing/solutions.ts';
+import { mutantOf } from '#content/testing/mutants.ts';
+import { solutionsOf } from '#content/testing/solutions.ts';
 import type { Result } from '../outcome.ts';
 import { type File, liveCommand, pathTo, patiently, processes } from '../testing/command.ts';
 import { realServers } from '../testing/real-servers.ts';

@@ -1,6 +1,6 @@
 /** What a payments run found: each request's answer, the money that moved, and the rules that these break. */
 import { isDeepStrictEqual } from 'node:util';
-import { canonicalText } from '../../../content/families/payments/world/canonical-json.ts';
+import { canonicalText } from '#content/families/payments/world/canonical-json.ts';
 import type { Judged } from '../outcome.ts';
 import { paid, type Step } from './script.ts';
 

@@ -1,6 +1,6 @@
 /** `--keep`: two fresh servers answer the user's own requests in real time, and we say what each request does. */
-import { shown } from '../../grade/paint.ts';
-import { untilAborted } from '../../stop-signal.ts';
+import { shown } from '#ops/grade/paint.ts';
+import { untilAborted } from '#ops/stop-signal.ts';
 import type { Mishap } from '../outcome.ts';
 import type { Stage } from '../run-live.ts';
 import { realClock } from './clock.ts';

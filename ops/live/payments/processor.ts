@@ -1,5 +1,5 @@
 /** The judge's card processor, in the command's process, so that it outlives a server that is killed. */
-import { newProcessor, processor } from '../../../content/families/payments/world/processor.ts';
+import { newProcessor, processor } from '#content/families/payments/world/processor.ts';
 import type { Movement } from './findings.ts';
 import { cards } from './script.ts';
 import type { Charged, Order } from './server/messages.ts';

@@ -1,5 +1,5 @@
 /** A payments run's result as a person reads it in a terminal. */
-import { shown } from '../../grade/paint.ts';
+import { shown } from '#ops/grade/paint.ts';
 import { cut, outcomeText } from '../outcome-text.ts';
 import type { Result } from '../outcome.ts';
 import { type Findings, movedTwice, type Movement } from './findings.ts';

@@ -1,7 +1,7 @@
 /** A fresh cluster of the built-in PostgreSQL, which is fetched if the machine has none. */
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import { startEmbedded } from '../../../prisma/embedded/server.ts';
+import { startEmbedded } from '#prisma/embedded/server.ts';
 import { tether } from '../tether.ts';
 import type { Product, Throwaway } from './installed.ts';
 import { temporaryFolder } from './throwaway.ts';

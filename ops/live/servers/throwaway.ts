@@ -3,7 +3,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { choosePort } from '../../../prisma/free-port.ts';
+import { choosePort } from '#prisma/free-port.ts';
 import { tether } from '../tether.ts';
 import type { Installed, Throwaway } from './installed.ts';
 

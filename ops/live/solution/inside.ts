@@ -3,8 +3,8 @@ import { Console } from 'node:console';
 import { Writable } from 'node:stream';
 import { inspect } from 'node:util';
 import { runInThisContext } from 'node:vm';
-import { absentHolder } from '../../../grader/sandbox/absent-globals.ts';
-import { guestFile } from '../../../grader/sandbox/guest-module.ts';
+import { absentHolder } from '#grader/sandbox/absent-globals.ts';
+import { guestFile } from '#grader/sandbox/guest-module.ts';
 import { linesMax, type SolutionReport } from './reports.ts';
 
 const stackOf = (error: unknown): string => (error instanceof Error ? String(error.stack) : '');

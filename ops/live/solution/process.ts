@@ -1,11 +1,11 @@
 /** The command's hold on a process that runs a solution: it passes on the output, and watches the limits. */
 import type { ChildProcess } from 'node:child_process';
-import type { SourcePositions } from '../../../grader/sandbox/engine.ts';
-import { guestFile } from '../../../grader/sandbox/guest-module.ts';
-import { defaultLimits } from '../../../grader/sandbox/limits.ts';
-import { diedOfMemory } from '../../../grader/sandbox/processes/died-of-memory.ts';
-import { within } from '../../../grader/sandbox/processes/watch-process.ts';
-import { shown } from '../../grade/paint.ts';
+import type { SourcePositions } from '#grader/sandbox/engine.ts';
+import { guestFile } from '#grader/sandbox/guest-module.ts';
+import { defaultLimits } from '#grader/sandbox/limits.ts';
+import { diedOfMemory } from '#grader/sandbox/processes/died-of-memory.ts';
+import { within } from '#grader/sandbox/processes/watch-process.ts';
+import { shown } from '#ops/grade/paint.ts';
 import type { Mishap } from '../outcome.ts';
 import { tether } from '../tether.ts';
 import { linesMax, solutionReportSchema } from './reports.ts';

@@ -1,4 +1,4 @@
-import { isFull } from '../../../contract/testing/depth.ts';
+import { isFull } from '#contract/testing/depth.ts';
 import { type Installed, thisMachine } from '../servers/installed.ts';
 import { liveKatas } from '../servers/products.ts';
 

@@ -1,7 +1,7 @@
 /** One fetch as the operator sees it: it says what it does, obeys Ctrl-C, ends in time, and remembers a failure. */
 import { rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { reasonOf } from '../../backup/reason.ts';
+import { reasonOf } from '#prisma/backup/reason.ts';
 import { builtInMajor } from '../version.ts';
 import { probe, type Probe, type User } from './probe.ts';
 import type { Environment, Source } from './source.ts';

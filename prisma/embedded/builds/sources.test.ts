@@ -44,7 +44,7 @@ test('Ctrl-C during a fetch ends the command, tries nothing else and leaves noth
   const { top, store } = emptyMachine();
   const PATH = writeScript(join(top, 'tools'), 'micromamba', `: > '${top}/begun'; exec /bin/sleep 600`);
   const program = `
-    import { runCommand } from '../../../contract/command/failure.ts';
+    import { runCommand } from '#contract/command/failure.ts';
     import { chooseBuild, thisMachine } from './choose-build.ts';
     const stores = { read: [], write: [process.argv[1]] };
     await runCommand(() => chooseBuild({ ...thisMachine(), usualFolders: [], stores }));`;

@@ -3,9 +3,16 @@
  */
 import { join } from 'node:path';
 import { z } from 'zod';
-import { runReader } from '../../file/run-reader.ts';
-import { fileLimitBytes, fileTooLarge, printable, refused, textLimitBytes } from './report.ts';
-import type { Reading, SavedFile } from './report.ts';
+import { runReader } from '#records/file/run-reader.ts';
+import {
+  fileLimitBytes,
+  fileTooLarge,
+  printable,
+  refused,
+  textLimitBytes,
+  type Reading,
+  type SavedFile,
+} from './report.ts';
 
 const readingSchema: z.ZodType<Reading> = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('refused'), message: z.string() }),

@@ -3,8 +3,8 @@
  * read-apart.ts.
  */
 import PostalMime from 'postal-mime';
-import { countWords } from '../../../content/prose/prose.ts';
-import { evidentUnicode } from '../../file/unicode.ts';
+import { countWords } from '#content/prose/prose.ts';
+import { evidentUnicode } from '#records/file/unicode.ts';
 import { decodePage } from './decode-page.ts';
 import { foreignFile, foreignText } from './foreign-file.ts';
 import { htmlText, markdownText, type PageText, plainText } from './page-text.ts';
@@ -17,8 +17,9 @@ import {
   saveAsPage,
   saveWhenLoaded,
   textLimitBytes,
+  type Reading,
+  type SavedFile,
 } from './report.ts';
-import type { Reading, SavedFile } from './report.ts';
 import { syntaxOf } from './syntax.ts';
 
 const readers = { html: htmlText, markdown: markdownText, plain: plainText };

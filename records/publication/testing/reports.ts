@@ -1,5 +1,5 @@
 /** Invented reports for tests. */
-import { findIncident } from '../../../content/katas/outage-postmortem/incidents/incidents.ts';
+import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { readPublication } from '../reading/read-text.ts';
 import type { Report } from '../reading/report.ts';
 

@@ -2,7 +2,7 @@
 import { buffer } from 'node:stream/consumers';
 import PostalMime, { type Email } from 'postal-mime';
 import { SMTPServer, type SMTPServerOptions } from 'smtp-server';
-import { choosePort } from '../../../prisma/free-port.ts';
+import { choosePort } from '#prisma/free-port.ts';
 
 /** `recipients` are the envelope's. `link` is the first in the text. */
 export type Received = Email & { recipients: string[]; link: string };

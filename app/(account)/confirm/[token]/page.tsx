@@ -1,12 +1,12 @@
 import type { Metadata } from 'next';
-import { selectConfirmation } from '../../../../records/mail/confirmation.ts';
-import { requireActor } from '../../../_server/account/session.ts';
-import { database } from '../../../_server/database.ts';
-import { linkToken } from '../../../_server/link-token.ts';
-import { confirmAddressByForm } from '../../../_server/mail/actions.ts';
-import { confirmationWords } from '../../../_server/mail/confirmation-words.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { ButtonForm } from '../../../_ui/mail/button-form.tsx';
+import { selectConfirmation } from '#records/mail/confirmation.ts';
+import { requireActor } from '#server/account/session.ts';
+import { database } from '#server/database.ts';
+import { linkToken } from '#server/link-token.ts';
+import { confirmAddressByForm } from '#server/mail/actions.ts';
+import { confirmationWords } from '#server/mail/confirmation-words.ts';
+import { Link } from '#ui/link.tsx';
+import { ButtonForm } from '#ui/mail/button-form.tsx';
 import { EnterPage } from '../../_enter/enter-page.tsx';
 
 // The URL holds a secret token. With `no-referrer`, a form without scripts would send no origin, and be refused.

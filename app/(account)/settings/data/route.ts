@@ -1,5 +1,5 @@
-import { exportOwnData } from '../../../_server/account/own-data.ts';
-import { requireActor } from '../../../_server/account/session.ts';
+import { exportOwnData } from '#server/account/own-data.ts';
+import { requireActor } from '#server/account/session.ts';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,15 +1,15 @@
 /** A person's first sign-on: they create an account, or link the one that they have. */
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { selectPasswordLink } from '../../../../records/account/password-link.ts';
-import { optionalActor } from '../../../_server/account/session.ts';
-import { database } from '../../../_server/database.ts';
-import { linkSignOn, signUpBySignOn } from '../../../_server/sign-on/actions.ts';
-import { type Arrival, thisArrival } from '../../../_server/sign-on/cookies.ts';
-import { mayHaveNewAccount } from '../../../_server/sign-on/new-account.ts';
-import { problemPath } from '../../../_server/sign-on/problems.ts';
-import { Link } from '../../../_ui/link.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { selectPasswordLink } from '#records/account/password-link.ts';
+import { optionalActor } from '#server/account/session.ts';
+import { database } from '#server/database.ts';
+import { linkSignOn, signUpBySignOn } from '#server/sign-on/actions.ts';
+import { type Arrival, thisArrival } from '#server/sign-on/cookies.ts';
+import { mayHaveNewAccount } from '#server/sign-on/new-account.ts';
+import { problemPath } from '#server/sign-on/problems.ts';
+import { Link } from '#ui/link.tsx';
 import { ArrivalForm } from '../../_enter/arrival-form.tsx';
 import { ArrivedAs } from '../../_enter/arrived-as.tsx';
 import { EnterPage } from '../../_enter/enter-page.tsx';

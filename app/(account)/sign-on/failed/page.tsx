@@ -1,9 +1,9 @@
 import type { Metadata } from 'next';
-import { ownPath, signInPath } from '../../../_server/account/own-path.ts';
-import { optionalActor } from '../../../_server/account/session.ts';
-import { signOnPath } from '../../../_server/sign-on/paths.ts';
-import { isProblem, type Problem, problems } from '../../../_server/sign-on/problems.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
+import { ownPath, signInPath } from '#server/account/own-path.ts';
+import { optionalActor } from '#server/account/session.ts';
+import { signOnPath } from '#server/sign-on/paths.ts';
+import { isProblem, type Problem, problems } from '#server/sign-on/problems.ts';
+import { buttonClass } from '#ui/button.tsx';
 import { EnterPage } from '../../_enter/enter-page.tsx';
 import { Refusal } from '../../_enter/refusal.tsx';
 

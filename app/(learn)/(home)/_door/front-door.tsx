@@ -2,15 +2,15 @@
  * What a visitor sees at the site's root. Its links load whole pages, because the layout above it was rendered without
  * a session.
  */
-import { catalogue } from '../../../../content/catalogue.ts';
-import { isVariant } from '../../../../content/variants.ts';
-import { selectOptionalDemo } from '../../../_server/account/demo.ts';
-import { maySignUp } from '../../../_server/account/policy.ts';
-import { installationIsNew } from '../../../_server/account/queries.ts';
-import { signUpSetting } from '../../../_server/settings.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
-import { Mark } from '../../../_ui/shell/brand.tsx';
-import { WayIn } from '../../../(account)/_enter/way-in.tsx';
+import { catalogue } from '#content/catalogue.ts';
+import { isVariant } from '#content/variants.ts';
+import { selectOptionalDemo } from '#server/account/demo.ts';
+import { maySignUp } from '#server/account/policy.ts';
+import { installationIsNew } from '#server/account/queries.ts';
+import { signUpSetting } from '#server/settings.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { Mark } from '#ui/shell/brand.tsx';
+import { WayIn } from '#app/(account)/_enter/way-in.tsx';
 import { LazyPlayer } from './lazy-player.tsx';
 import { fixedVersion, wrongVersion } from './versions.tsx';
 

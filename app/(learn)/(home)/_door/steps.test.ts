@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { example } from '../../../../content/front-door/example.ts';
+import { example } from '#content/front-door/example.ts';
 import { type Step, stepsOf } from './steps.ts';
 
 const wrong = stepsOf(example.wrong.trace, example.wrong);

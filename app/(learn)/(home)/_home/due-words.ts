@@ -1,4 +1,4 @@
-import { counted } from '../../../../contract/text/counted.ts';
+import { counted } from '#contract/text/counted.ts';
 
 const dayMs = 86_400_000;
 

@@ -1,8 +1,8 @@
 /** Whichever requirements are open, the card, the katas' rows and the page after a pass lead to the standard. */
 import { expect, test } from 'vitest';
-import { stepForKata } from '../../../../content/standing/next-best-step.ts';
-import { standingOf } from '../../../../content/standing/standard.ts';
-import type { ReviewState, StandingRecord } from '../../../../content/standing/standing-record.ts';
+import { stepForKata } from '#content/standing/next-best-step.ts';
+import { standingOf } from '#content/standing/standard.ts';
+import type { ReviewState, StandingRecord } from '#content/standing/standing-record.ts';
 import {
   accepted,
   allOpen,
@@ -13,8 +13,8 @@ import {
   returned,
   submission,
   waiting,
-} from '../../../../content/testing/standing-records.ts';
-import type { Mode } from '../../../../contract/attempt.ts';
+} from '#content/testing/standing-records.ts';
+import type { Mode } from '#contract/attempt.ts';
 import { stepsAfterPass } from '../../katas/[slug]/passed/_passed/after-pass.ts';
 import { summariseKata } from './kata-summary.ts';
 import { nextStep } from './next-step.ts';

@@ -1,9 +1,9 @@
 /** The home page: the next step, a row per kata, and the learner's standing. */
-import { requireActor } from '../../../_server/account/session.ts';
-import { selectOptionalQuestion } from '../../../_server/cohort/agreement.ts';
-import { Checklist } from '../../../_ui/checklist.tsx';
-import { DiskNotice } from '../../../_ui/disk/disk-notice.tsx';
-import { TopBar } from '../../../_ui/shell/top-bar.tsx';
+import { requireActor } from '#server/account/session.ts';
+import { selectOptionalQuestion } from '#server/cohort/agreement.ts';
+import { Checklist } from '#ui/checklist.tsx';
+import { DiskNotice } from '#ui/disk/disk-notice.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { HideSteps } from './hide-steps.tsx';
 import { HomeFrame } from './home-frame.tsx';
 import { listInstallationSteps } from './installation-steps.ts';

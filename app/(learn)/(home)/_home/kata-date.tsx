@@ -2,10 +2,10 @@
 /** A kata's opening or due date in the reader's time zone, and in the cohort's if that differs. */
 import { CalendarCheck, CalendarClock, Clock, Lock } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import type { NextDate } from '../../../_server/assignment/next-date.ts';
-import { smallIcon } from '../../../_ui/icon.ts';
-import { Status } from '../../../_ui/status.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { NextDate } from '#server/assignment/next-date.ts';
+import { smallIcon } from '#ui/icon.ts';
+import { Status } from '#ui/status.tsx';
 import { useDateWords } from '../../_course/use-date-words.ts';
 
 const calendar = <CalendarClock {...smallIcon} className="text-ink-3" />;

@@ -1,13 +1,13 @@
 /** One kata's row: its title, the learner's progress, its next step and its variants. A coming kata has no link. */
 import { CornerDownRight } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Kata } from '../../../../content/kata.ts';
-import type { RequirementStep } from '../../../../content/standing/next-best-step.ts';
-import { languageRecords, type Language } from '../../../../contract/languages.ts';
-import { clockText } from '../../../_ui/attempt/countdown.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
-import { smallIcon } from '../../../_ui/icon.ts';
-import { Link } from '../../../_ui/link.tsx';
+import type { Kata } from '#content/kata.ts';
+import type { RequirementStep } from '#content/standing/next-best-step.ts';
+import { languageRecords, type Language } from '#contract/languages.ts';
+import { clockText } from '#ui/attempt/countdown.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
+import { Link } from '#ui/link.tsx';
 import type { KataSummary } from './kata-summary.ts';
 import { ProgressCell } from './progress-cell.tsx';
 

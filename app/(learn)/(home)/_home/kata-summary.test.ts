@@ -1,14 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { AttemptRecord, StandingRecord } from '../../../../content/standing/standing-record.ts';
-import {
-  accepted,
-  allOpen,
-  analysis,
-  attempt,
-  into,
-  returned,
-  submission,
-} from '../../../../content/testing/standing-records.ts';
+import type { AttemptRecord, StandingRecord } from '#content/standing/standing-record.ts';
+import { accepted, allOpen, analysis, attempt, into, returned, submission } from '#content/testing/standing-records.ts';
 import { summariseKata } from './kata-summary.ts';
 
 const clocks = allOpen.find(({ slug }) => slug === 'logical-clocks')!;

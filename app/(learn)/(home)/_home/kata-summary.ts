@@ -1,15 +1,10 @@
 /** Summarises a learner's attempts of one kata: how many, how fast, and when to repeat it. Pure. */
-import { analysesOf, attemptsOf, isGivenUp, isWhole } from '../../../../content/standing/evidence.ts';
-import type { Kata } from '../../../../content/kata.ts';
-import {
-  ratingOf,
-  repetition,
-  type Repetition,
-  type RepetitionResult,
-} from '../../../../content/standing/repetition.ts';
-import type { AttemptRecord, StandingRecord } from '../../../../content/standing/standing-record.ts';
-import type { AnalysisEvidence, AttemptEvidence } from '../../../../content/standing/standing.ts';
-import { arrivedInTime } from '../../../../contract/attempt.ts';
+import { analysesOf, attemptsOf, isGivenUp, isWhole } from '#content/standing/evidence.ts';
+import type { Kata } from '#content/kata.ts';
+import { ratingOf, repetition, type Repetition, type RepetitionResult } from '#content/standing/repetition.ts';
+import type { AttemptRecord, StandingRecord } from '#content/standing/standing-record.ts';
+import type { AnalysisEvidence, AttemptEvidence } from '#content/standing/standing.ts';
+import { arrivedInTime } from '#contract/attempt.ts';
 
 export interface KataSummary {
   /** Counts attempts that were timed or have a submission. Like every field, it ignores given-up attempts. */

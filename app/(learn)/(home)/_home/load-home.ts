@@ -1,18 +1,18 @@
 /** Computes everything on the home page from one read of the learner's records. */
-import type { Kata } from '../../../../content/kata.ts';
-import { countsLess } from '../../../../content/standing/cohort-count.ts';
-import { secondWayFor, type SecondWay } from '../../../../content/standing/distinctions.ts';
-import { nextBestStep, stepForKata, type RequirementStep } from '../../../../content/standing/next-best-step.ts';
-import type { StandingRecord } from '../../../../content/standing/standing-record.ts';
-import type { Standing } from '../../../../content/standing/standing.ts';
-import { ofKata } from '../../../../content/words/lookup.ts';
-import type { Violation } from '../../../../contract/verdict.ts';
-import type { Actor } from '../../../_server/account/actor.ts';
-import type { CourseProgress } from '../../../_server/assignment/course-progress.ts';
-import { now } from '../../../../records/clock.ts';
-import { selectOwnRecord } from '../../../_server/record/queries.ts';
-import { selectProgress, type CohortStanding } from '../../../_server/standing/progress.ts';
-import { selectOptionalSubmission } from '../../../_server/submission/queries.ts';
+import type { Kata } from '#content/kata.ts';
+import { countsLess } from '#content/standing/cohort-count.ts';
+import { secondWayFor, type SecondWay } from '#content/standing/distinctions.ts';
+import { nextBestStep, stepForKata, type RequirementStep } from '#content/standing/next-best-step.ts';
+import type { StandingRecord } from '#content/standing/standing-record.ts';
+import type { Standing } from '#content/standing/standing.ts';
+import { ofKata } from '#content/words/lookup.ts';
+import type { Violation } from '#contract/verdict.ts';
+import type { Actor } from '#server/account/actor.ts';
+import type { CourseProgress } from '#server/assignment/course-progress.ts';
+import { now } from '#records/clock.ts';
+import { selectOwnRecord } from '#server/record/queries.ts';
+import { selectProgress, type CohortStanding } from '#server/standing/progress.ts';
+import { selectOptionalSubmission } from '#server/submission/queries.ts';
 import { type KataSummary, summariseKata } from './kata-summary.ts';
 import { nextRepetition, nextStep, type NextStep } from './next-step.ts';
 

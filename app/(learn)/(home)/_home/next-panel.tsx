@@ -1,11 +1,11 @@
 /** The next step, with the page's only filled button. */
-import { standard } from '../../../../content/standing/standard.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
-import type { Violation } from '../../../../contract/verdict.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { exchange } from '../../../_ui/space-time/exchange.ts';
-import { SpaceTimeThumbnail } from '../../../_ui/space-time/thumbnail.tsx';
-import { Seal } from '../../../_ui/standing/seal.tsx';
+import { standard } from '#content/standing/standard.ts';
+import { buttonClass } from '#ui/button.tsx';
+import type { Violation } from '#contract/verdict.ts';
+import { Link } from '#ui/link.tsx';
+import { exchange } from '#ui/space-time/exchange.ts';
+import { SpaceTimeThumbnail } from '#ui/space-time/thumbnail.tsx';
+import { Seal } from '#ui/standing/seal.tsx';
 import type { NextStep } from './next-step.ts';
 import { nextWords } from './next-words.tsx';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { standingOf } from '../../../../content/standing/standard.ts';
-import type { AttemptRecord, StandingRecord } from '../../../../content/standing/standing-record.ts';
+import { standingOf } from '#content/standing/standard.ts';
+import type { AttemptRecord, StandingRecord } from '#content/standing/standing-record.ts';
 import {
   accepted,
   allOpen,
@@ -10,7 +10,7 @@ import {
   explanation,
   into,
   submission,
-} from '../../../../content/testing/standing-records.ts';
+} from '#content/testing/standing-records.ts';
 import { summariseKata } from './kata-summary.ts';
 import { nextRepetition, nextStep } from './next-step.ts';
 

@@ -1,7 +1,7 @@
 /** Picks a learner's next step: a running attempt or job first, then progress towards the standard. Pure. */
-import type { Kata } from '../../../../content/kata.ts';
-import type { AttemptRecord, StandingRecord, SubmissionRecord } from '../../../../content/standing/standing-record.ts';
-import type { NextBestStep } from '../../../../content/standing/standing.ts';
+import type { Kata } from '#content/kata.ts';
+import type { AttemptRecord, StandingRecord, SubmissionRecord } from '#content/standing/standing-record.ts';
+import type { NextBestStep } from '#content/standing/standing.ts';
 import type { KataSummary } from './kata-summary.ts';
 
 export type NextStep =

@@ -1,14 +1,14 @@
 /** The panel's text and buttons for each next step. */
 import type { ReactNode } from 'react';
-import { firstKata } from '../../../../content/catalogue.ts';
-import type { Kata } from '../../../../content/kata.ts';
-import { wayInto } from '../../../../content/standing/next-best-step.ts';
-import type { SubmissionRecord } from '../../../../content/standing/standing-record.ts';
-import type { NextBestStep } from '../../../../content/standing/standing.ts';
-import type { Violation } from '../../../../contract/verdict.ts';
-import type { ButtonLook } from '../../../_ui/button.tsx';
-import { Moment } from '../../../_ui/moment.tsx';
-import { WithCode } from '../../../_ui/prose/with-code.tsx';
+import { firstKata } from '#content/catalogue.ts';
+import type { Kata } from '#content/kata.ts';
+import { wayInto } from '#content/standing/next-best-step.ts';
+import type { SubmissionRecord } from '#content/standing/standing-record.ts';
+import type { NextBestStep } from '#content/standing/standing.ts';
+import type { Violation } from '#contract/verdict.ts';
+import type { ButtonLook } from '#ui/button.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { WithCode } from '#ui/prose/with-code.tsx';
 import type { NextStep } from './next-step.ts';
 
 interface Act {

@@ -1,7 +1,7 @@
 /** The notices of the learner's open cohorts. */
-import { noticeOf } from '../../../_server/announcement/heard-cohorts.ts';
-import { listOwnCohorts } from '../../../_server/cohort/own-memberships.ts';
-import { NoticeLine } from '../../../_ui/announcement/notice-line.tsx';
+import { noticeOf } from '#server/announcement/heard-cohorts.ts';
+import { listOwnCohorts } from '#server/cohort/own-memberships.ts';
+import { NoticeLine } from '#ui/announcement/notice-line.tsx';
 
 export async function Notices({ account }: { account: string }) {
   const posted = (await listOwnCohorts(account)).flatMap((cohort) => {

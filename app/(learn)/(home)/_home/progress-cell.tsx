@@ -1,9 +1,9 @@
 /** How far the learner is with a kata, and what the standard still needs once it is passed. */
 import { Clock, Hourglass } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { RequirementStep } from '../../../../content/standing/next-best-step.ts';
-import { Moment } from '../../../_ui/moment.tsx';
-import { Status } from '../../../_ui/status.tsx';
+import type { RequirementStep } from '#content/standing/next-best-step.ts';
+import { Moment } from '#ui/moment.tsx';
+import { Status } from '#ui/status.tsx';
 import type { KataSummary } from './kata-summary.ts';
 
 export function ProgressCell({ summary, needed }: { summary: KataSummary; needed: RequirementStep | null }) {

@@ -1,7 +1,7 @@
 /** The entries under Recent: each text, and each attempt once, however many submissions it had. Pure. */
-import { attemptsOf, isGivenUp } from '../../../../content/standing/evidence.ts';
-import type { StandingRecord, SubmissionRecord, WritingRecord } from '../../../../content/standing/standing-record.ts';
-import { reasonWords } from '../../../_ui/standing/counting-words.ts';
+import { attemptsOf, isGivenUp } from '#content/standing/evidence.ts';
+import type { StandingRecord, SubmissionRecord, WritingRecord } from '#content/standing/standing-record.ts';
+import { reasonWords } from '#ui/standing/counting-words.ts';
 
 export interface RecentAttempt {
   kind: 'attempt';

@@ -1,15 +1,15 @@
 /** The latest submitted work, newest first. */
 import { CircleCheck, Hourglass, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { findKata } from '../../../../content/catalogue.ts';
-import type { StandingRecord, SubmissionRecord, WritingRecord } from '../../../../content/standing/standing-record.ts';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { counted } from '../../../../contract/text/counted.ts';
-import { EmptyRing } from '../../../_ui/empty-ring.tsx';
-import { Link } from '../../../_ui/link.tsx';
-import { Moment } from '../../../_ui/moment.tsx';
-import { WithCode } from '../../../_ui/prose/with-code.tsx';
-import { OutcomeStatus, outcomes, Status } from '../../../_ui/status.tsx';
+import { findKata } from '#content/catalogue.ts';
+import type { StandingRecord, SubmissionRecord, WritingRecord } from '#content/standing/standing-record.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { counted } from '#contract/text/counted.ts';
+import { EmptyRing } from '#ui/empty-ring.tsx';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { WithCode } from '#ui/prose/with-code.tsx';
+import { OutcomeStatus, outcomes, Status } from '#ui/status.tsx';
 import { whyNotCounted, recentEntries, type RecentAttempt } from './recent-entries.ts';
 
 export function Recent({ records }: { records: readonly StandingRecord[] }) {

@@ -1,11 +1,11 @@
 /** The next repetition, for a learner who has met the standard. */
 import { Fragment } from 'react';
-import type { Kata } from '../../../../content/kata.ts';
-import type { SecondWay } from '../../../../content/standing/distinctions.ts';
-import { wayInto } from '../../../../content/standing/next-best-step.ts';
-import { onService } from '../../../../content/variants.ts';
-import { languageRecords } from '../../../../contract/languages.ts';
-import { Link } from '../../../_ui/link.tsx';
+import type { Kata } from '#content/kata.ts';
+import type { SecondWay } from '#content/standing/distinctions.ts';
+import { wayInto } from '#content/standing/next-best-step.ts';
+import { onService } from '#content/variants.ts';
+import { languageRecords } from '#contract/languages.ts';
+import { Link } from '#ui/link.tsx';
 import { dueWords } from './due-words.ts';
 import type { Home } from './load-home.ts';
 

@@ -1,10 +1,10 @@
 /** What the home page asks an operator to see to. Server only. */
 import { cookies } from 'next/headers';
 import { cache } from 'react';
-import type { Actor } from '../../../_server/account/actor.ts';
-import { readDisk } from '../../../_server/installation/disk.ts';
-import { type InstallationSteps, selectInstallationSteps } from '../../../_server/installation/first-steps.ts';
-import type { Disk } from '../../../_ui/disk/disk-words.ts';
+import type { Actor } from '#server/account/actor.ts';
+import { readDisk } from '#server/installation/disk.ts';
+import { type InstallationSteps, selectInstallationSteps } from '#server/installation/first-steps.ts';
+import type { Disk } from '#ui/disk/disk-words.ts';
 import { stepsCookie } from './installation-steps.ts';
 
 interface Chores {

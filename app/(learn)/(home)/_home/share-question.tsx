@@ -5,14 +5,14 @@
  */
 import { useRouter } from 'next/navigation';
 import { useActionState } from 'react';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { idle, type FormState } from '../../../../contract/form-state.ts';
-import { answerSharingByForm } from '../../../_server/cohort/actions.ts';
-import { Button } from '../../../_ui/button.tsx';
-import { Link } from '../../../_ui/link.tsx';
-import { SeenList } from '../../../_ui/sharing/seen-list.tsx';
-import { neverSeen, reachOfSharing, seenOfSharedWork } from '../../../_ui/sharing/what-instructors-see.ts';
-import { Told } from '../../../_ui/told.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { idle, type FormState } from '#contract/form-state.ts';
+import { answerSharingByForm } from '#server/cohort/actions.ts';
+import { Button } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
+import { SeenList } from '#ui/sharing/seen-list.tsx';
+import { neverSeen, reachOfSharing, seenOfSharedWork } from '#ui/sharing/what-instructors-see.ts';
+import { Told } from '#ui/told.tsx';
 
 /** `cohort` is the one to ask about, or null if there is nothing left to ask. */
 export function ShareQuestion({ cohort }: { cohort: { id: string; name: string } | null }) {

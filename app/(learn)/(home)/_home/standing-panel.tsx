@@ -1,9 +1,9 @@
 /** A compact standing, beside the katas. */
-import { awaited, type Standing } from '../../../../content/standing/standing.ts';
-import type { CohortStanding } from '../../../_server/standing/progress.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { RequirementGlyph, requirementWord } from '../../../_ui/standing/requirement-state.tsx';
-import { StandingRing } from '../../../_ui/standing/ring.tsx';
+import { awaited, type Standing } from '#content/standing/standing.ts';
+import type { CohortStanding } from '#server/standing/progress.ts';
+import { Link } from '#ui/link.tsx';
+import { RequirementGlyph, requirementWord } from '#ui/standing/requirement-state.tsx';
+import { StandingRing } from '#ui/standing/ring.tsx';
 import { CohortCount } from './cohort-count.tsx';
 
 interface StandingPanelProps {

@@ -1,7 +1,7 @@
 /** Instructors' comments, each until the learner has seen it. */
-import { listUnread } from '../../../_server/conversation/lists.ts';
-import { KeepFresh } from '../../../_ui/attempt/keep-fresh.tsx';
-import { UnreadNote } from '../../../_ui/conversation/unread-note.tsx';
+import { listUnread } from '#server/conversation/lists.ts';
+import { KeepFresh } from '#ui/attempt/keep-fresh.tsx';
+import { UnreadNote } from '#ui/conversation/unread-note.tsx';
 
 /** The others move up as these are read. */
 const shownMax = 3;

@@ -2,11 +2,11 @@
  * Lists the versions that can be compared: this attempt's, oldest first, plus any older one that the URL names; then
  * those of the kata's other attempts.
  */
-import type { ComparableAttempt } from '../../../_server/attempt/comparable.ts';
-import type { Timeline } from '../../../_server/attempt/timeline.ts';
-import { attemptName } from '../../../_ui/attempt/mode-words.ts';
-import type { Choice } from '../../../_ui/history/compare-form.tsx';
-import { spanText } from '../../../_ui/history/time-words.ts';
+import type { ComparableAttempt } from '#server/attempt/comparable.ts';
+import type { Timeline } from '#server/attempt/timeline.ts';
+import { attemptName } from '#ui/attempt/mode-words.ts';
+import type { Choice } from '#ui/history/compare-form.tsx';
+import { spanText } from '#ui/history/time-words.ts';
 
 interface Named {
   id: string;

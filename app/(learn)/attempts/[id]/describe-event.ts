@@ -1,10 +1,10 @@
 /** An event of an attempt as a line of its timeline. Pure. */
-import { arrivalWord } from '../../../../content/attempt/arrival.ts';
-import { findKata } from '../../../../content/catalogue.ts';
-import { languageRecords } from '../../../../contract/languages.ts';
-import { counted } from '../../../../contract/text/counted.ts';
-import type { Timeline, TimelineEvent } from '../../../_server/attempt/timeline.ts';
-import type { TimelineItem } from '../../../_ui/history/timeline-item.ts';
+import { arrivalWord } from '#content/attempt/arrival.ts';
+import { findKata } from '#content/catalogue.ts';
+import { languageRecords } from '#contract/languages.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { Timeline, TimelineEvent } from '#server/attempt/timeline.ts';
+import type { TimelineItem } from '#ui/history/timeline-item.ts';
 
 type Of = Pick<Timeline, 'id' | 'kata' | 'deadlineAt'>;
 

@@ -1,15 +1,15 @@
 /** The attempt's summary and outcome, above its timeline. */
-import { findKata } from '../../../../content/catalogue.ts';
-import type { IncidentTitles } from '../../../../content/katas/outage-postmortem/own-incident.ts';
-import type { Timeline } from '../../../_server/attempt/timeline.ts';
-import { modeNames } from '../../../_ui/attempt/mode-words.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
-import { AttemptOutcomeStatus, outcomeOf } from '../../../_ui/history/attempt-outcome.tsx';
-import { Fact } from '../../../_ui/history/fact.tsx';
-import { spanText } from '../../../_ui/history/time-words.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { Moment } from '../../../_ui/moment.tsx';
-import { incidentTitle } from '../../../_ui/prose/incident-name.ts';
+import { findKata } from '#content/catalogue.ts';
+import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
+import type { Timeline } from '#server/attempt/timeline.ts';
+import { modeNames } from '#ui/attempt/mode-words.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { AttemptOutcomeStatus, outcomeOf } from '#ui/history/attempt-outcome.tsx';
+import { Fact } from '#ui/history/fact.tsx';
+import { spanText } from '#ui/history/time-words.ts';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { incidentTitle } from '#ui/prose/incident-name.ts';
 
 interface AttemptHeadProps {
   timeline: Timeline;

@@ -1,10 +1,10 @@
 import type { Metadata } from 'next';
-import { findKata } from '../../../../content/catalogue.ts';
-import { requireActor } from '../../../_server/account/session.ts';
-import { selectAttemptSubject } from '../../../_server/attempt/attempt-subject.ts';
-import { selectIncidentTitles } from '../../../_server/incident/titles.ts';
-import { incidentName } from '../../../_ui/prose/incident-name.ts';
-import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
+import { findKata } from '#content/catalogue.ts';
+import { requireActor } from '#server/account/session.ts';
+import { selectAttemptSubject } from '#server/attempt/attempt-subject.ts';
+import { selectIncidentTitles } from '#server/incident/titles.ts';
+import { incidentName } from '#ui/prose/incident-name.ts';
+import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 
 /**
  * The title of a page about an attempt, such as "Draft 4 · Attempt 2 · Raft leader election". Instructors get the

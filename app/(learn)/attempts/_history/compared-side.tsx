@@ -1,12 +1,12 @@
 /** The heading and the shown text of one side of a comparison. */
-import { partOnly } from '../../../../content/words/part.ts';
-import { type Language, languageRecords } from '../../../../contract/languages.ts';
-import { shownOutcome } from '../../../../contract/shown-outcome.ts';
-import type { Verdict } from '../../../../contract/verdict.ts';
-import type { ComparedSide } from '../../../_ui/history/compare-view.tsx';
-import { shownSource } from '../../../_ui/history/shown-source.ts';
-import { Moment } from '../../../_ui/moment.tsx';
-import { outcomes } from '../../../_ui/status.tsx';
+import { partOnly } from '#content/words/part.ts';
+import { type Language, languageRecords } from '#contract/languages.ts';
+import { shownOutcome } from '#contract/shown-outcome.ts';
+import type { Verdict } from '#contract/verdict.ts';
+import type { ComparedSide } from '#ui/history/compare-view.tsx';
+import { shownSource } from '#ui/history/shown-source.ts';
+import { Moment } from '#ui/moment.tsx';
+import { outcomes } from '#ui/status.tsx';
 
 export interface SideFacts {
   name: string;

@@ -1,18 +1,18 @@
 /** The cells of a history row: outcome, name, mode and figures. */
 import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
-import { findKata } from '../../../../content/catalogue.ts';
-import type { IncidentTitles } from '../../../../content/katas/outage-postmortem/own-incident.ts';
-import { partOnly } from '../../../../content/words/part.ts';
-import { languageRecords } from '../../../../contract/languages.ts';
-import { counted } from '../../../../contract/text/counted.ts';
-import type { AttemptRow } from '../../../_server/attempt/history.ts';
-import type { HistoryEntry } from '../../../_server/attempt/history-page.ts';
-import { modeNames } from '../../../_ui/attempt/mode-words.ts';
-import { AttemptOutcomeStatus, outcomeOf } from '../../../_ui/history/attempt-outcome.tsx';
-import { spanText } from '../../../_ui/history/time-words.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { incidentTitle } from '../../../_ui/prose/incident-name.ts';
-import { Status, type StatusProps } from '../../../_ui/status.tsx';
+import { findKata } from '#content/catalogue.ts';
+import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
+import { partOnly } from '#content/words/part.ts';
+import { languageRecords } from '#contract/languages.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { AttemptRow } from '#server/attempt/history.ts';
+import type { HistoryEntry } from '#server/attempt/history-page.ts';
+import { modeNames } from '#ui/attempt/mode-words.ts';
+import { AttemptOutcomeStatus, outcomeOf } from '#ui/history/attempt-outcome.tsx';
+import { spanText } from '#ui/history/time-words.ts';
+import { Link } from '#ui/link.tsx';
+import { incidentTitle } from '#ui/prose/incident-name.ts';
+import { Status, type StatusProps } from '#ui/status.tsx';
 
 export const heads = [
   { name: 'Outcome', figures: false },

@@ -1,6 +1,6 @@
 /** Replaces a page about earlier work while a from-memory attempt is open. */
-import { findKata } from '../../../../content/catalogue.ts';
-import { HiddenNote } from '../../../_ui/history/hidden-note.tsx';
+import { findKata } from '#content/catalogue.ts';
+import { HiddenNote } from '#ui/history/hidden-note.tsx';
 import { HistoryPageFrame } from './page-frame.tsx';
 
 export function HiddenPage({ slug }: { slug: string }) {

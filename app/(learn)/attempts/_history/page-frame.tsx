@@ -1,8 +1,8 @@
 /** The frame of a page about past work, with a link back to the reader's history or to the learner's page. */
 import { Fragment, type ReactNode } from 'react';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import type { WorkOwner } from '../../../_server/cohort/sharing.ts';
-import { Link } from '../../../_ui/link.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { WorkOwner } from '#server/cohort/sharing.ts';
+import { Link } from '#ui/link.tsx';
 
 export interface Crumb {
   title: string;

@@ -1,14 +1,14 @@
 /** One kata's levels, or why they are closed. */
 import { Lock } from 'lucide-react';
-import { countWon, type LevelScore } from '../../../../content/standing/level-scores.ts';
-import { whyClosed } from '../../../_server/level/policy.ts';
-import type { KataLevels } from '../../../_server/level/queries.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
-import { smallIcon } from '../../../_ui/icon.ts';
-import { LedgerHead } from '../../../_ui/ledger-head.tsx';
-import { Link } from '../../../_ui/link.tsx';
-import { BestMoves } from '../../../_ui/standing/best-moves.tsx';
-import { RequirementGlyph } from '../../../_ui/standing/requirement-state.tsx';
+import { countWon, type LevelScore } from '#content/standing/level-scores.ts';
+import { whyClosed } from '#server/level/policy.ts';
+import type { KataLevels } from '#server/level/queries.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
+import { LedgerHead } from '#ui/ledger-head.tsx';
+import { Link } from '#ui/link.tsx';
+import { BestMoves } from '#ui/standing/best-moves.tsx';
+import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
 
 /** The easiest level that is open and not yet won. */
 export const nextLevel = ({ access, levels }: KataLevels): LevelScore | undefined =>

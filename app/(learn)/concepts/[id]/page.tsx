@@ -1,9 +1,9 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { isConceptId } from '../../../../content/concepts/concept-ids.ts';
-import { conceptOf } from '../../../../content/concepts/concepts.ts';
-import { requireActor } from '../../../_server/account/session.ts';
-import { selectAccuracy } from '../../../_server/spotting/queries.ts';
+import { isConceptId } from '#content/concepts/concept-ids.ts';
+import { conceptOf } from '#content/concepts/concepts.ts';
+import { requireActor } from '#server/account/session.ts';
+import { selectAccuracy } from '#server/spotting/queries.ts';
 import { ConceptArticle } from '../_glossary/concept-article.tsx';
 import { ConceptNeighbours } from '../_glossary/concept-neighbours.tsx';
 import { ConceptSide } from '../_glossary/concept-side.tsx';

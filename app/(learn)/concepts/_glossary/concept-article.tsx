@@ -1,8 +1,8 @@
 /** A concept's definition, a story of it going wrong, and the concepts it is confused with. */
-import type { Concept } from '../../../../content/concepts/concept.ts';
-import { conceptOf } from '../../../../content/concepts/concepts.ts';
-import { conceptNumber } from '../../../../content/katas/outage-postmortem/citations.ts';
-import { Link } from '../../../_ui/link.tsx';
+import type { Concept } from '#content/concepts/concept.ts';
+import { conceptOf } from '#content/concepts/concepts.ts';
+import { conceptNumber } from '#content/katas/outage-postmortem/citations.ts';
+import { Link } from '#ui/link.tsx';
 
 export function ConceptArticle({ concept }: { concept: Concept }) {
   const { id, name, definition, goesWrong, confusedWith } = concept;

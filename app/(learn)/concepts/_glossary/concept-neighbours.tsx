@@ -1,9 +1,9 @@
 /** The concept's position in the glossary, with links to the previous and the next. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import type { ConceptId } from '../../../../content/concepts/concept-ids.ts';
-import { concepts } from '../../../../content/concepts/concepts.ts';
-import { smallIcon } from '../../../_ui/icon.ts';
-import { Link } from '../../../_ui/link.tsx';
+import type { ConceptId } from '#content/concepts/concept-ids.ts';
+import { concepts } from '#content/concepts/concepts.ts';
+import { smallIcon } from '#ui/icon.ts';
+import { Link } from '#ui/link.tsx';
 
 export function ConceptNeighbours({ id }: { id: ConceptId }) {
   const at = concepts.findIndex((concept) => concept.id === id);

@@ -1,10 +1,10 @@
 /** A concept's katas, incidents and original source, and the learner's accuracy at spotting it. */
-import type { Concept } from '../../../../content/concepts/concept.ts';
-import { katasDrilling } from '../../../../content/concepts/concepts.ts';
-import { findIncident } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
-import type { ConceptAccuracy } from '../../../../content/concepts/accuracy.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { incidentName } from '../../../_ui/prose/incident-name.ts';
+import type { Concept } from '#content/concepts/concept.ts';
+import { katasDrilling } from '#content/concepts/concepts.ts';
+import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
+import type { ConceptAccuracy } from '#content/concepts/accuracy.ts';
+import { Link } from '#ui/link.tsx';
+import { incidentName } from '#ui/prose/incident-name.ts';
 import { SpottingLink } from '../../spotting/_drill/spotting-link.tsx';
 
 interface ConceptSideProps {

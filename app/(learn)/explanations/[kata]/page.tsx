@@ -1,13 +1,13 @@
 /** A kata's core technique in one sentence: the question, the field, and earlier submissions. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { findKata } from '../../../../content/catalogue.ts';
-import { findExplanationTask } from '../../../../content/prose/explanations.ts';
-import { leisureName } from '../../../../contract/draft.ts';
-import { requireActor } from '../../../_server/account/session.ts';
-import { selectExplanationPage } from '../../../_server/review/explanation-page.ts';
-import { proseDraft } from '../../../_ui/draft/prose-language.ts';
-import { TopBar } from '../../../_ui/shell/top-bar.tsx';
+import { findKata } from '#content/catalogue.ts';
+import { findExplanationTask } from '#content/prose/explanations.ts';
+import { leisureName } from '#contract/draft.ts';
+import { requireActor } from '#server/account/session.ts';
+import { selectExplanationPage } from '#server/review/explanation-page.ts';
+import { proseDraft } from '#ui/draft/prose-language.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Earlier } from './_explain/earlier.tsx';
 import { SentenceForm } from './_explain/sentence-form.tsx';
 

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
+import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { guides, isGuide } from '../_help/guides.ts';
 import { HelpPage } from '../_help/help-page.tsx';
 

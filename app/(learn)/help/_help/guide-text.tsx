@@ -2,9 +2,9 @@
 import type { ReactElement } from 'react';
 import ReactMarkdown, { type Components, type ExtraProps } from 'react-markdown';
 import remarkGfm from 'remark-gfm';
-import { picturesIn, readGuide, readPicture } from '../../../_server/help/read-guide.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { untranslated } from '../../../_ui/prose/untranslated.tsx';
+import { picturesIn, readGuide, readPicture } from '#server/help/read-guide.ts';
+import { Link } from '#ui/link.tsx';
+import { untranslated } from '#ui/prose/untranslated.tsx';
 import { anchorOf, downloadTarget, linkTarget, type Guide } from './guides.ts';
 
 type Element = NonNullable<ExtraProps['node']>;

@@ -1,10 +1,10 @@
 /** A page of the manual, beside a list of the others. */
-import { optionalLanguages } from '../../../../contract/languages.ts';
-import { isOffered } from '../../../_server/account/offered-languages.ts';
-import { requireActor } from '../../../_server/account/session.ts';
-import { listHidings } from '../../../_server/attempt/hiding.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { TopBar } from '../../../_ui/shell/top-bar.tsx';
+import { optionalLanguages } from '#contract/languages.ts';
+import { isOffered } from '#server/account/offered-languages.ts';
+import { requireActor } from '#server/account/session.ts';
+import { listHidings } from '#server/attempt/hiding.ts';
+import { Link } from '#ui/link.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { renderGuide } from './guide-text.tsx';
 import { addressOf, guides, isGuide, quotesRules, type Guide } from './guides.ts';
 

@@ -1,14 +1,14 @@
 /** Shows the cohort behind a join code, and what joining means, before the user joins. */
 import type { Metadata } from 'next';
 import { cache } from 'react';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { requireActor } from '../../../_server/account/session.ts';
-import { lookUpJoinCode } from '../../../_server/cohort/join-code-lookup.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
-import { Link } from '../../../_ui/link.tsx';
-import { WhatJoiningMeans } from '../../../_ui/sharing/what-joining-means.tsx';
-import { titled } from '../../../_ui/shell/titled.ts';
-import { TopBar } from '../../../_ui/shell/top-bar.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { requireActor } from '#server/account/session.ts';
+import { lookUpJoinCode } from '#server/cohort/join-code-lookup.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
+import { WhatJoiningMeans } from '#ui/sharing/what-joining-means.tsx';
+import { titled } from '#ui/shell/titled.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { JoinForm } from '../_join/join-form.tsx';
 import { Joined } from '../_join/joined.tsx';
 

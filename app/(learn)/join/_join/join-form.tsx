@@ -1,10 +1,10 @@
 'use client';
 /** Asks for confirmation before joining, and shows the result. */
 import { type ReactNode, useActionState } from 'react';
-import { idle } from '../../../../contract/form-state.ts';
-import { joinCohortByForm } from '../../../_server/cohort/actions.ts';
-import { Button, buttonClass } from '../../../_ui/button.tsx';
-import { Link } from '../../../_ui/link.tsx';
+import { idle } from '#contract/form-state.ts';
+import { joinCohortByForm } from '#server/cohort/actions.ts';
+import { Button, buttonClass } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
 import { Joined } from './joined.tsx';
 
 interface JoinFormProps {

@@ -1,9 +1,9 @@
 'use client';
 /** Replaces the question for a member of the cohort, and links to the next step. */
 import { useEffect, useRef } from 'react';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
-import { Link } from '../../../_ui/link.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
 
 export function Joined({ name, message }: { name: string; message: string }) {
   // The button that had the focus is gone.

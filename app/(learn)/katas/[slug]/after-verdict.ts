@@ -1,6 +1,6 @@
 /** Decides how much of the workbench a verdict has outdated. Pure. */
-import type { SubmissionRow } from '../../../../contract/hand-in.ts';
-import type { AttemptRow } from '../../../_server/attempt/history.ts';
+import type { SubmissionRow } from '#contract/hand-in.ts';
+import type { AttemptRow } from '#server/attempt/history.ts';
 
 interface Rendered {
   /** Newest first. */

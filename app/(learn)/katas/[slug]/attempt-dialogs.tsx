@@ -1,10 +1,10 @@
 'use client';
 /** The workbench's dialogs: ending an attempt, starting the next, and choosing between two drafts. */
-import type { Kata } from '../../../../content/kata.ts';
-import { checkArgument } from '../../../../content/prose/argument.ts';
-import { DivergedDialog } from '../../../_ui/draft/diverged-dialog.tsx';
-import { EndDialog, endings } from '../../../_ui/attempt/end-dialog.tsx';
-import { StartDialog } from '../../../_ui/attempt/start-dialog.tsx';
+import type { Kata } from '#content/kata.ts';
+import { checkArgument } from '#content/prose/argument.ts';
+import { DivergedDialog } from '#ui/draft/diverged-dialog.tsx';
+import { EndDialog, endings } from '#ui/attempt/end-dialog.tsx';
+import { StartDialog } from '#ui/attempt/start-dialog.tsx';
 import type { BenchState } from './use-bench.ts';
 import type { Ending } from './use-ending.ts';
 import { argumentOf } from './use-solution.ts';

@@ -1,9 +1,9 @@
 'use client';
 /** Run, Submit and the ways to end: in the top bar of a wide window, and in the footer of a small one. */
 import { Play } from 'lucide-react';
-import { endings } from '../../../_ui/attempt/end-dialog.tsx';
-import { Button } from '../../../_ui/button.tsx';
-import { smallIcon } from '../../../_ui/icon.ts';
+import { endings } from '#ui/attempt/end-dialog.tsx';
+import { Button } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
 import type { BenchCommands } from './use-bench-commands.ts';
 import type { BenchState } from './use-bench.ts';
 import type { Ending } from './use-ending.ts';

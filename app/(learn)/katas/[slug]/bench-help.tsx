@@ -2,13 +2,13 @@
 /** Asking for help and reading answers over the workbench, which stays mounted with its draft and its clock. */
 import { X } from 'lucide-react';
 import { useId, useMemo, useState } from 'react';
-import { hiddenWords, type Place, unsharedWords } from '../../../../contract/conversation.ts';
-import type { SubmissionState } from '../../../../contract/progress.ts';
-import { Button } from '../../../_ui/button.tsx';
-import { icon } from '../../../_ui/icon.ts';
-import { Modal } from '../../../_ui/shell/modal.tsx';
-import type { Followed } from '../../../_ui/verdict/job.ts';
-import { LocalTime } from '../../../_ui/verdict/local-time.tsx';
+import { hiddenWords, type Place, unsharedWords } from '#contract/conversation.ts';
+import type { SubmissionState } from '#contract/progress.ts';
+import { Button } from '#ui/button.tsx';
+import { icon } from '#ui/icon.ts';
+import { Modal } from '#ui/shell/modal.tsx';
+import type { Followed } from '#ui/verdict/job.ts';
+import { LocalTime } from '#ui/verdict/local-time.tsx';
 import { CommentedSource, type Picked } from '../../submissions/_conversation/commented-source.tsx';
 import { blamedLine, sourceLines } from '../../submissions/_conversation/source-lines.ts';
 import { StepThreads } from '../../submissions/_conversation/step-threads.tsx';

@@ -1,13 +1,13 @@
 'use client';
 /** The viewer over the workbench, with the attempt's clock. */
 import { useEffect, useMemo, type ReactNode } from 'react';
-import { executionOf } from '../../../../contract/execution.ts';
-import { rulesOf } from '../../../../contract/verdict.ts';
-import { Timer } from '../../../_ui/attempt/timer.tsx';
-import { focusMain } from '../../../_ui/attempt/use-arrival-focus.ts';
-import type { ActiveAttempt } from '../../../_ui/desk/attempt-bar.tsx';
-import { executionFound, executionPath } from '../../../_ui/viewer/execution.ts';
-import { Viewer, type ViewerProps } from '../../../_ui/viewer/viewer.tsx';
+import { executionOf } from '#contract/execution.ts';
+import { rulesOf } from '#contract/verdict.ts';
+import { Timer } from '#ui/attempt/timer.tsx';
+import { focusMain } from '#ui/attempt/use-arrival-focus.ts';
+import type { ActiveAttempt } from '#ui/desk/attempt-bar.tsx';
+import { executionFound, executionPath } from '#ui/viewer/execution.ts';
+import { Viewer, type ViewerProps } from '#ui/viewer/viewer.tsx';
 import { useDiscussion } from '../../submissions/_conversation/use-discussion.ts';
 import { useStepComments } from '../../submissions/_conversation/use-step-comments.tsx';
 import type { Viewed } from './use-viewing.ts';

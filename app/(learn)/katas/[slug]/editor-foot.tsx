@@ -4,12 +4,11 @@
  * a Tab, how to leave the editor.
  */
 import type { Ref } from 'react';
-import type { Kata } from '../../../../content/kata.ts';
-import type { LineLimit } from '../../../../content/kata.ts';
-import type { LineCount } from '../../../../content/source/line-count.ts';
-import { limitedFunctionIn, lineLimitOf } from '../../../../content/source/line-limit.ts';
-import { describeTypes } from '../../../_ui/editor/type-state.ts';
-import { useLineCount } from '../../../_ui/editor/use-line-count.ts';
+import type { Kata, LineLimit } from '#content/kata.ts';
+import type { LineCount } from '#content/source/line-count.ts';
+import { limitedFunctionIn, lineLimitOf } from '#content/source/line-limit.ts';
+import { describeTypes } from '#ui/editor/type-state.ts';
+import { useLineCount } from '#ui/editor/use-line-count.ts';
 import type { Solution } from './use-solution.ts';
 
 interface EditorFootProps {

@@ -2,13 +2,13 @@
 /** The editor, with its language choice, reset button, menu, argument and status line. */
 import { ChevronDown, Info, RotateCcw } from 'lucide-react';
 import { useState, type Ref } from 'react';
-import type { Kata } from '../../../../content/kata.ts';
-import { languageSchema, type Language, fileNameIn, languageRecords } from '../../../../contract/languages.ts';
-import { ArgumentEditor } from '../../../_ui/attempt/argument-editor.tsx';
-import { buttonClass } from '../../../_ui/button.tsx';
-import { CodeEditor } from '../../../_ui/editor/code-editor.tsx';
-import { smallIcon } from '../../../_ui/icon.ts';
-import { panelItem } from '../../../_ui/shell/disclosure.tsx';
+import type { Kata } from '#content/kata.ts';
+import { languageSchema, type Language, fileNameIn, languageRecords } from '#contract/languages.ts';
+import { ArgumentEditor } from '#ui/attempt/argument-editor.tsx';
+import { buttonClass } from '#ui/button.tsx';
+import { CodeEditor } from '#ui/editor/code-editor.tsx';
+import { smallIcon } from '#ui/icon.ts';
+import { panelItem } from '#ui/shell/disclosure.tsx';
 import { AwaitedLanguage } from './awaited-language.tsx';
 import { EditorFoot } from './editor-foot.tsx';
 import { EditorMenu } from './editor-menu.tsx';

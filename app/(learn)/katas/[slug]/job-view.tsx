@@ -1,12 +1,12 @@
 'use client';
 /** Shows a job in one of four states, all in the same place: none yet, in progress, refused or finished. */
 import type { ReactNode } from 'react';
-import type { RunState, SubmissionState } from '../../../../contract/progress.ts';
-import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
-import { Button } from '../../../_ui/button.tsx';
-import type { LineLinks } from '../../../_ui/verdict/ending-view.tsx';
-import type { Job, Followed, Subject } from '../../../_ui/verdict/job.ts';
-import { JobProgress } from '../../../_ui/verdict/job-progress.tsx';
+import type { RunState, SubmissionState } from '#contract/progress.ts';
+import { RefusalText } from '#ui/attempt/refusal-text.tsx';
+import { Button } from '#ui/button.tsx';
+import type { LineLinks } from '#ui/verdict/ending-view.tsx';
+import type { Job, Followed, Subject } from '#ui/verdict/job.ts';
+import { JobProgress } from '#ui/verdict/job-progress.tsx';
 
 export type SubjectLinks = LineLinks & { edited: number };
 export type LinksOf = (subject: Subject) => SubjectLinks;

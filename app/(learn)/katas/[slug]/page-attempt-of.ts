@@ -1,10 +1,10 @@
 /** Converts the server's record of an attempt to the props of its page. */
-import type { Kata } from '../../../../content/kata.ts';
-import type { Language } from '../../../../contract/languages.ts';
-import type { Work } from '../../../../contract/newest-draft.ts';
-import type { AttemptDetail } from '../../../_server/attempt/queries.ts';
-import type { PageAttempt } from '../../../_ui/attempt/page-attempt.ts';
-import { languageFor } from '../../../_ui/draft/prose-language.ts';
+import type { Kata } from '#content/kata.ts';
+import type { Language } from '#contract/languages.ts';
+import type { Work } from '#contract/newest-draft.ts';
+import type { AttemptDetail } from '#server/attempt/queries.ts';
+import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
+import { languageFor } from '#ui/draft/prose-language.ts';
 
 const firstLanguage = (kata: Kata): Language | null => kata.languages[0] ?? null;
 

@@ -2,14 +2,14 @@
 /** The prompt, the contract and the hints, which open one by one. A verdict's links lead here. */
 import { useRef, useState, type Ref } from 'react';
 import { flushSync } from 'react-dom';
-import type { Kata } from '../../../../content/kata.ts';
-import { HiddenPrompt } from '../../../_ui/attempt/hidden-prompt.tsx';
-import type { HintNotes } from '../../../_ui/attempt/use-hint-notes.ts';
-import { Hints, type HintsHandle } from '../../../_ui/attempt/hints.tsx';
-import { Tabs } from '../../../_ui/desk/tabs.tsx';
-import { Link } from '../../../_ui/link.tsx';
-import { PromptView } from '../../../_ui/prompt/prompt-view.tsx';
-import { usePlaces } from '../../../_ui/prompt/use-places.ts';
+import type { Kata } from '#content/kata.ts';
+import { HiddenPrompt } from '#ui/attempt/hidden-prompt.tsx';
+import type { HintNotes } from '#ui/attempt/use-hint-notes.ts';
+import { Hints, type HintsHandle } from '#ui/attempt/hints.tsx';
+import { Tabs } from '#ui/desk/tabs.tsx';
+import { Link } from '#ui/link.tsx';
+import { PromptView } from '#ui/prompt/prompt-view.tsx';
+import { usePlaces } from '#ui/prompt/use-places.ts';
 import type { RenderedTexts } from './workbench-props.ts';
 
 interface PromptPaneProps {

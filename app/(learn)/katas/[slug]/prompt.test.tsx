@@ -1,9 +1,9 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { catalogue, findKata } from '../../../../content/catalogue.ts';
-import { guidedRules } from '../../../../content/kata-files/markers.ts';
-import { readKataTexts } from '../../../../content/kata-files/read-kata.ts';
-import { ProseText } from '../../../_ui/prose/prose-text.tsx';
+import { catalogue, findKata } from '#content/catalogue.ts';
+import { guidedRules } from '#content/kata-files/markers.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { ProseText } from '#ui/prose/prose-text.tsx';
 import { Markdown } from './markdown.tsx';
 import { Prompt } from './prompt.tsx';
 import { renderTexts } from './render-texts.tsx';

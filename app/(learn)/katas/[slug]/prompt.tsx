@@ -1,7 +1,7 @@
 /** Renders a prompt's sections and folds on the server, so that its markers never reach a browser. */
-import { rulesIn } from '../../../../content/kata-files/markers.ts';
-import { outlineOf, type Section } from '../../../../content/kata-files/prompt-outline.ts';
-import { PromptView, type PromptParts } from '../../../_ui/prompt/prompt-view.tsx';
+import { rulesIn } from '#content/kata-files/markers.ts';
+import { outlineOf, type Section } from '#content/kata-files/prompt-outline.ts';
+import { PromptView, type PromptParts } from '#ui/prompt/prompt-view.tsx';
 import { Markdown } from './markdown.tsx';
 
 /** Prompts are ours and few, so each is parsed once. */

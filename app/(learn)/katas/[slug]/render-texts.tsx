@@ -1,8 +1,8 @@
 /** Gathers a kata's texts for the languages that a page needs, and renders them in those languages' words. */
-import { textsIn, type KataTexts } from '../../../../content/kata-files/read-kata.ts';
-import type { Kata } from '../../../../content/kata.ts';
-import { languageRecords, type Language } from '../../../../contract/languages.ts';
-import type { SeenTexts } from '../../../_server/attempt/queries.ts';
+import { textsIn, type KataTexts } from '#content/kata-files/read-kata.ts';
+import type { Kata } from '#content/kata.ts';
+import { languageRecords, type Language } from '#contract/languages.ts';
+import type { SeenTexts } from '#server/attempt/queries.ts';
 import { Markdown } from './markdown.tsx';
 import { promptParts } from './prompt.tsx';
 import type { FamilyTexts, RenderedTexts, TextsByLanguage } from './workbench-props.ts';

@@ -1,15 +1,15 @@
 'use client';
 /** Appears above the verdict once the attempt has passed, with its result and the remaining steps. */
-import type { Kata } from '../../../../content/kata.ts';
-import { checkArgument } from '../../../../content/prose/argument.ts';
-import type { Prose } from '../../../../contract/draft.ts';
-import type { SubmissionState } from '../../../../contract/progress.ts';
-import { isUnfinished } from '../../../../contract/stages.ts';
-import type { AttemptRow } from '../../../_server/attempt/history.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
-import { Link } from '../../../_ui/link.tsx';
-import { RequirementRing } from '../../../_ui/standing/ring.tsx';
-import type { Followed } from '../../../_ui/verdict/job.ts';
+import type { Kata } from '#content/kata.ts';
+import { checkArgument } from '#content/prose/argument.ts';
+import type { Prose } from '#contract/draft.ts';
+import type { SubmissionState } from '#contract/progress.ts';
+import { isUnfinished } from '#contract/stages.ts';
+import type { AttemptRow } from '#server/attempt/history.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
+import { RequirementRing } from '#ui/standing/ring.tsx';
+import type { Followed } from '#ui/verdict/job.ts';
 import { passedSentence } from './result.ts';
 import type { Onward } from './select-onward.ts';
 import { argumentOf } from './use-solution.ts';

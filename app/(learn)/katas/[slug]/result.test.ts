@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { requirementsOf } from '../../../../content/standing/standard.ts';
-import { argument, attempt, submission } from '../../../../content/testing/standing-records.ts';
-import type { End } from '../../../../contract/attempt.ts';
-import type { AttemptRow } from '../../../_server/attempt/history.ts';
+import { requirementsOf } from '#content/standing/standard.ts';
+import { argument, attempt, submission } from '#content/testing/standing-records.ts';
+import type { End } from '#contract/attempt.ts';
+import type { AttemptRow } from '#server/attempt/history.ts';
 import { argumentSentence, endSentence, passedSentence, personalBestMs, requirementSentence } from './result.ts';
 
 const start = new Date('2026-11-23T18:00:00Z');

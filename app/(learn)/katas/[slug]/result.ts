@@ -1,10 +1,10 @@
 /** Sentences that sum up an attempt. Pure. */
-import { isGivenUp } from '../../../../content/standing/evidence.ts';
-import type { RequirementStanding, WhyNot } from '../../../../content/standing/standing.ts';
-import { counted } from '../../../../contract/text/counted.ts';
-import type { AttemptRow } from '../../../_server/attempt/history.ts';
-import { clockText } from '../../../_ui/attempt/countdown.ts';
-import { ordinalWord } from '../../../_ui/attempt/mode-words.ts';
+import { isGivenUp } from '#content/standing/evidence.ts';
+import type { RequirementStanding, WhyNot } from '#content/standing/standing.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { AttemptRow } from '#server/attempt/history.ts';
+import { clockText } from '#ui/attempt/countdown.ts';
+import { ordinalWord } from '#ui/attempt/mode-words.ts';
 
 /** How many attempts a page reads: more than a personal best needs. */
 export const attemptsMax = 200;

@@ -1,8 +1,8 @@
 /** Puts the targets of a verdict's links into a prompt. */
 import type { Emphasis, Root, RootContent } from 'mdast';
-import { rulesOf } from '../../../../content/kata-files/markers.ts';
-import { blocksIn } from '../../../../content/kata-files/prompt-outline.ts';
-import { anchorOf } from '../../../_ui/prompt/place.ts';
+import { rulesOf } from '#content/kata-files/markers.ts';
+import { blocksIn } from '#content/kata-files/prompt-outline.ts';
+import { anchorOf } from '#ui/prompt/place.ts';
 
 /** An element has one id and a block may state several rules, so each rule gets an empty span. */
 const anchorFor = (rule: string): Emphasis => ({

@@ -1,10 +1,10 @@
 /** Where the workbench leads after a pass, or once an attempt has ended. Server only. */
-import { nextBestStep } from '../../../../content/standing/next-best-step.ts';
-import type { NextBestStep, RequirementState } from '../../../../content/standing/standing.ts';
-import type { Actor } from '../../../_server/account/actor.ts';
-import type { AttemptRow } from '../../../_server/attempt/history.ts';
-import { accessToSolutions } from '../../../_server/solution/policy.ts';
-import { selectProgress } from '../../../_server/standing/progress.ts';
+import { nextBestStep } from '#content/standing/next-best-step.ts';
+import type { NextBestStep, RequirementState } from '#content/standing/standing.ts';
+import type { Actor } from '#server/account/actor.ts';
+import type { AttemptRow } from '#server/attempt/history.ts';
+import { accessToSolutions } from '#server/solution/policy.ts';
+import { selectProgress } from '#server/standing/progress.ts';
 import { argumentSentence, requirementSentence } from './result.ts';
 
 export interface Onward {

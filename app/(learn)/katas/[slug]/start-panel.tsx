@@ -1,16 +1,16 @@
 'use client';
 /** The start page's form: the language, the mode and the one button. */
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { Kata } from '../../../../content/kata.ts';
-import type { Mode } from '../../../../contract/attempt.ts';
-import type { Language } from '../../../../contract/languages.ts';
-import { clockText } from '../../../_ui/attempt/countdown.ts';
-import { clockTerms, codingOffers, extraText, modeNames } from '../../../_ui/attempt/mode-words.ts';
-import { RefusalNote } from '../../../_ui/attempt/refusal-text.tsx';
-import { Chosen, StartChoice } from '../../../_ui/attempt/start-choice.tsx';
-import type { useStart } from '../../../_ui/attempt/use-start.ts';
-import { fetchAhead, filesAhead } from '../../../_ui/editor/fetch-ahead.ts';
-import { loadEditor } from '../../../_ui/editor/load-editor.ts';
+import type { Kata } from '#content/kata.ts';
+import type { Mode } from '#contract/attempt.ts';
+import type { Language } from '#contract/languages.ts';
+import { clockText } from '#ui/attempt/countdown.ts';
+import { clockTerms, codingOffers, extraText, modeNames } from '#ui/attempt/mode-words.ts';
+import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import { Chosen, StartChoice } from '#ui/attempt/start-choice.tsx';
+import type { useStart } from '#ui/attempt/use-start.ts';
+import { fetchAhead, filesAhead } from '#ui/editor/fetch-ahead.ts';
+import { loadEditor } from '#ui/editor/load-editor.ts';
 import { personalBestMs } from './result.ts';
 import { firstMode } from './start-defaults.ts';
 import type { WorkbenchProps } from './workbench-props.ts';

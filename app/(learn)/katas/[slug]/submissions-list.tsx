@@ -1,15 +1,15 @@
 'use client';
 /** A learner's submissions to this kata, newest first; each opens its verdict in this pane. */
 import { z } from 'zod';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { languageRecords } from '../../../../contract/languages.ts';
-import { resources } from '../../../../contract/verdict.ts';
-import type { SubmissionRow } from '../../../_server/submission/queries.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { WithCode } from '../../../_ui/prose/with-code.tsx';
-import { outcomes, Status } from '../../../_ui/status.tsx';
-import { LocalTime } from '../../../_ui/verdict/local-time.tsx';
-import { exhaustedHeadings } from '../../../_ui/verdict/words.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { languageRecords } from '#contract/languages.ts';
+import { resources } from '#contract/verdict.ts';
+import type { SubmissionRow } from '#server/submission/queries.ts';
+import { Link } from '#ui/link.tsx';
+import { WithCode } from '#ui/prose/with-code.tsx';
+import { outcomes, Status } from '#ui/status.tsx';
+import { LocalTime } from '#ui/verdict/local-time.tsx';
+import { exhaustedHeadings } from '#ui/verdict/words.ts';
 
 const resourceSchema = z.enum(resources);
 

@@ -3,11 +3,11 @@
  * A fixed-height line under the editor. It reports formatting results, problems that block work, and missing exports.
  */
 import { Info } from 'lucide-react';
-import { sourceLimitBytes } from '../../../../contract/request.ts';
-import { byteLength } from '../../../../contract/text/codec.ts';
-import { describeFormat } from '../../../_ui/editor/format-report.ts';
-import { describeContract, describeTypes } from '../../../_ui/editor/type-state.ts';
-import { smallIcon } from '../../../_ui/icon.ts';
+import { sourceLimitBytes } from '#contract/request.ts';
+import { byteLength } from '#contract/text/codec.ts';
+import { describeFormat } from '#ui/editor/format-report.ts';
+import { describeContract, describeTypes } from '#ui/editor/type-state.ts';
+import { smallIcon } from '#ui/icon.ts';
 import type { Solution } from './use-solution.ts';
 
 export function TypesLine({ solution }: { solution: Solution }) {

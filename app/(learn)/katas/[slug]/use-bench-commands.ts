@@ -2,14 +2,14 @@
 /** Run, submit, replay, step through, show the argument and jump to a line. Each brings its pane to the front. */
 import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { crashName } from '../../../../contract/execution.ts';
-import type { ReplayChoice } from '../../../../contract/replay.ts';
-import type { Front } from '../../../_ui/desk/desk.tsx';
-import { useCaughtKeys, useShortcuts } from '../../../_ui/desk/use-shortcuts.ts';
-import { unsavedFor } from '../../../_ui/draft/draft-sync.ts';
-import { compareLines } from '../../../_ui/editor/line-difference.ts';
-import { firstExecution } from '../../../_ui/viewer/execution.ts';
-import type { ExecutionCommands } from '../../../_ui/viewer/step-through.tsx';
+import { crashName } from '#contract/execution.ts';
+import type { ReplayChoice } from '#contract/replay.ts';
+import type { Front } from '#ui/desk/desk.tsx';
+import { useCaughtKeys, useShortcuts } from '#ui/desk/use-shortcuts.ts';
+import { unsavedFor } from '#ui/draft/draft-sync.ts';
+import { compareLines } from '#ui/editor/line-difference.ts';
+import { firstExecution } from '#ui/viewer/execution.ts';
+import type { ExecutionCommands } from '#ui/viewer/step-through.tsx';
 import type { EditorTabs } from './editor-pane.tsx';
 import type { LinksOf } from './job-view.tsx';
 import type { PaneName } from './panes.tsx';

@@ -1,12 +1,12 @@
 'use client';
 /** The workbench's state: the attempt, the solution in its editor, and the jobs sent to the judge. */
 import { useState, type RefObject } from 'react';
-import type { AttemptNews } from '../../../../contract/attempt-events.ts';
-import { isFromMemory, timingOf } from '../../../_ui/attempt/page-attempt.ts';
-import { focusMain, useArrivalFocus, useEndFocus } from '../../../_ui/attempt/use-arrival-focus.ts';
-import { useAttempt } from '../../../_ui/attempt/use-attempt.ts';
-import { useDeadlineSaves } from '../../../_ui/attempt/use-countdown.ts';
-import { useHintNotes } from '../../../_ui/attempt/use-hint-notes.ts';
+import type { AttemptNews } from '#contract/attempt-events.ts';
+import { isFromMemory, timingOf } from '#ui/attempt/page-attempt.ts';
+import { focusMain, useArrivalFocus, useEndFocus } from '#ui/attempt/use-arrival-focus.ts';
+import { useAttempt } from '#ui/attempt/use-attempt.ts';
+import { useDeadlineSaves } from '#ui/attempt/use-countdown.ts';
+import { useHintNotes } from '#ui/attempt/use-hint-notes.ts';
 import { lacksArgument } from './lacks-argument.ts';
 import { useRemarks } from './use-followed-submission.ts';
 import { useJobs } from './use-jobs.ts';

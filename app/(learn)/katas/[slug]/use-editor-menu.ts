@@ -1,9 +1,9 @@
 'use client';
 /** Connects the editor menu and its two shortcuts to the editor. */
 import { useEffect } from 'react';
-import { useEditorSettings } from '../../../_ui/editor/use-editor-settings.ts';
-import { useVim } from '../../../_ui/editor/use-vim.ts';
-import { useCaughtKeys } from '../../../_ui/desk/use-shortcuts.ts';
+import { useEditorSettings } from '#ui/editor/use-editor-settings.ts';
+import { useVim } from '#ui/editor/use-vim.ts';
+import { useCaughtKeys } from '#ui/desk/use-shortcuts.ts';
 import type { Solution } from './use-solution.ts';
 
 /** `inCode` is false while the pane shows the argument instead, or the viewer covers it. */

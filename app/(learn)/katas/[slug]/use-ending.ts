@@ -2,10 +2,10 @@
 /** Ends, finishes or replaces the workbench's attempt, after saving the current draft. */
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import type { Kata } from '../../../../content/kata.ts';
-import type { Mode } from '../../../../contract/attempt.ts';
-import type { EndAs } from '../../../_ui/attempt/end-dialog.tsx';
-import { unsavedWords } from '../../../_ui/draft/unsaved-words.ts';
+import type { Kata } from '#content/kata.ts';
+import type { Mode } from '#contract/attempt.ts';
+import type { EndAs } from '#ui/attempt/end-dialog.tsx';
+import { unsavedWords } from '#ui/draft/unsaved-words.ts';
 import type { BenchState } from './use-bench.ts';
 
 /** The open dialog. `finish` opens only if something stands in the way of finishing. */

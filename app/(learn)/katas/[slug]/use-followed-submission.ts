@@ -1,10 +1,10 @@
 'use client';
 /** Connects the shown submission to the URL and the editor's markers. */
 import { useEffect } from 'react';
-import type { SubmissionState } from '../../../../contract/progress.ts';
-import { compareLines } from '../../../_ui/editor/line-difference.ts';
-import type { Followed } from '../../../_ui/verdict/job.ts';
-import { explainEnding, headingOf, lineOf } from '../../../_ui/verdict/words.ts';
+import type { SubmissionState } from '#contract/progress.ts';
+import { compareLines } from '#ui/editor/line-difference.ts';
+import type { Followed } from '#ui/verdict/job.ts';
+import { explainEnding, headingOf, lineOf } from '#ui/verdict/words.ts';
 import type { ShownSubmission } from './select-shown.ts';
 import type { Solution } from './use-solution.ts';
 

@@ -1,8 +1,8 @@
 'use client';
 /** The workbench's part in conversations: the verdict's button, the note of an answer, and the dialog that both open. */
 import { type MouseEvent, type ReactNode, useState } from 'react';
-import type { Place } from '../../../../contract/conversation.ts';
-import { UnreadBar } from '../../../_ui/conversation/unread-note.tsx';
+import type { Place } from '#contract/conversation.ts';
+import { UnreadBar } from '#ui/conversation/unread-note.tsx';
 import { AskButton } from '../../submissions/_conversation/ask-button.tsx';
 import { BenchHelp } from './bench-help.tsx';
 import type { BenchCommands } from './use-bench-commands.ts';

@@ -1,10 +1,10 @@
 'use client';
 /** Sends the workbench's jobs to the judge and follows them: the shown submission and the last run. */
-import { jobAddresses } from '../../../../contract/hand-in.ts';
-import { runStateSchema, submissionStateSchema } from '../../../../contract/progress.ts';
-import { isUnderWay } from '../../../_ui/verdict/job.ts';
-import type { JobRequest } from '../../../_ui/verdict/send-job.ts';
-import { useJob } from '../../../_ui/verdict/use-job.ts';
+import { jobAddresses } from '#contract/hand-in.ts';
+import { runStateSchema, submissionStateSchema } from '#contract/progress.ts';
+import { isUnderWay } from '#ui/verdict/job.ts';
+import type { JobRequest } from '#ui/verdict/send-job.ts';
+import { useJob } from '#ui/verdict/use-job.ts';
 import { useShownSubmission } from './use-followed-submission.ts';
 import type { RunHere } from './use-run-here.ts';
 import { useSubmissionList } from './use-submission-list.ts';

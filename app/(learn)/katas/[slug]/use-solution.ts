@@ -1,22 +1,22 @@
 'use client';
 /** The learner's work in the editor: one source per language, the prose beside them, and whether all of it is saved. */
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { limitedFunctionIn, lineLimitOf } from '../../../../content/source/line-limit.ts';
-import type { AttemptNews } from '../../../../contract/attempt-events.ts';
-import type { Prose } from '../../../../contract/draft.ts';
-import { languageRecords, type Language } from '../../../../contract/languages.ts';
-import type { Work } from '../../../../contract/newest-draft.ts';
-import type { DraftContent, ServerDraft } from '../../../_ui/draft/draft-sync.ts';
-import type { CopyOwner } from '../../../_ui/draft/local-copy.ts';
-import { useDraft } from '../../../_ui/draft/use-draft.ts';
-import { filesOf } from '../../../_ui/editor/editor-files.ts';
-import type { FormatReport } from '../../../_ui/editor/format-report.ts';
-import { knowsLanguage } from '../../../_ui/editor/load-editor.ts';
-import type { EditorHandle, EditorOptions, Materials } from '../../../_ui/editor/mount-editor.ts';
-import type { EditorSettings } from '../../../_ui/editor/settings.ts';
-import type { TabState } from '../../../_ui/editor/tab-key.ts';
-import type { TypeState } from '../../../_ui/editor/type-state.ts';
-import { useLanguageScript } from '../../../_ui/editor/use-language-script.ts';
+import { limitedFunctionIn, lineLimitOf } from '#content/source/line-limit.ts';
+import type { AttemptNews } from '#contract/attempt-events.ts';
+import type { Prose } from '#contract/draft.ts';
+import { languageRecords, type Language } from '#contract/languages.ts';
+import type { Work } from '#contract/newest-draft.ts';
+import type { DraftContent, ServerDraft } from '#ui/draft/draft-sync.ts';
+import type { CopyOwner } from '#ui/draft/local-copy.ts';
+import { useDraft } from '#ui/draft/use-draft.ts';
+import { filesOf } from '#ui/editor/editor-files.ts';
+import type { FormatReport } from '#ui/editor/format-report.ts';
+import { knowsLanguage } from '#ui/editor/load-editor.ts';
+import type { EditorHandle, EditorOptions, Materials } from '#ui/editor/mount-editor.ts';
+import type { EditorSettings } from '#ui/editor/settings.ts';
+import type { TabState } from '#ui/editor/tab-key.ts';
+import type { TypeState } from '#ui/editor/type-state.ts';
+import { useLanguageScript } from '#ui/editor/use-language-script.ts';
 
 export interface SolutionSettings {
   owner: CopyOwner;

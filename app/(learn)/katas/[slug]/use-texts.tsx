@@ -1,8 +1,8 @@
 'use client';
 /** A page carries a kata's texts only for the languages in use. These hooks fetch those of another, and keep them. */
 import { useEffect, useState } from 'react';
-import type { Language } from '../../../../contract/languages.ts';
-import { useRefresh } from '../../../_ui/use-refresh.ts';
+import type { Language } from '#contract/languages.ts';
+import { useRefresh } from '#ui/use-refresh.ts';
 import { AwaitedLanguage } from './awaited-language.tsx';
 import { textsCookieText } from './texts-cookie.ts';
 import type { RenderedTexts, TextsByLanguage } from './workbench-props.ts';

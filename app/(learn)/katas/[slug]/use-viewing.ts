@@ -5,11 +5,11 @@
  */
 import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { RunState } from '../../../../contract/progress.ts';
-import type { ReplayFinding } from '../../../../contract/run-report.ts';
-import type { Verdict } from '../../../../contract/verdict.ts';
-import type { Followed } from '../../../_ui/verdict/job.ts';
-import type { OwnCode } from '../../../_ui/viewer/take-over.tsx';
+import type { RunState } from '#contract/progress.ts';
+import type { ReplayFinding } from '#contract/run-report.ts';
+import type { Verdict } from '#contract/verdict.ts';
+import type { Followed } from '#ui/verdict/job.ts';
+import type { OwnCode } from '#ui/viewer/take-over.tsx';
 
 /** A workbench shows only the learner's own jobs (select-shown.ts), so `code` is theirs to take over. */
 export type Viewed = { code: OwnCode } & (OfVerdict | OfReplay);

@@ -2,20 +2,20 @@
 /** The judge's results: the verdict, the last run and all earlier submissions. */
 import { PanelBottom, PanelRight } from 'lucide-react';
 import type { ReactNode, Ref } from 'react';
-import type { RunState, SubmissionState } from '../../../../contract/progress.ts';
-import type { RunOutcome } from '../../../../contract/run-report.ts';
-import type { SubmissionRow } from '../../../_server/submission/queries.ts';
-import { Button } from '../../../_ui/button.tsx';
-import { icon } from '../../../_ui/icon.ts';
-import type { Job } from '../../../_ui/verdict/job.ts';
-import { ReplayView } from '../../../_ui/verdict/replay-view.tsx';
-import { RunView } from '../../../_ui/verdict/run-view.tsx';
-import { VerdictView } from '../../../_ui/verdict/verdict-view.tsx';
-import { useStepThroughKey } from '../../../_ui/viewer/step-through.tsx';
+import type { RunState, SubmissionState } from '#contract/progress.ts';
+import type { RunOutcome } from '#contract/run-report.ts';
+import type { SubmissionRow } from '#server/submission/queries.ts';
+import { Button } from '#ui/button.tsx';
+import { icon } from '#ui/icon.ts';
+import type { Job } from '#ui/verdict/job.ts';
+import { ReplayView } from '#ui/verdict/replay-view.tsx';
+import { RunView } from '#ui/verdict/run-view.tsx';
+import { VerdictView } from '#ui/verdict/verdict-view.tsx';
+import { useStepThroughKey } from '#ui/viewer/step-through.tsx';
 import { JobView, type LinksOf, type SubjectLinks } from './job-view.tsx';
 import type { Dock } from './pane-layout.ts';
 import { SubmissionsList } from './submissions-list.tsx';
-import { Tabs } from '../../../_ui/desk/tabs.tsx';
+import { Tabs } from '#ui/desk/tabs.tsx';
 
 export type VerdictTab = 'verdict' | 'run' | 'submissions';
 

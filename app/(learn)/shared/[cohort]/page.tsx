@@ -1,13 +1,13 @@
 /** Shows learners the page that their instructors see about them. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { requireActor } from '../../../_server/account/session.ts';
-import { selectOptionalPlace } from '../../../_server/cohort/learner.ts';
-import { selectLearnerSheet } from '../../../_server/cohort/learner-sheet.ts';
-import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
-import { TopBar } from '../../../_ui/shell/top-bar.tsx';
-import { LearnerView } from '../../../(teach)/cohorts/[id]/learners/[account]/_learner/learner-view.tsx';
-import { readQuery } from '../../../(teach)/cohorts/[id]/learners/[account]/_learner/sheet-address.ts';
+import { requireActor } from '#server/account/session.ts';
+import { selectOptionalPlace } from '#server/cohort/learner.ts';
+import { selectLearnerSheet } from '#server/cohort/learner-sheet.ts';
+import { notFoundTitle, titled } from '#ui/shell/titled.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
+import { LearnerView } from '#app/(teach)/cohorts/[id]/learners/[account]/_learner/learner-view.tsx';
+import { readQuery } from '#app/(teach)/cohorts/[id]/learners/[account]/_learner/sheet-address.ts';
 
 interface SharedPageProps {
   params: Promise<{ cohort: string }>;

@@ -3,12 +3,12 @@
  * One story and the fifteen concepts. A number or letter picks, Enter answers and shows why, and Enter again moves on.
  */
 import { useEffect, useLayoutEffect, useRef, useState, useTransition } from 'react';
-import type { ConceptId } from '../../../../content/concepts/concept-ids.ts';
-import { submitSpotting } from '../../../_server/spotting/actions.ts';
-import type { SpottingNow } from '../../../_server/spotting/queries.ts';
-import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
-import { Button } from '../../../_ui/button.tsx';
-import { isShortcut } from '../../../_ui/shell/shortcut.ts';
+import type { ConceptId } from '#content/concepts/concept-ids.ts';
+import { submitSpotting } from '#server/spotting/actions.ts';
+import type { SpottingNow } from '#server/spotting/queries.ts';
+import { RefusalText } from '#ui/attempt/refusal-text.tsx';
+import { Button } from '#ui/button.tsx';
+import { isShortcut } from '#ui/shell/shortcut.ts';
 import { Choices } from './choices.tsx';
 import { conceptAt } from './concept-keys.ts';
 import { dropPlace, keepPlace, type Place } from './place.ts';

@@ -1,12 +1,12 @@
 /** An answer's result: why the right concepts are right, and why each other pick is wrong. */
 import { CircleCheck, X } from 'lucide-react';
 import type { Ref } from 'react';
-import type { ConceptId } from '../../../../content/concepts/concept-ids.ts';
-import { conceptOf } from '../../../../content/concepts/concepts.ts';
-import type { SpottingResult } from '../../../_server/spotting/answer.ts';
-import { Button } from '../../../_ui/button.tsx';
-import { Link } from '../../../_ui/link.tsx';
-import { Status } from '../../../_ui/status.tsx';
+import type { ConceptId } from '#content/concepts/concept-ids.ts';
+import { conceptOf } from '#content/concepts/concepts.ts';
+import type { SpottingResult } from '#server/spotting/answer.ts';
+import { Button } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
+import { Status } from '#ui/status.tsx';
 import { DueMoment } from './due-moment.tsx';
 
 interface ResultProps {

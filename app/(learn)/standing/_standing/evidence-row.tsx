@@ -1,8 +1,8 @@
 /** One piece of evidence: whether it counts, its kind, date and mode, the time used, and its verdict or review. */
 import { Check, Circle, CircleSlash, Hourglass, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { findKata } from '../../../../content/catalogue.ts';
-import type { IncidentTitles } from '../../../../content/katas/outage-postmortem/own-incident.ts';
+import { findKata } from '#content/catalogue.ts';
+import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import {
   awaitsWriter,
   type AnalysisEvidence,
@@ -10,18 +10,18 @@ import {
   type Counting,
   type Evidence,
   type ExplanationEvidence,
-} from '../../../../content/standing/standing.ts';
-import type { WritingRecord } from '../../../../content/standing/standing-record.ts';
-import { partOnly } from '../../../../content/words/part.ts';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { languageRecords } from '../../../../contract/languages.ts';
-import { clockText } from '../../../_ui/attempt/countdown.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { Moment } from '../../../_ui/moment.tsx';
-import { incidentName } from '../../../_ui/prose/incident-name.ts';
-import { WithCode } from '../../../_ui/prose/with-code.tsx';
-import { reasonWords, reviewWords } from '../../../_ui/standing/counting-words.ts';
-import { OutcomeStatus, Status } from '../../../_ui/status.tsx';
+} from '#content/standing/standing.ts';
+import type { WritingRecord } from '#content/standing/standing-record.ts';
+import { partOnly } from '#content/words/part.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { languageRecords } from '#contract/languages.ts';
+import { clockText } from '#ui/attempt/countdown.ts';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { incidentName } from '#ui/prose/incident-name.ts';
+import { WithCode } from '#ui/prose/with-code.tsx';
+import { reasonWords, reviewWords } from '#ui/standing/counting-words.ts';
+import { OutcomeStatus, Status } from '#ui/status.tsx';
 
 export function EvidenceRow({ evidence, titles }: { evidence: Evidence; titles: IncidentTitles }) {
   switch (evidence.kind) {

@@ -1,6 +1,6 @@
 /** The hashes that identify each counted pass's suite and executions, folded away. */
-import { findKata } from '../../../../content/catalogue.ts';
-import type { Standing } from '../../../../content/standing/standing.ts';
+import { findKata } from '#content/catalogue.ts';
+import type { Standing } from '#content/standing/standing.ts';
 
 export function Hashes({ standing }: { standing: Standing }) {
   const passes = standing.requirements

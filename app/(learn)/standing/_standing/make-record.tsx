@@ -2,9 +2,9 @@
 /** Creates the record of completion. */
 import { useRouter } from 'next/navigation';
 import { useState, useTransition } from 'react';
-import { makeOwnRecord } from '../../../_server/record/actions.ts';
-import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
-import { Button } from '../../../_ui/button.tsx';
+import { makeOwnRecord } from '#server/record/actions.ts';
+import { RefusalText } from '#ui/attempt/refusal-text.tsx';
+import { Button } from '#ui/button.tsx';
 
 export function MakeRecord() {
   const router = useRouter();

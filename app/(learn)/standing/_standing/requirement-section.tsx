@@ -1,9 +1,9 @@
 /** One requirement: its sentence, the work still missing, and its evidence. */
-import type { IncidentTitles } from '../../../../content/katas/outage-postmortem/own-incident.ts';
-import type { Evidence, RequirementStanding } from '../../../../content/standing/standing.ts';
-import { LedgerHead } from '../../../_ui/ledger-head.tsx';
-import { Link } from '../../../_ui/link.tsx';
-import { RequirementStatus } from '../../../_ui/standing/requirement-state.tsx';
+import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
+import type { Evidence, RequirementStanding } from '#content/standing/standing.ts';
+import { LedgerHead } from '#ui/ledger-head.tsx';
+import { Link } from '#ui/link.tsx';
+import { RequirementStatus } from '#ui/standing/requirement-state.tsx';
 import { EvidenceRow } from './evidence-row.tsx';
 
 /** A few uncounted entries are enough here, because the history lists them all. */

@@ -1,7 +1,7 @@
 /** The learner's spotting accuracy per concept, shown beside the standard. */
-import type { ConceptAccuracy } from '../../../../content/concepts/accuracy.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { AccuracyTable } from '../../../_ui/spotting/accuracy-table.tsx';
+import type { ConceptAccuracy } from '#content/concepts/accuracy.ts';
+import { Link } from '#ui/link.tsx';
+import { AccuracyTable } from '#ui/spotting/accuracy-table.tsx';
 
 export function SpottingSection({ accuracy }: { accuracy: readonly ConceptAccuracy[] }) {
   const begun = accuracy.some(({ asked }) => asked > 0);

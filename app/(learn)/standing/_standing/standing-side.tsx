@@ -1,12 +1,12 @@
 /** The overview: the ring, the next step and the distinctions. */
 import { Circle, CircleCheck } from 'lucide-react';
-import { distinctionForWins, type KataScores } from '../../../../content/standing/level-scores.ts';
-import type { Distinction, Standing } from '../../../../content/standing/standing.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
-import { smallIcon } from '../../../_ui/icon.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { Moment } from '../../../_ui/moment.tsx';
-import { StandingRing } from '../../../_ui/standing/ring.tsx';
+import { distinctionForWins, type KataScores } from '#content/standing/level-scores.ts';
+import type { Distinction, Standing } from '#content/standing/standing.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { StandingRing } from '#ui/standing/ring.tsx';
 import { RecordActions } from './record-actions.tsx';
 
 export function StandingSide({ standing, scores }: { standing: Standing; scores: readonly KataScores[] }) {

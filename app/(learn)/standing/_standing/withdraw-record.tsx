@@ -2,10 +2,10 @@
 /** Asks for confirmation, because withdrawing a record is permanent. */
 import { useRouter } from 'next/navigation';
 import { useId, useState, useTransition } from 'react';
-import { withdrawOwnRecord } from '../../../_server/record/actions.ts';
-import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
-import { Button } from '../../../_ui/button.tsx';
-import { Modal } from '../../../_ui/shell/modal.tsx';
+import { withdrawOwnRecord } from '#server/record/actions.ts';
+import { RefusalText } from '#ui/attempt/refusal-text.tsx';
+import { Button } from '#ui/button.tsx';
+import { Modal } from '#ui/shell/modal.tsx';
 
 export function WithdrawRecord({ token, onClose }: { token: string; onClose: () => void }) {
   const heading = useId();

@@ -3,11 +3,11 @@
 import { ChevronDown } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
-import type { SubmissionRow } from '../../../_server/submission/queries.ts';
-import { momentLabel } from '../../../_ui/moment-label.ts';
-import { Button } from '../../../_ui/button.tsx';
-import { smallIcon } from '../../../_ui/icon.ts';
-import { outcomes } from '../../../_ui/status.tsx';
+import type { SubmissionRow } from '#server/submission/queries.ts';
+import { momentLabel } from '#ui/moment-label.ts';
+import { Button } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
+import { outcomes } from '#ui/status.tsx';
 
 type Other = Pick<SubmissionRow, 'id' | 'createdAt' | 'shown' | 'summary'>;
 

@@ -1,15 +1,15 @@
 /** When, in which language and how the code was submitted, and with what help. None of this affects the result. */
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { languageRecords } from '../../../../contract/languages.ts';
-import type { Surroundings } from '../../../_server/submission/history.ts';
-import type { SubmissionDetail } from '../../../_server/submission/queries.ts';
-import { modeNames } from '../../../_ui/attempt/mode-words.ts';
-import { Arrival } from '../../../_ui/history/arrival.tsx';
-import { Fact } from '../../../_ui/history/fact.tsx';
-import { spanText } from '../../../_ui/history/time-words.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { Moment } from '../../../_ui/moment.tsx';
-import { outcomes } from '../../../_ui/status.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { languageRecords } from '#contract/languages.ts';
+import type { Surroundings } from '#server/submission/history.ts';
+import type { SubmissionDetail } from '#server/submission/queries.ts';
+import { modeNames } from '#ui/attempt/mode-words.ts';
+import { Arrival } from '#ui/history/arrival.tsx';
+import { Fact } from '#ui/history/fact.tsx';
+import { spanText } from '#ui/history/time-words.ts';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { outcomes } from '#ui/status.tsx';
 
 interface SubmissionFactsProps {
   submission: SubmissionDetail;

@@ -2,14 +2,14 @@
 /** A submission's source beside its verdict, or beside the judge's progress until the verdict arrives. */
 import { useSearchParams } from 'next/navigation';
 import { useMemo, useState } from 'react';
-import type { Discussion } from '../../../../contract/conversation.ts';
-import type { SubmissionState } from '../../../../contract/progress.ts';
-import { InstructorNotes } from '../../../_ui/announcement/notes-on.tsx';
-import type { Subject } from '../../../_ui/verdict/job.ts';
-import { JobProgress } from '../../../_ui/verdict/job-progress.tsx';
-import { useSubmission } from '../../../_ui/verdict/use-submission.ts';
-import { VerdictView } from '../../../_ui/verdict/verdict-view.tsx';
-import { useStepThroughKey } from '../../../_ui/viewer/step-through.tsx';
+import type { Discussion } from '#contract/conversation.ts';
+import type { SubmissionState } from '#contract/progress.ts';
+import { InstructorNotes } from '#ui/announcement/notes-on.tsx';
+import type { Subject } from '#ui/verdict/job.ts';
+import { JobProgress } from '#ui/verdict/job-progress.tsx';
+import { useSubmission } from '#ui/verdict/use-submission.ts';
+import { VerdictView } from '#ui/verdict/verdict-view.tsx';
+import { useStepThroughKey } from '#ui/viewer/step-through.tsx';
 import { AskButton } from '../_conversation/ask-button.tsx';
 import type { Picked } from '../_conversation/commented-source.tsx';
 import { askedLine, blamedLine, sourceLines } from '../_conversation/source-lines.ts';

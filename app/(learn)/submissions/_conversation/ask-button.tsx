@@ -1,8 +1,8 @@
 /** The button beside a verdict's heading, which leads to the line that the verdict blames. */
 import { MessageSquareText } from 'lucide-react';
-import type { Side } from '../../../../contract/conversation.ts';
-import { Button } from '../../../_ui/button.tsx';
-import { smallIcon } from '../../../_ui/icon.ts';
+import type { Side } from '#contract/conversation.ts';
+import { Button } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
 
 export const AskButton = ({ side, onClick }: { side: Side; onClick(): void }) => (
   <Button className="ml-auto print:hidden" onClick={onClick}>

@@ -2,10 +2,10 @@
 /** All that stands at one line or step: its conversations, and a field to start one. */
 import { ChevronDown } from 'lucide-react';
 import { useRef, useState } from 'react';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import type { Conversation, Place, Side } from '../../../../contract/conversation.ts';
-import { Button } from '../../../_ui/button.tsx';
-import { smallIcon } from '../../../_ui/icon.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Conversation, Place, Side } from '#contract/conversation.ts';
+import { Button } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
 import { CommentForm } from './comment-form.tsx';
 import { Thread } from './thread.tsx';
 import { useUnsent } from './unsent.ts';

@@ -1,13 +1,13 @@
 'use client';
 /** A field for one comment. It keeps its text until the server has taken it. */
 import { type KeyboardEvent, type ReactNode, useId, useState } from 'react';
-import { commentLengthMax } from '../../../../contract/conversation.ts';
-import { grouped } from '../../../../contract/text/counted.ts';
-import { plainText } from '../../../../contract/text/plain-text.ts';
-import { RefusalText } from '../../../_ui/attempt/refusal-text.tsx';
-import { Button } from '../../../_ui/button.tsx';
-import { isShortcut } from '../../../_ui/shell/shortcut.ts';
-import { useWarningOnUnload } from '../../../_ui/use-unsaved.ts';
+import { commentLengthMax } from '#contract/conversation.ts';
+import { grouped } from '#contract/text/counted.ts';
+import { plainText } from '#contract/text/plain-text.ts';
+import { RefusalText } from '#ui/attempt/refusal-text.tsx';
+import { Button } from '#ui/button.tsx';
+import { isShortcut } from '#ui/shell/shortcut.ts';
+import { useWarningOnUnload } from '#ui/use-unsaved.ts';
 import { setUnsent, useUnsent } from './unsent.ts';
 
 interface CommentFormProps {

@@ -2,11 +2,11 @@
 /** A submission's source, with each conversation under its line. A line's number opens a field there. */
 import { Plus } from 'lucide-react';
 import { type KeyboardEvent, memo, useEffect, useRef, useState } from 'react';
-import type { Side } from '../../../../contract/conversation.ts';
-import type { Language } from '../../../../contract/languages.ts';
-import { smallIcon } from '../../../_ui/icon.ts';
-import type { Token } from '../../../_ui/listing/colour-lines.ts';
-import { Coloured, hangingIndent, useColours } from '../../../_ui/listing/coloured.tsx';
+import type { Side } from '#contract/conversation.ts';
+import type { Language } from '#contract/languages.ts';
+import { smallIcon } from '#ui/icon.ts';
+import type { Token } from '#ui/listing/colour-lines.ts';
+import { Coloured, hangingIndent, useColours } from '#ui/listing/coloured.tsx';
 import { AtPlace, focusPlace, invitation } from './at-place.tsx';
 import { isWorthColouring } from './source-lines.ts';
 import type { Talk } from './use-discussion.ts';

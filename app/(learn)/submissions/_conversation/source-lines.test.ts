@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { failedWith, ruleThat } from '../../../../contract/testing/verdicts.ts';
+import { failedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import { askedLine, blamedLine, isWorthColouring, linesMax, sourceLines } from './source-lines.ts';
 
 const lines = ['class Process {', '  receive(message) {', '    return 1;', '  }', '}'];

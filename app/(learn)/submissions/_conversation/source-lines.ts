@@ -1,8 +1,8 @@
 /** A submission's source as lines to show, and the line that its verdict blames. Pure. */
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import type { Verdict } from '../../../../contract/verdict.ts';
-import { findingsOf } from '../../../_ui/verdict/findings.ts';
-import { lineOf } from '../../../_ui/verdict/words.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Verdict } from '#contract/verdict.ts';
+import { findingsOf } from '#ui/verdict/findings.ts';
+import { lineOf } from '#ui/verdict/words.ts';
 
 /** Each line is several elements, and a source may consist of line breaks. */
 export const linesMax = 5000;

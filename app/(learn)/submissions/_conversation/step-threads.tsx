@@ -2,15 +2,15 @@
 /** The conversations on steps, beside a submission's source, each with a way to its step. */
 import { StepForward } from 'lucide-react';
 import { type MouseEvent, useCallback } from 'react';
-import { ofKata } from '../../../../content/words/lookup.ts';
-import { type Place, placePath } from '../../../../contract/conversation.ts';
-import { executionOf } from '../../../../contract/execution.ts';
-import type { Verdict } from '../../../../contract/verdict.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
-import { smallIcon } from '../../../_ui/icon.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { shownOf } from '../../../_ui/viewer/execution.ts';
-import { narrationOf, stepTitle } from '../../../_ui/viewer/narration.ts';
+import { ofKata } from '#content/words/lookup.ts';
+import { type Place, placePath } from '#contract/conversation.ts';
+import { executionOf } from '#contract/execution.ts';
+import type { Verdict } from '#contract/verdict.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
+import { Link } from '#ui/link.tsx';
+import { shownOf } from '#ui/viewer/execution.ts';
+import { narrationOf, stepTitle } from '#ui/viewer/narration.ts';
 import { focusPlace } from './at-place.tsx';
 import { Thread } from './thread.tsx';
 import type { Talk } from './use-discussion.ts';

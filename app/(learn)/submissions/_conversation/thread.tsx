@@ -2,14 +2,14 @@
 /** One conversation: its comments, how it stands, and a field for the next comment. */
 import { Check, Hourglass } from 'lucide-react';
 import { type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import type { Comment, Conversation } from '../../../../contract/conversation.ts';
-import { Button } from '../../../_ui/button.tsx';
-import { placeWords } from '../../../_ui/conversation/words.ts';
-import { Moment } from '../../../_ui/moment.tsx';
-import { PlainText } from '../../../_ui/prose/plain-text.tsx';
-import { initialsOf } from '../../../_ui/shell/initials.ts';
-import { Status } from '../../../_ui/status.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Comment, Conversation } from '#contract/conversation.ts';
+import { Button } from '#ui/button.tsx';
+import { placeWords } from '#ui/conversation/words.ts';
+import { Moment } from '#ui/moment.tsx';
+import { PlainText } from '#ui/prose/plain-text.tsx';
+import { initialsOf } from '#ui/shell/initials.ts';
+import { Status } from '#ui/status.tsx';
 import { CommentForm } from './comment-form.tsx';
 import { type Talk, writesIn } from './use-discussion.ts';
 

@@ -7,9 +7,9 @@ import {
   type Discussion,
   discussionSchema,
   type Place,
-} from '../../../../contract/conversation.ts';
-import { endWait, noteSeen, sendComment } from '../../../_server/conversation/actions.ts';
-import { useEventStream } from '../../../_ui/use-event-stream.ts';
+} from '#contract/conversation.ts';
+import { endWait, noteSeen, sendComment } from '#server/conversation/actions.ts';
+import { useEventStream } from '#ui/use-event-stream.ts';
 
 /** Each change resolves to why it failed, or to null. */
 export interface Talk extends Discussion {

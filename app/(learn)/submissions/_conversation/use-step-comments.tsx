@@ -2,8 +2,8 @@
 /** Gives the viewer the conversations on the steps of one execution. */
 import { MessageSquareText } from 'lucide-react';
 import { useEffect, useMemo, useRef } from 'react';
-import { smallIcon } from '../../../_ui/icon.ts';
-import type { CommentsProps, StepComments } from '../../../_ui/viewer/comments.tsx';
+import { smallIcon } from '#ui/icon.ts';
+import type { CommentsProps, StepComments } from '#ui/viewer/comments.tsx';
 import { AtPlace, focusPlace, invitation } from './at-place.tsx';
 import type { Talk } from './use-discussion.ts';
 

@@ -1,20 +1,20 @@
 /** The learner's own submitted prose: the text, its review state, and the key once they may see it. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
-import { requireActor } from '../../../_server/account/session.ts';
-import { selectIncidentTitles } from '../../../_server/incident/titles.ts';
-import { isWithheld } from '../../../_server/incident/work-sight.ts';
-import { quotedIn } from '../../../_server/publication/queries.ts';
-import { submitSelfAssessment } from '../../../_server/review/actions.ts';
-import { selectOptionalLeisureDraft } from '../../../_server/review/leisure-drafts.ts';
-import { selectOptionalWriting, type WritingDetail } from '../../../_server/review/queries.ts';
-import { selectNextStep } from '../../../_server/standing/progress.ts';
-import { proseDraft } from '../../../_ui/draft/prose-language.ts';
-import { Withheld, withheldTitle } from '../../../_ui/prose/withheld.tsx';
-import { writingName } from '../../../_ui/prose/writing-names.ts';
-import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
-import { TopBar } from '../../../_ui/shell/top-bar.tsx';
-import { NextStepNote } from '../../../_ui/standing/next-step-note.tsx';
+import { requireActor } from '#server/account/session.ts';
+import { selectIncidentTitles } from '#server/incident/titles.ts';
+import { isWithheld } from '#server/incident/work-sight.ts';
+import { quotedIn } from '#server/publication/queries.ts';
+import { submitSelfAssessment } from '#server/review/actions.ts';
+import { selectOptionalLeisureDraft } from '#server/review/leisure-drafts.ts';
+import { selectOptionalWriting, type WritingDetail } from '#server/review/queries.ts';
+import { selectNextStep } from '#server/standing/progress.ts';
+import { proseDraft } from '#ui/draft/prose-language.ts';
+import { Withheld, withheldTitle } from '#ui/prose/withheld.tsx';
+import { writingName } from '#ui/prose/writing-names.ts';
+import { notFoundTitle, titled } from '#ui/shell/titled.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
+import { NextStepNote } from '#ui/standing/next-step-note.tsx';
 import { WritingDesk } from './_writing/writing-desk.tsx';
 
 interface WritingPageProps {

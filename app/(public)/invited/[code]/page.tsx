@@ -2,12 +2,12 @@
 import type { Metadata } from 'next';
 import { headers } from 'next/headers';
 import { cache } from 'react';
-import { currentActor } from '../../../_server/account/session.ts';
-import { addressOf } from '../../../_server/limit/address.ts';
-import { lookUpInvitation } from '../../../_server/roster/look-up.ts';
-import { Brand } from '../../../_ui/shell/brand.tsx';
-import { titled } from '../../../_ui/shell/titled.ts';
-import { TopBar } from '../../../_ui/shell/top-bar.tsx';
+import { currentActor } from '#server/account/session.ts';
+import { addressOf } from '#server/limit/address.ts';
+import { lookUpInvitation } from '#server/roster/look-up.ts';
+import { Brand } from '#ui/shell/brand.tsx';
+import { titled } from '#ui/shell/titled.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Invited } from './_invited/invited.tsx';
 import { LinkRefused } from './_invited/link-refused.tsx';
 

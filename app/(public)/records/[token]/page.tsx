@@ -2,14 +2,14 @@ import type { Metadata } from 'next';
 import { headers } from 'next/headers';
 import { notFound } from 'next/navigation';
 import { cache } from 'react';
-import { countInWords } from '../../../../content/standing/count-in-words.ts';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { addressOf } from '../../../_server/limit/address.ts';
-import { inWords } from '../../../_server/limit/in-words.ts';
-import { linkToken } from '../../../_server/link-token.ts';
-import { selectSharedRecord } from '../../../_server/record/queries.ts';
-import { publicUrl } from '../../../_server/settings.ts';
-import { StatePage } from '../../../_ui/state-page.tsx';
+import { countInWords } from '#content/standing/count-in-words.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { addressOf } from '#server/limit/address.ts';
+import { inWords } from '#server/limit/in-words.ts';
+import { linkToken } from '#server/link-token.ts';
+import { selectSharedRecord } from '#server/record/queries.ts';
+import { publicUrl } from '#server/settings.ts';
+import { StatePage } from '#ui/state-page.tsx';
 import { RecordSheet } from './_record/record-sheet.tsx';
 
 interface Params {

@@ -1,16 +1,16 @@
 /** A cohort: each learner's standing, who is stuck and on what, and who is working now. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { now } from '../../../../records/clock.ts';
-import { selectOptionalNotice } from '../../../_server/announcement/queries.ts';
-import { selectFirstSteps } from '../../../_server/cohort/first-steps.ts';
-import { selectOptionalPulse } from '../../../_server/cohort/pulse.ts';
-import { selectOptionalCohort } from '../../../_server/cohort/queries.ts';
-import { selectOptionalBoard } from '../../../_server/cohort/select-board.ts';
-import { countWaitingIn, requireTeacher } from '../../../_server/review/teaching.ts';
-import { NoticeLine } from '../../../_ui/announcement/notice-line.tsx';
-import { Checklist } from '../../../_ui/checklist.tsx';
-import { TopBar } from '../../../_ui/shell/top-bar.tsx';
+import { now } from '#records/clock.ts';
+import { selectOptionalNotice } from '#server/announcement/queries.ts';
+import { selectFirstSteps } from '#server/cohort/first-steps.ts';
+import { selectOptionalPulse } from '#server/cohort/pulse.ts';
+import { selectOptionalCohort } from '#server/cohort/queries.ts';
+import { selectOptionalBoard } from '#server/cohort/select-board.ts';
+import { countWaitingIn, requireTeacher } from '#server/review/teaching.ts';
+import { NoticeLine } from '#ui/announcement/notice-line.tsx';
+import { Checklist } from '#ui/checklist.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Board } from '../_cohort/board.tsx';
 import { CohortDetails } from '../_cohort/cohort-details.tsx';
 import { CohortHead } from '../_cohort/cohort-head.tsx';

@@ -2,10 +2,10 @@
 /** The field and buttons for a notice or a note. */
 import { type FormEvent, type KeyboardEvent, type ReactNode, useId } from 'react';
 import type { ZodType } from 'zod';
-import { grouped } from '../../../../contract/text/counted.ts';
-import { RefusalNote } from '../../../_ui/attempt/refusal-text.tsx';
-import { Button } from '../../../_ui/button.tsx';
-import { isShortcut } from '../../../_ui/shell/shortcut.ts';
+import { grouped } from '#contract/text/counted.ts';
+import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import { Button } from '#ui/button.tsx';
+import { isShortcut } from '#ui/shell/shortcut.ts';
 import type { Announcing } from './use-announcing.ts';
 
 interface AnnounceFormProps {

@@ -1,10 +1,10 @@
 'use client';
 /** Posts, changes and removes a cohort's notice. Closing the dialog keeps what was typed. */
 import { useId, useState } from 'react';
-import { noticeLengthMax, noticeTextSchema } from '../../../../contract/announcements.ts';
-import { setNotice } from '../../../_server/announcement/actions.ts';
-import { Button } from '../../../_ui/button.tsx';
-import { Modal } from '../../../_ui/shell/modal.tsx';
+import { noticeLengthMax, noticeTextSchema } from '#contract/announcements.ts';
+import { setNotice } from '#server/announcement/actions.ts';
+import { Button } from '#ui/button.tsx';
+import { Modal } from '#ui/shell/modal.tsx';
 import { AnnounceForm } from './announce-form.tsx';
 import { useAnnouncing } from './use-announcing.ts';
 

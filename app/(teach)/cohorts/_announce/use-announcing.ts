@@ -2,8 +2,8 @@
 /** The state of a form in which an instructor writes one text for a whole cohort. */
 import { useRouter } from 'next/navigation';
 import { useState, useTransition } from 'react';
-import type { CohortDone } from '../../../_server/cohort/cohorts.ts';
-import { useUnsaved } from '../../../_ui/use-unsaved.ts';
+import type { CohortDone } from '#server/cohort/cohorts.ts';
+import { useUnsaved } from '#ui/use-unsaved.ts';
 
 const unreachable = {
   kind: 'refused',

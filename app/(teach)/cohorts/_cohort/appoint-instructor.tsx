@@ -1,13 +1,13 @@
 'use client';
 /** Appoints an instructor by email, after showing whose account that is. */
 import { useId, useState, useTransition } from 'react';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { fieldLengthMax } from '../../../../contract/form-state.ts';
-import { appointInstructorByForm } from '../../../_server/cohort/actions.ts';
-import { type Found, findAppointeeByEmail } from '../../../_server/cohort/find-appointee.ts';
-import { Question } from '../../../_ui/ask-first.tsx';
-import { Button } from '../../../_ui/button.tsx';
-import { Moment } from '../../../_ui/moment.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { fieldLengthMax } from '#contract/form-state.ts';
+import { appointInstructorByForm } from '#server/cohort/actions.ts';
+import { type Found, findAppointeeByEmail } from '#server/cohort/find-appointee.ts';
+import { Question } from '#ui/ask-first.tsx';
+import { Button } from '#ui/button.tsx';
+import { Moment } from '#ui/moment.tsx';
 
 export function AppointInstructor({ cohort }: { cohort: string }) {
   const id = useId();

@@ -1,11 +1,11 @@
 'use client';
 /** Lists a cohort's open attempts with their time left, so that instructors can grant extra time. */
 import { useEffect, useState } from 'react';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import type { Mode } from '../../../../contract/attempt.ts';
-import { countdownAt, timerText } from '../../../_ui/attempt/countdown.ts';
-import { modeNames } from '../../../_ui/attempt/mode-words.ts';
-import { Button } from '../../../_ui/button.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Mode } from '#contract/attempt.ts';
+import { countdownAt, timerText } from '#ui/attempt/countdown.ts';
+import { modeNames } from '#ui/attempt/mode-words.ts';
+import { Button } from '#ui/button.tsx';
 import { GrantMinutes } from './grant-minutes.tsx';
 
 export interface AtWorkEntry {

@@ -1,10 +1,10 @@
 /** The board's filters, its choice of columns, the name search, and the definition of "stuck". */
 import { CircleHelp } from 'lucide-react';
 import type { RefObject } from 'react';
-import { stuckRules } from '../../../../content/trouble/stuck-words.ts';
-import type { BoardTable, ColumnSet } from '../../../_server/cohort/board.ts';
-import { smallIcon } from '../../../_ui/icon.ts';
-import { Tip } from '../../../_ui/tip.tsx';
+import { stuckRules } from '#content/trouble/stuck-words.ts';
+import type { BoardTable, ColumnSet } from '#server/cohort/board.ts';
+import { smallIcon } from '#ui/icon.ts';
+import { Tip } from '#ui/tip.tsx';
 import { type BoardView, columnSets, type Show, shows } from './board-view.ts';
 
 const showTitles: Record<Show, string> = {

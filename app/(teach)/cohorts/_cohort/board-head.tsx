@@ -1,8 +1,8 @@
 /** The board's header row: each column's name, how many have met it, and its sort button. */
 import { ArrowDown, ArrowUp } from 'lucide-react';
-import { counted } from '../../../../contract/text/counted.ts';
-import type { BoardRow } from '../../../_server/cohort/board.ts';
-import { smallIcon } from '../../../_ui/icon.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { BoardRow } from '#server/cohort/board.ts';
+import { smallIcon } from '#ui/icon.ts';
 import { dueWords } from './board-dues.tsx';
 import type { RowLayout } from './board-row.tsx';
 import type { BoardView } from './board-view.ts';

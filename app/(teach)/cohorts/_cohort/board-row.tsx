@@ -1,10 +1,10 @@
 /** A learner's row on the board. On a phone it is a line with their ring. */
 import { memo } from 'react';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import type { BoardCell, BoardRow as Row } from '../../../_server/cohort/board.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { RequirementRing } from '../../../_ui/standing/ring.tsx';
-import { Tip } from '../../../_ui/tip.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { BoardCell, BoardRow as Row } from '#server/cohort/board.ts';
+import { Link } from '#ui/link.tsx';
+import { RequirementRing } from '#ui/standing/ring.tsx';
+import { Tip } from '#ui/tip.tsx';
 import type { ShownColumn } from './board-view.ts';
 import { CellGlyph } from './cell-glyph.tsx';
 import { agoText, cellWords, lateWords, lineWords } from './cell-words.ts';

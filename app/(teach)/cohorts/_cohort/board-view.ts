@@ -2,9 +2,9 @@
  * Which learners of a cohort's board are shown, and in which order. Pure, and the same on the server, in the browser
  * and in a link.
  */
-import { catalogue } from '../../../../content/catalogue.ts';
-import { standard } from '../../../../content/standing/standard.ts';
-import type { BoardCell, BoardColumn, BoardRow, BoardTable, ColumnSet } from '../../../_server/cohort/board.ts';
+import { catalogue } from '#content/catalogue.ts';
+import { standard } from '#content/standing/standard.ts';
+import type { BoardCell, BoardColumn, BoardRow, BoardTable, ColumnSet } from '#server/cohort/board.ts';
 
 export const shows = ['all', 'stuck', 'late', 'at-work', 'not-started', 'complete'] as const;
 export type Show = (typeof shows)[number];

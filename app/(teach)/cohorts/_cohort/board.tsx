@@ -11,9 +11,9 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react';
-import type { BoardColumn, ColumnSet } from '../../../_server/cohort/board.ts';
-import { isWriting } from '../../../_ui/shell/keys.ts';
-import { isShortcut } from '../../../_ui/shell/shortcut.ts';
+import type { BoardColumn, ColumnSet } from '#server/cohort/board.ts';
+import { isWriting } from '#ui/shell/keys.ts';
+import { isShortcut } from '#ui/shell/shortcut.ts';
 import { BoardFilters } from './board-filters.tsx';
 import { DuesLine } from './board-dues.tsx';
 import { BoardHead } from './board-head.tsx';

@@ -1,12 +1,12 @@
 'use client';
 /** The rules that most of a cohort still breaks, each with how many ever did and how long it took them to fix it. */
 import { useState } from 'react';
-import { variants } from '../../../../content/catalogue.ts';
-import { onService } from '../../../../content/variants.ts';
-import type { BrokenRule } from '../../../_server/cohort/board.ts';
-import { Button } from '../../../_ui/button.tsx';
-import { Link } from '../../../_ui/link.tsx';
-import { WithCode } from '../../../_ui/prose/with-code.tsx';
+import { variants } from '#content/catalogue.ts';
+import { onService } from '#content/variants.ts';
+import type { BrokenRule } from '#server/cohort/board.ts';
+import { Button } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
+import { WithCode } from '#ui/prose/with-code.tsx';
 
 /** As many as one lesson can cover. */
 const firstRules = 4;

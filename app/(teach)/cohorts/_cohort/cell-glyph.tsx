@@ -1,6 +1,6 @@
 /** A cell's state as a glyph. Overdue work gets an exclamation mark, and work that was met late gets a clock's hands. */
-import type { BoardCell } from '../../../_server/cohort/board.ts';
-import { RequirementGlyph } from '../../../_ui/standing/requirement-state.tsx';
+import type { BoardCell } from '#server/cohort/board.ts';
+import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
 
 export function CellGlyph({ state, lateness }: Pick<BoardCell, 'state' | 'lateness'>) {
   const metLate = state === 'met' && lateness === 'late';

@@ -1,7 +1,7 @@
 /** The text of the cells on a cohort's board. Pure. */
-import type { Lateness } from '../../../../content/course/credit.ts';
-import type { BoardCell, BoardColumn } from '../../../_server/cohort/board.ts';
-import { clockText } from '../../../_ui/attempt/countdown.ts';
+import type { Lateness } from '#content/course/credit.ts';
+import type { BoardCell, BoardColumn } from '#server/cohort/board.ts';
+import { clockText } from '#ui/attempt/countdown.ts';
 
 const stateWords: Record<BoardCell['state'], string> = {
   met: 'met',

@@ -1,10 +1,10 @@
 /** A cohort's rarely needed settings, each folded away: joining, members, instructors, its name and archiving. */
 import type { ReactNode } from 'react';
-import { archiveCohortByForm, replaceJoinCodeByForm, stepDownByForm } from '../../../_server/cohort/actions.ts';
-import { showJoinCode } from '../../../../records/cohort/join-code.ts';
-import type { CohortDetail } from '../../../_server/cohort/queries.ts';
-import { AskFirst } from '../../../_ui/ask-first.tsx';
-import { Link } from '../../../_ui/link.tsx';
+import { archiveCohortByForm, replaceJoinCodeByForm, stepDownByForm } from '#server/cohort/actions.ts';
+import { showJoinCode } from '#records/cohort/join-code.ts';
+import type { CohortDetail } from '#server/cohort/queries.ts';
+import { AskFirst } from '#ui/ask-first.tsx';
+import { Link } from '#ui/link.tsx';
 import { AppointInstructor } from './appoint-instructor.tsx';
 import { JoinCode } from './join-code.tsx';
 import { Members, type PackedMember } from './members.tsx';

@@ -1,12 +1,12 @@
 /** A cohort's name, its number of learners, and the instructor's next actions. */
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import type { Notice } from '../../../../contract/announcements.ts';
-import { counted } from '../../../../contract/text/counted.ts';
-import { showJoinCode } from '../../../../records/cohort/join-code.ts';
-import type { CohortDetail } from '../../../_server/cohort/queries.ts';
-import { queueAddress } from '../../../_server/review/queue-filter.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
-import { Link } from '../../../_ui/link.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Notice } from '#contract/announcements.ts';
+import { counted } from '#contract/text/counted.ts';
+import { showJoinCode } from '#records/cohort/join-code.ts';
+import type { CohortDetail } from '#server/cohort/queries.ts';
+import { queueAddress } from '#server/review/queue-filter.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
 import { NoticeButton } from '../_announce/notice-button.tsx';
 import { ExportMenu } from './export-menu.tsx';
 

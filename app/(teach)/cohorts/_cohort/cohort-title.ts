@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
-import { requireActor } from '../../../_server/account/session.ts';
-import { selectManagedCohort } from '../../../_server/cohort/managed.ts';
-import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
+import { requireActor } from '#server/account/session.ts';
+import { selectManagedCohort } from '#server/cohort/managed.ts';
+import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 
 /**
  * The title of a page about a cohort, such as "Dates · Autumn class". Only those who manage the cohort get its name.

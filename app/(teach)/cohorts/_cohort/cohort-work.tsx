@@ -2,11 +2,11 @@
  * The panel beside a cohort's board: who is stuck, who is working now, which rules get broken, and how long each kata
  * takes.
  */
-import { findKata } from '../../../../content/catalogue.ts';
-import type { AtWork as OpenAttempt } from '../../../_server/cohort/at-work.ts';
-import type { Board } from '../../../_server/cohort/board.ts';
-import type { CohortDetail } from '../../../_server/cohort/queries.ts';
-import { incidentName } from '../../../_ui/prose/incident-name.ts';
+import { findKata } from '#content/catalogue.ts';
+import type { AtWork as OpenAttempt } from '#server/cohort/at-work.ts';
+import type { Board } from '#server/cohort/board.ts';
+import type { CohortDetail } from '#server/cohort/queries.ts';
+import { incidentName } from '#ui/prose/incident-name.ts';
 import { AtWork } from './at-work.tsx';
 import { BrokenRules } from './broken-rules.tsx';
 import { needsOf } from './needs.ts';

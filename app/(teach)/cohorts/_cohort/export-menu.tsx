@@ -2,11 +2,11 @@
 /** A cohort's gradebook, and below it the records behind the grades. */
 import { Download, Sheet } from 'lucide-react';
 import { useState } from 'react';
-import { checkGradebook, type Checked } from '../../../_server/gradebook/actions.ts';
-import type { GradebookFile } from '../../../_server/gradebook/select-gradebook.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
-import { icon, smallIcon } from '../../../_ui/icon.ts';
-import { Disclosure, panelItem } from '../../../_ui/shell/disclosure.tsx';
+import { checkGradebook, type Checked } from '#server/gradebook/actions.ts';
+import type { GradebookFile } from '#server/gradebook/select-gradebook.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { icon, smallIcon } from '#ui/icon.ts';
+import { Disclosure, panelItem } from '#ui/shell/disclosure.tsx';
 import { GradebookCaveats } from './gradebook-caveats.tsx';
 
 const otherLayouts: Record<Exclude<GradebookFile, 'gradebook.xlsx'>, string> = {

@@ -1,9 +1,9 @@
 /** A new cohort's checklist of things to do before the first day. */
-import { firstKata } from '../../../../content/catalogue.ts';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { counted } from '../../../../contract/text/counted.ts';
-import type { FirstSteps } from '../../../_server/cohort/first-steps.ts';
-import type { Step } from '../../../_ui/checklist.tsx';
+import { firstKata } from '#content/catalogue.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { FirstSteps } from '#server/cohort/first-steps.ts';
+import type { Step } from '#ui/checklist.tsx';
 
 /** `learners`: how many have joined, by their own link or by the code. */
 export function listFirstSteps(cohort: string, steps: FirstSteps, learners: number): Step[] {

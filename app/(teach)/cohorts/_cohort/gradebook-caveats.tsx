@@ -1,7 +1,7 @@
 /** What an instructor should know before they hand in the gradebook. */
-import { counted } from '../../../../contract/text/counted.ts';
-import type { Checked } from '../../../_server/gradebook/actions.ts';
-import type { Caveats } from '../../../_server/gradebook/gradebook.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { Checked } from '#server/gradebook/actions.ts';
+import type { Caveats } from '#server/gradebook/gradebook.ts';
 
 const have = (count: number): string => `${counted(count, 'learner')} ${count === 1 ? 'has' : 'have'}`;
 

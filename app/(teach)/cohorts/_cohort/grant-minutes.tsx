@@ -2,10 +2,10 @@
 /** Extra minutes for one attempt. The learner's clock shows them at once. */
 import { useRouter } from 'next/navigation';
 import { useId, useState, type FormEvent } from 'react';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { grantMinutes } from '../../../_server/attempt/actions.ts';
-import { Button } from '../../../_ui/button.tsx';
-import { Modal } from '../../../_ui/shell/modal.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { grantMinutes } from '#server/attempt/actions.ts';
+import { Button } from '#ui/button.tsx';
+import { Modal } from '#ui/shell/modal.tsx';
 
 export function GrantMinutes({ attempt, name }: { attempt: string; name: string }) {
   const id = useId();

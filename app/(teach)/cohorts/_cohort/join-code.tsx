@@ -2,8 +2,8 @@
 /** The join code, large enough to read from the back of a room, and its link. */
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { Button } from '../../../_ui/button.tsx';
-import { smallIcon } from '../../../_ui/icon.ts';
+import { Button } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
 
 /** How long "Copied" shows. */
 const copiedMs = 2500;

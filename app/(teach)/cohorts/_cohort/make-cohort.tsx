@@ -1,9 +1,9 @@
 'use client';
 /** Creates a cohort from a name. Its dates use this browser's time zone until someone chooses another. */
 import { useActionState, useId } from 'react';
-import { fieldLengthMax, idle } from '../../../../contract/form-state.ts';
-import { makeCohortByForm } from '../../../_server/cohort/actions.ts';
-import { Button } from '../../../_ui/button.tsx';
+import { fieldLengthMax, idle } from '#contract/form-state.ts';
+import { makeCohortByForm } from '#server/cohort/actions.ts';
+import { Button } from '#ui/button.tsx';
 
 /** Only the browser knows its zone, so the server leaves the field empty. */
 function fillInZone(field: HTMLInputElement | null): void {

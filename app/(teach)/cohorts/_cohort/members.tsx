@@ -3,10 +3,10 @@
  * A cohort's members, with their emails and a button to remove each. Rendered on demand, because there may be hundreds.
  */
 import { useState } from 'react';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { dismissMemberByForm } from '../../../_server/cohort/actions.ts';
-import { AskFirst } from '../../../_ui/ask-first.tsx';
-import { Moment } from '../../../_ui/moment.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { dismissMemberByForm } from '#server/cohort/actions.ts';
+import { AskFirst } from '#ui/ask-first.tsx';
+import { Moment } from '#ui/moment.tsx';
 
 interface Member {
   id: string;

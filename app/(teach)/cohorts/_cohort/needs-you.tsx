@@ -1,8 +1,8 @@
 /** An instructor's first question: who has asked for help, who is stuck and since when, and who never started. */
 import { Fragment, type ReactNode } from 'react';
-import { findKata } from '../../../../content/catalogue.ts';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { Link } from '../../../_ui/link.tsx';
+import { findKata } from '#content/catalogue.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { Link } from '#ui/link.tsx';
 import { agoText } from './cell-words.ts';
 import { NeedLine } from './need-line.tsx';
 import type { Needs, StuckLearner } from './needs.ts';

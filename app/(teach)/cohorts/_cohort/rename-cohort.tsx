@@ -1,10 +1,10 @@
 'use client';
 import { useRouter } from 'next/navigation';
 import { useActionState, useId } from 'react';
-import { fieldLengthMax, type FormState, idle } from '../../../../contract/form-state.ts';
-import { renameCohortByForm } from '../../../_server/cohort/actions.ts';
-import { Button } from '../../../_ui/button.tsx';
-import { Held } from '../../../_ui/status.tsx';
+import { fieldLengthMax, type FormState, idle } from '#contract/form-state.ts';
+import { renameCohortByForm } from '#server/cohort/actions.ts';
+import { Button } from '#ui/button.tsx';
+import { Held } from '#ui/status.tsx';
 
 export function RenameCohort({ cohort, name }: { cohort: string; name: string }) {
   const id = useId();

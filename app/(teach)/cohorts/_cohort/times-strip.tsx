@@ -2,10 +2,10 @@
  * How long learners took to pass each kata: a dot for each, the median, and the limit. The label says the same in
  * words.
  */
-import { findKata } from '../../../../content/catalogue.ts';
-import { counted } from '../../../../contract/text/counted.ts';
-import type { KataTimes } from '../../../_server/cohort/board.ts';
-import { clockText } from '../../../_ui/attempt/countdown.ts';
+import { findKata } from '#content/catalogue.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { KataTimes } from '#server/cohort/board.ts';
+import { clockText } from '#ui/attempt/countdown.ts';
 import { layoutTimes, strip } from './times-layout.ts';
 
 export function TimesStrip({ times }: { times: readonly KataTimes[] }) {

@@ -1,7 +1,7 @@
 /** Which workers have each optional language, or how to add it. */
-import { commandLine } from '../../../../contract/command/command-line.ts';
-import { languageRecords, languages, optionalLanguages } from '../../../../contract/languages.ts';
-import type { Figures } from '../../../_server/installation/figures.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import { languageRecords, languages, optionalLanguages } from '#contract/languages.ts';
+import type { Figures } from '#server/installation/figures.ts';
 import { Fact, Section } from './section.tsx';
 
 const and = new Intl.ListFormat('en-GB');

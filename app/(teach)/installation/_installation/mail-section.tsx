@@ -1,10 +1,10 @@
 /** Whether mail works, and a test of it. */
-import { mailDescription } from '../../../../contract/mail-settings.ts';
-import { sendTestByForm } from '../../../_server/mail/actions.ts';
-import { type MailFigures, selectLatestDelivery } from '../../../_server/mail/queries.ts';
-import { publicUrl } from '../../../_server/settings.ts';
-import { ButtonForm } from '../../../_ui/mail/button-form.tsx';
-import { DeliveryStatus, FollowDeliveries } from '../../../_ui/mail/delivery.tsx';
+import { mailDescription } from '#contract/mail-settings.ts';
+import { sendTestByForm } from '#server/mail/actions.ts';
+import { type MailFigures, selectLatestDelivery } from '#server/mail/queries.ts';
+import { publicUrl } from '#server/settings.ts';
+import { ButtonForm } from '#ui/mail/button-form.tsx';
+import { DeliveryStatus, FollowDeliveries } from '#ui/mail/delivery.tsx';
 import { Fact, Section } from './section.tsx';
 
 export async function MailSection({ mail }: { mail: MailFigures | null }) {

@@ -10,13 +10,13 @@ import {
   Server,
   ShieldAlert,
   TriangleAlert,
+  type LucideIcon,
 } from 'lucide-react';
-import type { LucideIcon } from 'lucide-react';
-import type { Warning } from '../../../_server/installation/warnings.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
-import { icon } from '../../../_ui/icon.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { Held } from '../../../_ui/status.tsx';
+import type { Warning } from '#server/installation/warnings.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { icon } from '#ui/icon.ts';
+import { Link } from '#ui/link.tsx';
+import { Held } from '#ui/status.tsx';
 import { Section } from './section.tsx';
 import { warningWords } from './warning-words.ts';
 

@@ -1,8 +1,8 @@
 /** Who waits, who judges, and where the judge's time goes: what an operator needs to see why the queue is slow. */
-import { counted } from '../../../../contract/text/counted.ts';
-import type { Figures } from '../../../_server/installation/figures.ts';
-import { recentMinutes, type KataWork } from '../../../_server/installation/queue-figures.ts';
-import { LedgerHead } from '../../../_ui/ledger-head.tsx';
+import { counted } from '#contract/text/counted.ts';
+import type { Figures } from '#server/installation/figures.ts';
+import { recentMinutes, type KataWork } from '#server/installation/queue-figures.ts';
+import { LedgerHead } from '#ui/ledger-head.tsx';
 import { percent, spanWords } from './figure-words.ts';
 import { Fact, Section } from './section.tsx';
 

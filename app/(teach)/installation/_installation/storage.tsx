@@ -1,9 +1,9 @@
 /** Where the work is kept: disk, database and the last backup. */
-import { counted } from '../../../../contract/text/counted.ts';
-import type { Figures } from '../../../_server/installation/figures.ts';
-import type { Warning } from '../../../_server/installation/warnings.ts';
-import { freeWords, sizeWords } from '../../../_ui/disk/disk-words.ts';
-import { Moment } from '../../../_ui/moment.tsx';
+import { counted } from '#contract/text/counted.ts';
+import type { Figures } from '#server/installation/figures.ts';
+import type { Warning } from '#server/installation/warnings.ts';
+import { freeWords, sizeWords } from '#ui/disk/disk-words.ts';
+import { Moment } from '#ui/moment.tsx';
 import { percent } from './figure-words.ts';
 import { Fact, Section } from './section.tsx';
 

@@ -1,10 +1,10 @@
 /** Each warning in words: what is wrong, what follows from it, and one thing to do. */
-import { commandLine } from '../../../../contract/command/command-line.ts';
-import { languageRecords } from '../../../../contract/languages.ts';
-import { mailIsOn } from '../../../../contract/mail-settings.ts';
-import { counted } from '../../../../contract/text/counted.ts';
-import type { Warning } from '../../../_server/installation/warnings.ts';
-import { freeWords } from '../../../_ui/disk/disk-words.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import { languageRecords } from '#contract/languages.ts';
+import { mailIsOn } from '#contract/mail-settings.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { Warning } from '#server/installation/warnings.ts';
+import { freeWords } from '#ui/disk/disk-words.ts';
 import { causeWords } from './cause-words.ts';
 import { spanWords } from './figure-words.ts';
 

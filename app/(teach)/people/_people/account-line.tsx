@@ -1,10 +1,10 @@
 'use client';
 /** One row of the people table, followed by the password link once there is one. */
 import { useState } from 'react';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
-import { Link } from '../../../_ui/link.tsx';
-import { Moment } from '../../../_ui/moment.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
 import type { ListedAccount } from './listed-account.ts';
 import { ManageAccount } from './manage-account.tsx';
 import { MadeLink, PasswordLinkButton, usePasswordLink } from './password-link.tsx';

@@ -1,9 +1,9 @@
 /** Requests for erasure that wait, and erased accounts that are still in a backup. */
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { counted } from '../../../../contract/text/counted.ts';
-import type { OpenErasures } from '../../../_server/erasure/queries.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { Moment } from '../../../_ui/moment.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { OpenErasures } from '#server/erasure/queries.ts';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
 import { erasureHref } from './view.ts';
 
 export function Erasures({ requests, lingering }: OpenErasures) {

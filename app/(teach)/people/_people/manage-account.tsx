@@ -5,17 +5,17 @@
  */
 import { useRouter } from 'next/navigation';
 import { useActionState, useId } from 'react';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { type FormState, idle } from '../../../../contract/form-state.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { type FormState, idle } from '#contract/form-state.ts';
 import {
   dismissOperatorByForm,
   makeOperatorByForm,
   removeAccount,
   restoreAccountByForm,
-} from '../../../_server/account/people-actions.ts';
-import { Button } from '../../../_ui/button.tsx';
-import { Moment } from '../../../_ui/moment.tsx';
-import { Modal } from '../../../_ui/shell/modal.tsx';
+} from '#server/account/people-actions.ts';
+import { Button } from '#ui/button.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { Modal } from '#ui/shell/modal.tsx';
 import type { ListedAccount } from './listed-account.ts';
 
 const deeds = {

@@ -3,11 +3,11 @@
 import { Copy } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { startTransition, useActionState, useState } from 'react';
-import { type FormState, idle } from '../../../../contract/form-state.ts';
-import { makePasswordLinkByForm } from '../../../_server/account/people-actions.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
-import { copyText } from '../../../_ui/copy-text.ts';
-import { smallIcon } from '../../../_ui/icon.ts';
+import { type FormState, idle } from '#contract/form-state.ts';
+import { makePasswordLinkByForm } from '#server/account/people-actions.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { copyText } from '#ui/copy-text.ts';
+import { smallIcon } from '#ui/icon.ts';
 import { untilLabel } from './until-label.ts';
 
 export type PasswordLink = ReturnType<typeof usePasswordLink>;

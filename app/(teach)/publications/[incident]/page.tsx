@@ -1,14 +1,14 @@
 /** Shows an operator the text that quotations are checked against. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { findIncident } from '../../../../content/katas/outage-postmortem/incidents/incidents.ts';
-import { requireOperator } from '../../../_server/account/session.ts';
-import { selectOptionalPublication } from '../../../_server/publication/queries.ts';
-import { summaryOf } from '../../../../records/publication/reading/report.ts';
-import { Link } from '../../../_ui/link.tsx';
-import { incidentName } from '../../../_ui/prose/incident-name.ts';
-import { notFoundTitle, titled } from '../../../_ui/shell/titled.ts';
-import { TopBar } from '../../../_ui/shell/top-bar.tsx';
+import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
+import { requireOperator } from '#server/account/session.ts';
+import { selectOptionalPublication } from '#server/publication/queries.ts';
+import { summaryOf } from '#records/publication/reading/report.ts';
+import { Link } from '#ui/link.tsx';
+import { incidentName } from '#ui/prose/incident-name.ts';
+import { notFoundTitle, titled } from '#ui/shell/titled.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 
 export async function generateMetadata({ params }: { params: Promise<{ incident: string }> }): Promise<Metadata> {
   await requireOperator();

@@ -2,11 +2,11 @@
 /** A field for a remark or for reasons, with the reviewer's saved remarks at hand. */
 import { X } from 'lucide-react';
 import { useId, useLayoutEffect, useRef, type ComponentProps, type MouseEvent } from 'react';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { savedRemarksMax } from '../../../../contract/review-limits.ts';
-import { RefusalNote } from '../../../_ui/attempt/refusal-text.tsx';
-import { Button } from '../../../_ui/button.tsx';
-import { smallIcon } from '../../../_ui/icon.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { savedRemarksMax } from '#contract/review-limits.ts';
+import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import { Button } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
 import { useRemarkBox, type BoxedText, type RemarkBoxState } from './use-remark-box.ts';
 
 type RemarkBoxProps = BoxedText & Omit<ComponentProps<'textarea'>, keyof BoxedText | 'ref'>;

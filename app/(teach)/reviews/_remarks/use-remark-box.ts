@@ -1,8 +1,8 @@
 'use client';
 /** What a field needs to save its text as a remark, and to insert and remove saved ones. */
 import { use, useState, type KeyboardEvent, type RefObject } from 'react';
-import type { SavedRemark } from '../../../_server/review/saved-remarks.ts';
-import { shortcutOf } from '../../../_ui/shell/shortcut.ts';
+import type { SavedRemark } from '#server/review/saved-remarks.ts';
+import { shortcutOf } from '#ui/shell/shortcut.ts';
 import { matching, slashAt } from './slash.ts';
 import { SavedRemarksContext } from './use-saved-remarks.ts';
 

@@ -1,7 +1,7 @@
 /** What the writer changed since the version that was returned, answer by answer. */
-import { questions } from '../../../../content/katas/outage-postmortem/questions.ts';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import type { WrittenText } from '../../../_ui/prose/writing-text.tsx';
+import { questions } from '#content/katas/outage-postmortem/questions.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { WrittenText } from '#ui/prose/writing-text.tsx';
 import { isChanged, wordDiff, type Piece } from './word-diff.ts';
 
 interface Part {

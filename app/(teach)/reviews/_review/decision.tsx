@@ -1,8 +1,8 @@
 'use client';
 /** Accept or return: below the key in a wide window, and in the footer of a small one. */
-import { RefusalNote } from '../../../_ui/attempt/refusal-text.tsx';
-import { Button } from '../../../_ui/button.tsx';
-import { SavedState } from '../../../_ui/draft/saved-state.tsx';
+import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import { Button } from '#ui/button.tsx';
+import { SavedState } from '#ui/draft/saved-state.tsx';
 import type { ReviewState } from './use-review.ts';
 
 /** While the return dialog is open, it shows the refusal instead. */

@@ -1,11 +1,11 @@
 /** Earlier reviews of this version and of the versions it revises. */
 import { Check, RotateCcw } from 'lucide-react';
-import type { Marks, Rubric } from '../../../../content/prose/rubric.ts';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { counted } from '../../../../contract/text/counted.ts';
-import type { ReviewDetail } from '../../../_server/review/queries.ts';
-import { Moment } from '../../../_ui/moment.tsx';
-import { Status } from '../../../_ui/status.tsx';
+import type { Marks, Rubric } from '#content/prose/rubric.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { ReviewDetail } from '#server/review/queries.ts';
+import { Moment } from '#ui/moment.tsx';
+import { Status } from '#ui/status.tsx';
 
 export type EarlierReview = ReviewDetail & {
   /** The version that was reviewed. */

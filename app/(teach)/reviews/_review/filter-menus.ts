@@ -1,10 +1,10 @@
 /** The choices that narrow the queue, each with the number of texts that it would leave. Pure. */
-import { findKata } from '../../../../content/catalogue.ts';
-import type { IncidentTitles } from '../../../../content/katas/outage-postmortem/own-incident.ts';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { queueAddress, type QueueFilter } from '../../../_server/review/queue-filter.ts';
-import type { Tally } from '../../../_server/review/waiting.ts';
-import { incidentName } from '../../../_ui/prose/incident-name.ts';
+import { findKata } from '#content/catalogue.ts';
+import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { queueAddress, type QueueFilter } from '#server/review/queue-filter.ts';
+import type { Tally } from '#server/review/waiting.ts';
+import { incidentName } from '#ui/prose/incident-name.ts';
 
 export interface FilterChoice {
   name: string;

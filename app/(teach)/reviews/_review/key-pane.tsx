@@ -1,11 +1,11 @@
 'use client';
 /** The key with its marks, and earlier reviews. */
 import type { ReactNode } from 'react';
-import type { Mark, Marks, Rubric } from '../../../../content/prose/rubric.ts';
-import type { WritingDetail } from '../../../_server/review/queries.ts';
-import { Pane } from '../../../_ui/desk/desk.tsx';
-import { Link } from '../../../_ui/link.tsx';
-import { RubricMarks } from '../../../_ui/prose/rubric-marks.tsx';
+import type { Mark, Marks, Rubric } from '#content/prose/rubric.ts';
+import type { WritingDetail } from '#server/review/queries.ts';
+import { Pane } from '#ui/desk/desk.tsx';
+import { Link } from '#ui/link.tsx';
+import { RubricMarks } from '#ui/prose/rubric-marks.tsx';
 import { EarlierReviews, type EarlierReview } from './earlier-reviews.tsx';
 
 interface KeyPaneProps {

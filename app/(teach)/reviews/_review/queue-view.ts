@@ -1,12 +1,17 @@
 /** The queue as a review's desk shows it. Every address in it keeps the filter. */
 import { z } from 'zod';
-import { now } from '../../../../records/clock.ts';
-import type { Actor } from '../../../_server/account/actor.ts';
-import type { WritingRow } from '../../../_server/review/queries.ts';
-import { explanationsAddress, queueAddress, reviewAddress } from '../../../_server/review/queue-filter.ts';
-import type { Query, QueueFilter } from '../../../_server/review/queue-filter.ts';
-import { selectQueueAround } from '../../../_server/review/queue-page.ts';
-import { writingName } from '../../../_ui/prose/writing-names.ts';
+import { now } from '#records/clock.ts';
+import type { Actor } from '#server/account/actor.ts';
+import type { WritingRow } from '#server/review/queries.ts';
+import {
+  explanationsAddress,
+  queueAddress,
+  reviewAddress,
+  type Query,
+  type QueueFilter,
+} from '#server/review/queue-filter.ts';
+import { selectQueueAround } from '#server/review/queue-page.ts';
+import { writingName } from '#ui/prose/writing-names.ts';
 import { ageText } from './age-text.ts';
 import { countOf, filterMenus } from './filter-menus.ts';
 import { selectQueueFacts } from './select-queue-facts.ts';

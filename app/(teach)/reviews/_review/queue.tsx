@@ -2,11 +2,11 @@
 /** The filter, and a stretch of the writings that await review, oldest first. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { grouped } from '../../../../contract/text/counted.ts';
-import { Pane } from '../../../_ui/desk/desk.tsx';
-import { smallIcon } from '../../../_ui/icon.ts';
-import { Link } from '../../../_ui/link.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { grouped } from '#contract/text/counted.ts';
+import { Pane } from '#ui/desk/desk.tsx';
+import { smallIcon } from '#ui/icon.ts';
+import { Link } from '#ui/link.tsx';
 import { Filter } from './filter.tsx';
 import type { QueueEntry, QueueView } from './queue-view.ts';
 

@@ -1,9 +1,9 @@
 /** What a reviewer may want beside a text: an argument's code, or the other explanations of its kata. */
 import { ExternalLink, ListChecks } from 'lucide-react';
-import type { ArgumentCode } from '../../../_server/review/argument-code.ts';
-import { buttonClass } from '../../../_ui/button.tsx';
-import { smallIcon } from '../../../_ui/icon.ts';
-import { Link } from '../../../_ui/link.tsx';
+import type { ArgumentCode } from '#server/review/argument-code.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
+import { Link } from '#ui/link.tsx';
 
 const look = buttonClass({}, 'btn-slim');
 

@@ -1,8 +1,8 @@
 'use client';
 /** The field for a remark, beside its subject, or the button that starts one. */
 import { useEffect, useRef } from 'react';
-import { Button } from '../../../_ui/button.tsx';
-import { isShortcut } from '../../../_ui/shell/shortcut.ts';
+import { Button } from '#ui/button.tsx';
+import { isShortcut } from '#ui/shell/shortcut.ts';
 import { RemarkBox } from '../_remarks/remark-box.tsx';
 
 interface RemarkFieldProps {

@@ -1,11 +1,11 @@
 'use client';
 /** Asks for reasons before a writing is returned. They are part of the draft, so they survive closing the dialog. */
 import { useId, type KeyboardEvent } from 'react';
-import { counted } from '../../../../contract/text/counted.ts';
-import { RefusalNote } from '../../../_ui/attempt/refusal-text.tsx';
-import { Button } from '../../../_ui/button.tsx';
-import { Modal } from '../../../_ui/shell/modal.tsx';
-import { isShortcut } from '../../../_ui/shell/shortcut.ts';
+import { counted } from '#contract/text/counted.ts';
+import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import { Button } from '#ui/button.tsx';
+import { Modal } from '#ui/shell/modal.tsx';
+import { isShortcut } from '#ui/shell/shortcut.ts';
 import { RemarkBox } from '../_remarks/remark-box.tsx';
 
 interface ReturnDialogProps {

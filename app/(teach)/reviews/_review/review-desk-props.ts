@@ -1,11 +1,11 @@
 /** What the review page gives its desk. */
 import type { ReactNode } from 'react';
-import type { Rubric } from '../../../../content/prose/rubric.ts';
-import type { LeisureText } from '../../../../contract/draft.ts';
-import type { WritingDetail } from '../../../_server/review/queries.ts';
-import type { SavedRemark } from '../../../_server/review/saved-remarks.ts';
-import type { ServerDraft } from '../../../_ui/draft/draft-sync.ts';
-import type { Quoted } from '../../../_ui/prose/quotation-state.tsx';
+import type { Rubric } from '#content/prose/rubric.ts';
+import type { LeisureText } from '#contract/draft.ts';
+import type { WritingDetail } from '#server/review/queries.ts';
+import type { SavedRemark } from '#server/review/saved-remarks.ts';
+import type { ServerDraft } from '#ui/draft/draft-sync.ts';
+import type { Quoted } from '#ui/prose/quotation-state.tsx';
 import type { EarlierReview } from './earlier-reviews.tsx';
 import type { QueueView } from './queue-view.ts';
 

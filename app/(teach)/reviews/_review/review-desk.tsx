@@ -1,12 +1,12 @@
 'use client';
 /** The reviewer's desk: the queue, the text with remarks in its margin, and the key with its marks. */
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { grouped } from '../../../../contract/text/counted.ts';
-import { Desk, useFront } from '../../../_ui/desk/desk.tsx';
-import { MarkingHead } from '../../../_ui/desk/marking-head.tsx';
-import { markedCount } from '../../../_ui/prose/marks.ts';
-import { ProseDiverged } from '../../../_ui/prose/prose-diverged.tsx';
-import { remarksOf, reviewShape } from '../../../_ui/prose/review-prose.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { grouped } from '#contract/text/counted.ts';
+import { Desk, useFront } from '#ui/desk/desk.tsx';
+import { MarkingHead } from '#ui/desk/marking-head.tsx';
+import { markedCount } from '#ui/prose/marks.ts';
+import { ProseDiverged } from '#ui/prose/prose-diverged.tsx';
+import { remarksOf, reviewShape } from '#ui/prose/review-prose.ts';
 import { SavedRemarksContext, useSavedRemarks } from '../_remarks/use-saved-remarks.ts';
 import { ActionBar, Decision } from './decision.tsx';
 import { KeyPane } from './key-pane.tsx';

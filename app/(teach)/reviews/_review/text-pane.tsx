@@ -1,15 +1,15 @@
 'use client';
 /** The submitted text, or its changes since the previous version. */
 import { useState, type ReactNode } from 'react';
-import { visibleText } from '../../../../content/words/visible-text.ts';
-import { counted } from '../../../../contract/text/counted.ts';
-import type { WritingDetail } from '../../../_server/review/queries.ts';
-import { Pane } from '../../../_ui/desk/desk.tsx';
-import { Moment } from '../../../_ui/moment.tsx';
-import type { Quoted } from '../../../_ui/prose/quotation-state.tsx';
-import { ShortcomingsNote } from '../../../_ui/prose/shortcomings-note.tsx';
-import { usedText } from '../../../_ui/prose/used-text.ts';
-import { WritingText } from '../../../_ui/prose/writing-text.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { WritingDetail } from '#server/review/queries.ts';
+import { Pane } from '#ui/desk/desk.tsx';
+import { Moment } from '#ui/moment.tsx';
+import type { Quoted } from '#ui/prose/quotation-state.tsx';
+import { ShortcomingsNote } from '#ui/prose/shortcomings-note.tsx';
+import { usedText } from '#ui/prose/used-text.ts';
+import { WritingText } from '#ui/prose/writing-text.tsx';
 
 interface TextPaneProps {
   writing: WritingDetail;

@@ -1,8 +1,8 @@
 'use client';
 /** Edits a review's marks and remarks, and renders each remark's field for the right pane. */
 import type { ReactNode } from 'react';
-import type { Mark, Rubric } from '../../../../content/prose/rubric.ts';
-import type { ReviewDraft } from '../../../_ui/prose/review-prose.ts';
+import type { Mark, Rubric } from '#content/prose/rubric.ts';
+import type { ReviewDraft } from '#ui/prose/review-prose.ts';
 import { RemarkField } from './remark-field.tsx';
 
 interface RemarksOptions {

@@ -2,9 +2,9 @@
 /** The review in progress: its draft, the current line of the key, and the decision to accept or return. */
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
-import { proseOfReview, reviewOf, type ReviewDraft } from '../../../_ui/prose/review-prose.ts';
-import { useLeisureDraft } from '../../../_ui/prose/use-leisure-draft.ts';
-import { useMarkKeys } from '../../../_ui/prose/use-mark-keys.ts';
+import { proseOfReview, reviewOf, type ReviewDraft } from '#ui/prose/review-prose.ts';
+import { useLeisureDraft } from '#ui/prose/use-leisure-draft.ts';
+import { useMarkKeys } from '#ui/prose/use-mark-keys.ts';
 import type { ReviewDeskProps } from './review-desk-props.ts';
 import { sendReview } from './send-review.ts';
 import { useRemarks } from './use-remarks.tsx';

@@ -2,11 +2,11 @@
 import { randomUUID } from 'node:crypto';
 import { hash } from '@node-rs/argon2';
 import { encode } from 'next-auth/jwt';
-import type { Role } from '../../../../contract/access/roles.ts';
-import { someAttempt } from '../../../../prisma/testing/attempt.ts';
-import { newJoinCode } from '../../../../records/cohort/join-code.ts';
-import { personalLength } from '../../../../records/cohort/typed-code.ts';
-import { database } from '../../database.ts';
+import type { Role } from '#contract/access/roles.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { newJoinCode } from '#records/cohort/join-code.ts';
+import { personalLength } from '#records/cohort/typed-code.ts';
+import { database } from '#server/database.ts';
 
 export const secret = 'a secret of these tests';
 export const password = 'correct horse battery staple';

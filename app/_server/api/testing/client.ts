@@ -1,9 +1,9 @@
 /** Calls the API as a program would. Every answer must fit the OpenAPI file. */
-import { openApiFile } from '../../../../contract/api/openapi.ts';
-import { fitTo } from '../../../../contract/api/testing/fit.ts';
-import type { Scope } from '../../../../contract/api/token.ts';
-import { database } from '../../database.ts';
-import { someToken } from '../../token/testing/some-token.ts';
+import { openApiFile } from '#contract/api/openapi.ts';
+import { fitTo } from '#contract/api/testing/fit.ts';
+import type { Scope } from '#contract/api/token.ts';
+import { database } from '#server/database.ts';
+import { someToken } from '#server/token/testing/some-token.ts';
 import { answerApi } from '../answer.ts';
 
 const fit = fitTo(JSON.stringify(openApiFile('')));

@@ -1,6 +1,6 @@
 /** A learner's course for tests that need no database. */
-import { usualTerms } from '../../../../content/course/course.ts';
-import type { OwnMembership } from '../../cohort/own-memberships.ts';
+import { usualTerms } from '#content/course/course.ts';
+import type { OwnMembership } from '#server/cohort/own-memberships.ts';
 import { ownCoursesOf, type OwnCourse } from '../own-course.ts';
 import type { KataTerms } from '../plan.ts';
 

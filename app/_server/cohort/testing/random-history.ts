@@ -1,7 +1,7 @@
 /** Seeded random work for a cohort's learners. */
-import { randomOf } from '../../../../grader/sim/random.ts';
-import type { Prisma } from '../../../../prisma/generated/client.ts';
-import { database } from '../../database.ts';
+import { randomOf } from '#grader/sim/random.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
 
 export const minuteMs = 60_000;
 export const now = new Date('2026-03-10T12:00:00Z');

@@ -1,6 +1,6 @@
 /** A submission and a request for help on it, written straight into the database. */
-import { failedWith, ruleThat } from '../../../../contract/testing/verdicts.ts';
-import { database } from '../../database.ts';
+import { failedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { database } from '#server/database.ts';
 
 /** It has three lines, and breaks `some-rule` in an execution of one event. Returns its id. */
 export async function someFailure(accountId: string, attemptId: string): Promise<string> {

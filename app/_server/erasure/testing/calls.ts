@@ -1,8 +1,8 @@
 /** Prepares the access tests' calls of the actions on erasure. */
 import { onTestFinished, vi } from 'vitest';
-import { scratchFolder } from '../../../../prisma/testing/scratch.ts';
-import { previewErasure } from '../../../../records/erasure/preview.ts';
-import { database } from '../../database.ts';
+import { scratchFolder } from '#prisma/testing/scratch.ts';
+import { previewErasure } from '#records/erasure/preview.ts';
+import { database } from '#server/database.ts';
 import { askForErasure } from '../requests.ts';
 
 /** Makes the request, and returns the fields with which an operator would grant it. */

@@ -1,10 +1,10 @@
-import { writeBackup } from '../../../../prisma/backup/write.ts';
-import { scratchFolder } from '../../../../prisma/testing/scratch.ts';
-import { eraseAccount } from '../../../../records/erasure/erase.ts';
-import { ledgerIn } from '../../../../records/erasure/ledger.ts';
-import { previewErasure } from '../../../../records/erasure/preview.ts';
-import { database } from '../../database.ts';
-import { someActor } from '../../testing/database.ts';
+import { writeBackup } from '#prisma/backup/write.ts';
+import { scratchFolder } from '#prisma/testing/scratch.ts';
+import { eraseAccount } from '#records/erasure/erase.ts';
+import { ledgerIn } from '#records/erasure/ledger.ts';
+import { previewErasure } from '#records/erasure/preview.ts';
+import { database } from '#server/database.ts';
+import { someActor } from '#server/testing/database.ts';
 import { askForErasure } from '../requests.ts';
 
 /** Makes the request, and returns what a new operator would send after reading the preview. */

@@ -1,12 +1,12 @@
 /** A cohort in which a learner and an instructor have left a trace in every column that has a policy. */
 import { randomUUID } from 'node:crypto';
-import { keepChanges } from '../../../../records/change/keep-change.ts';
-import type { Actor } from '../../account/actor.ts';
-import { database } from '../../database.ts';
-import { explain, pass, raft, someTerm } from '../../gradebook/testing/term.ts';
-import { emailKey, limits } from '../../limit/limits.ts';
-import { after, kata, saved, started, startedAt as at, submitted } from '../../testing/attempt.ts';
-import { someActor } from '../../testing/database.ts';
+import { keepChanges } from '#records/change/keep-change.ts';
+import type { Actor } from '#server/account/actor.ts';
+import { database } from '#server/database.ts';
+import { explain, pass, raft, someTerm } from '#server/gradebook/testing/term.ts';
+import { emailKey, limits } from '#server/limit/limits.ts';
+import { after, kata, saved, started, startedAt as at, submitted } from '#server/testing/attempt.ts';
+import { someActor } from '#server/testing/database.ts';
 
 const incident = 'github-2018-10-21';
 const rename = ({ id }: Actor, name: string, email: string) =>

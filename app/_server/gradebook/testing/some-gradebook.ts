@@ -1,5 +1,5 @@
 /** A small gradebook with every kind of row, for tests of its files. */
-import { usualTerms } from '../../../../content/course/course.ts';
+import { usualTerms } from '#content/course/course.ts';
 import type { Grade } from '../grade.ts';
 import type { Gradebook, GradebookRow, Student } from '../gradebook.ts';
 

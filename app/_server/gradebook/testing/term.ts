@@ -1,11 +1,11 @@
 /** Stores a cohort that has set two katas, and its people. */
 import { randomUUID } from 'node:crypto';
-import { internalErrorVerdict } from '../../../../contract/internal-error.ts';
-import type { Prisma } from '../../../../prisma/generated/client.ts';
-import { someAttempt } from '../../../../prisma/testing/attempt.ts';
-import type { Actor } from '../../account/actor.ts';
-import { database } from '../../database.ts';
-import { someActor } from '../../testing/database.ts';
+import { internalErrorVerdict } from '#contract/internal-error.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import type { Actor } from '#server/account/actor.ts';
+import { database } from '#server/database.ts';
+import { someActor } from '#server/testing/database.ts';
 
 export const [raft, etcd] = ['raft-election', 'election-on-etcd'];
 const longAgo = new Date('2020-01-01');

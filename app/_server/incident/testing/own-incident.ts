@@ -1,15 +1,15 @@
 /** Test steps for a cohort with an incident of its own, whose every text holds a marker. */
-import { ownSlug } from '../../../../content/katas/outage-postmortem/own-incident.ts';
-import { goodGithubAnalysis } from '../../../../content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
-import { now } from '../../../../records/clock.ts';
-import type { Actor } from '../../account/actor.ts';
-import { end } from '../../attempt/end.ts';
-import { makeCohort } from '../../cohort/cohorts.ts';
-import { joinCohort } from '../../cohort/members.ts';
-import { database } from '../../database.ts';
-import { recordReview } from '../../review/record-review.ts';
-import { saved, started } from '../../testing/attempt.ts';
-import { someActor } from '../../testing/database.ts';
+import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
+import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { now } from '#records/clock.ts';
+import type { Actor } from '#server/account/actor.ts';
+import { end } from '#server/attempt/end.ts';
+import { makeCohort } from '#server/cohort/cohorts.ts';
+import { joinCohort } from '#server/cohort/members.ts';
+import { database } from '#server/database.ts';
+import { recordReview } from '#server/review/record-review.ts';
+import { saved, started } from '#server/testing/attempt.ts';
+import { someActor } from '#server/testing/database.ts';
 import { saveOwn } from '../save-own.ts';
 
 export const kata = 'outage-postmortem';

@@ -1,9 +1,9 @@
 /** Cohorts, learners and waiting texts, written straight to the database. */
 import { randomUUID } from 'node:crypto';
-import type { Prisma } from '../../../../prisma/generated/client.ts';
-import type { Actor } from '../../account/actor.ts';
-import { database } from '../../database.ts';
-import { someActor } from '../../testing/database.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import type { Actor } from '#server/account/actor.ts';
+import { database } from '#server/database.ts';
+import { someActor } from '#server/testing/database.ts';
 
 export const sentence = 'A leader needs a majority, majorities share a node, and no node votes twice in a term.';
 

@@ -1,8 +1,7 @@
 import iconv from 'iconv-lite';
 import { expect, it } from 'vitest';
 import type { LegacyEncoding } from '../row.ts';
-import { readFile, readText } from './read-roster.ts';
-import type { Read } from './read-roster.ts';
+import { readFile, readText, type Read } from './read-roster.ts';
 
 const people = (read: Read): string[] =>
   read.kind === 'read' ? read.reading.rows.map(({ row, name, email }) => `${row} ${name} <${email}>`) : [read.message];

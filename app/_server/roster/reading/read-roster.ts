@@ -1,8 +1,7 @@
 /** Reads a roster from a file's bytes or from pasted text. Pure: the same bytes and choice give the same people. */
-import { counted } from '../../../../contract/text/counted.ts';
-import { refused, type Refused } from '../../refusal.ts';
-import { fileBytesMax, fileTooLarge, legacyEncodings, rowsMax } from '../row.ts';
-import type { Choice, Reading } from '../row.ts';
+import { counted } from '#contract/text/counted.ts';
+import { refused, type Refused } from '#server/refusal.ts';
+import { fileBytesMax, fileTooLarge, legacyEncodings, rowsMax, type Choice, type Reading } from '../row.ts';
 import { asideByLabel } from './aside.ts';
 import { holdsAddress, isBlank } from './cells.ts';
 import { decode } from './decode.ts';

@@ -1,7 +1,7 @@
 /** Reads the sheets of an .xlsx workbook. A small file can describe a vast one, so its sizes are checked first. */
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import readWorkbookFile from 'read-excel-file/universal';
-import { refused, type Refused } from '../../refusal.ts';
+import { refused, type Refused } from '#server/refusal.ts';
 import { holdsAddress } from './cells.ts';
 import { gridOf, type NamedGrid, withLink } from './grid.ts';
 import { attribute, elements, isWhole, type Link, type Merge, paddings, prepareSheet } from './sheet-xml.ts';

@@ -1,11 +1,11 @@
 /** Takes the browser of browser.ts through the site's routes and forms, and through a real provider. */
 import { afterAll, afterEach, beforeEach, vi } from 'vitest';
-import { type FormState, idle } from '../../../../contract/form-state.ts';
-import { hashPassword } from '../../../../records/account/password.ts';
-import type { Actor } from '../../account/actor.ts';
-import { optionalActor } from '../../account/session.ts';
-import { database } from '../../database.ts';
-import { someActor, withServerDatabase } from '../../testing/database.ts';
+import { type FormState, idle } from '#contract/form-state.ts';
+import { hashPassword } from '#records/account/password.ts';
+import type { Actor } from '#server/account/actor.ts';
+import { optionalActor } from '#server/account/session.ts';
+import { database } from '#server/database.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { signUpBySignOn } from '../actions.ts';
 import { thisArrival } from '../cookies.ts';
 import { signOnPath } from '../paths.ts';

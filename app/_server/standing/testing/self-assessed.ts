@@ -1,11 +1,11 @@
 /** A learner who has met the completion standard alone. */
-import { requiredKatas } from '../../../../content/standing/required-katas.ts';
-import { internalErrorVerdict } from '../../../../contract/internal-error.ts';
-import type { Verdict } from '../../../../contract/verdict.ts';
-import type { Prisma } from '../../../../prisma/generated/client.ts';
-import { encodeWriting } from '../../../../records/writing/texts.ts';
-import type { Actor } from '../../account/actor.ts';
-import { database } from '../../database.ts';
+import { requiredKatas } from '#content/standing/required-katas.ts';
+import { internalErrorVerdict } from '#contract/internal-error.ts';
+import type { Verdict } from '#contract/verdict.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { encodeWriting } from '#records/writing/texts.ts';
+import type { Actor } from '#server/account/actor.ts';
+import { database } from '#server/database.ts';
 
 const start = new Date('2025-11-23T09:00:00Z');
 const later = (minutes: number) => new Date(start.getTime() + minutes * 60_000);

@@ -1,5 +1,5 @@
-import type { Scope } from '../../../../contract/api/token.ts';
-import type { PrismaClient } from '../../../../prisma/generated/client.ts';
+import type { Scope } from '#contract/api/token.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import { createToken } from '../tokens.ts';
 
 /** Creates a token named Laptop, which lasts 90 days. Throws if that is refused. */

@@ -1,7 +1,7 @@
 import NextAuth from 'next-auth/next';
 import type { NextRequest } from 'next/server';
-import { authOptions } from '../../../_server/account/auth-options.ts';
-import { tellSession } from '../../../_server/account/session.ts';
+import { authOptions } from '#server/account/auth-options.ts';
+import { tellSession } from '#server/account/session.ts';
 
 type Context = { params: Promise<{ nextauth: string[] }> };
 

@@ -1,5 +1,5 @@
-import { currentActor } from '../../../_server/account/session.ts';
-import { answerUpload } from '../../../_server/publication/upload.ts';
+import { currentActor } from '#server/account/session.ts';
+import { answerUpload } from '#server/publication/upload.ts';
 
 export const dynamic = 'force-dynamic';
 

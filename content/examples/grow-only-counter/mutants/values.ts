@@ -1,5 +1,5 @@
 /** Variants of the solutions that report the wrong value, with one bug each. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'value-is-own-entry': {

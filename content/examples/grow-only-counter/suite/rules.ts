@@ -1,6 +1,6 @@
 /** The prompt's three rules. Each returns a sentence that cites the events behind it, or null if the rule holds. */
-import { at, finding, vectorText } from '../../../../grader/check/finding.ts';
-import { invariant } from '../../../../grader/kit/invariant.ts';
+import { at, finding, vectorText } from '#grader/check/finding.ts';
+import { invariant } from '#grader/kit/invariant.ts';
 import { type Observed, same, sum } from './play.ts';
 
 /** Later wrong counts may only be consequences, so the rules blame the first. */

@@ -1,6 +1,6 @@
 /** A schedule is plain data: everything the judge decides in one execution. */
-import { withoutChunks } from '../../../../grader/check/shrink.ts';
-import type { Random } from '../../../../grader/sim/random.ts';
+import { withoutChunks } from '#grader/check/shrink.ts';
+import type { Random } from '#grader/sim/random.ts';
 
 export type Step =
   | { kind: 'increment'; node: number; amount: number }

@@ -1,5 +1,5 @@
 /** What the diagram and the verdict call things in this kata. Every member left out keeps its generic wording. */
-import type { KataWords } from '../../../words/kata-words.ts';
+import type { KataWords } from '#content/words/kata-words.ts';
 
 export const words: KataWords = {
   laneNoun: 'Replica',

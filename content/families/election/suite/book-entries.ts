@@ -1,5 +1,5 @@
 /** What the books say about an election. */
-import type { Life, Request } from '../../../../grader/sim/service/history.ts';
+import type { Life, Request } from '#grader/sim/service/history.ts';
 import type { Claim } from '../world/coordination.ts';
 import type { Election } from '../world/election.ts';
 

@@ -1,5 +1,5 @@
 /** Reads an election once, and notes all that the rules ask about: who led when, on what proof, and with what claims. */
-import type { Applied, Life, Turn } from '../../../../grader/sim/service/history.ts';
+import type { Applied, Life, Turn } from '#grader/sim/service/history.ts';
 import type { ElectionTypes, Holdings } from '../world/coordination.ts';
 import { limits } from '../world/limits.ts';
 import type { Election } from '../world/election.ts';

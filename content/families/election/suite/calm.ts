@@ -1,5 +1,5 @@
 /** Tells the rules when nothing had gone wrong. Most of the contracts' bounds hold only then. */
-import type { Outage } from '../../../../grader/sim/service/history.ts';
+import type { Outage } from '#grader/sim/service/history.ts';
 import { limits } from '../world/limits.ts';
 import type { Books, Run } from './book-entries.ts';
 

@@ -1,9 +1,9 @@
 /** The shared rules and schedules, tried through etcd's suite. Each kata's mutants show that every rule can break. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { Entry } from '../../../../grader/kit/schedule-data.ts';
-import { judge } from '../../../../grader/sandbox/testing/shared-judge.ts';
-import { randomOf } from '../../../../grader/sim/random.ts';
+import { Entry } from '#grader/kit/schedule-data.ts';
+import { judge } from '#grader/sandbox/testing/shared-judge.ts';
+import { randomOf } from '#grader/sim/random.ts';
 import { asData, fromData } from './schedule-data.ts';
 import { seededSchedule } from './seeded.ts';
 import { smallerSchedules } from './smaller.ts';

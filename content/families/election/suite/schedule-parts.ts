@@ -1,5 +1,5 @@
 /** Short ways to write a schedule. */
-import type { Direction } from '../../../../grader/sim/service/history.ts';
+import type { Direction } from '#grader/sim/service/history.ts';
 import { limits } from '../world/limits.ts';
 import type { Blow, Fault, Schedule, Trouble, Who } from '../world/schedule.ts';
 

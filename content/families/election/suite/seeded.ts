@@ -1,5 +1,5 @@
 /** Random schedules. Each uses only some kinds of fault, which finds more than mixing all of them (swarm testing). */
-import type { Random } from '../../../../grader/sim/random.ts';
+import type { Random } from '#grader/sim/random.ts';
 import type { Blow, Fault, Schedule, Trouble, Who } from '../world/schedule.ts';
 import { hangMs } from './schedule-parts.ts';
 

@@ -1,5 +1,5 @@
 /** Shrinks an election: fewer faults and nodes, plainer ones, and less waiting before them. */
-import { withoutChunks } from '../../../../grader/check/shrink.ts';
+import { withoutChunks } from '#grader/check/shrink.ts';
 import type { Blow, Schedule, Trouble, Who } from '../world/schedule.ts';
 import { trouble } from './schedule-parts.ts';
 

@@ -1,5 +1,5 @@
 /** Compares what the service held before and after a call, for changes that its client had no right to make. */
-import { outsider } from '../../../../grader/sim/service/service.ts';
+import { outsider } from '#grader/sim/service/service.ts';
 import type { Holdings } from '../world/coordination.ts';
 import type { Trespass } from './book-entries.ts';
 

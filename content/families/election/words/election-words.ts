@@ -1,14 +1,14 @@
 /** The words that all elections share. A variant adds its nouns, and the labels for its own rules. */
-import type { Trace } from '../../../../contract/trace.ts';
-import type { Breaches } from '../../../words/breach.ts';
-import type { DiagramWords } from '../../../words/diagram-words.ts';
-import type { KataWords } from '../../../words/kata-words.ts';
-import { duration } from '../../../words/moment.ts';
-import { capitalised, inLine, member } from '../../../words/reading.ts';
-import type { Scene } from '../../../words/scene.ts';
-import { lapsesOf } from '../../../words/spans.ts';
-import type { KataTelling } from '../../../words/telling.ts';
-import type { TraceTable } from '../../../words/trace-table.ts';
+import type { Trace } from '#contract/trace.ts';
+import type { Breaches } from '#content/words/breach.ts';
+import type { DiagramWords } from '#content/words/diagram-words.ts';
+import type { KataWords } from '#content/words/kata-words.ts';
+import { duration } from '#content/words/moment.ts';
+import { capitalised, inLine, member } from '#content/words/reading.ts';
+import type { Scene } from '#content/words/scene.ts';
+import { lapsesOf } from '#content/words/spans.ts';
+import type { KataTelling } from '#content/words/telling.ts';
+import type { TraceTable } from '#content/words/trace-table.ts';
 import { brokenElections, type Moment } from './broken.ts';
 import { eventWords } from './events.ts';
 import { causeOf, deedsOf, nodeLanes, type Nouns, refuses, serviceLane, tokenOf } from './facts.ts';

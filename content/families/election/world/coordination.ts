@@ -1,7 +1,7 @@
 /** What an election needs to know about a coordination service. Each variant's world defines one. */
-import type { Process } from '../../../../grader/sim/service/process.ts';
-import type { ServiceOf, Types } from '../../../../grader/sim/service/service.ts';
-import type { World } from '../../../../grader/sim/service/world.ts';
+import type { Process } from '#grader/sim/service/process.ts';
+import type { ServiceOf, Types } from '#grader/sim/service/service.ts';
+import type { World } from '#grader/sim/service/world.ts';
 import type { Schedule } from './schedule.ts';
 
 export type Deed = { kind: 'lead'; token: number } | { kind: 'follow' } | { kind: 'stopped' };

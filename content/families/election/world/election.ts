@@ -1,4 +1,4 @@
-import type { History } from '../../../../grader/sim/service/history.ts';
+import type { History } from '#grader/sim/service/history.ts';
 import type { Coordination, ElectionTypes } from './coordination.ts';
 import type { Schedule } from './schedule.ts';
 

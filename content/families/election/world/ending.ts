@@ -1,5 +1,5 @@
 /** Decides when an election has run for long enough that every promise in the contract has come due. */
-import type { World } from '../../../../grader/sim/service/world.ts';
+import type { World } from '#grader/sim/service/world.ts';
 import type { ElectionTypes } from './coordination.ts';
 import { limits } from './limits.ts';
 import type { Nodes } from './nodes.ts';

@@ -1,6 +1,6 @@
 /** The decisions that determine one election. All times are whole virtual milliseconds. */
-import type { Direction } from '../../../../grader/sim/service/history.ts';
-import type { Fate } from '../../../../grader/sim/service/network.ts';
+import type { Direction } from '#grader/sim/service/history.ts';
+import type { Fate } from '#grader/sim/service/network.ts';
 
 /** A node's index, or the node that leads at the time. */
 export type Who = number | 'leader';

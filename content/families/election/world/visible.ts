@@ -1,10 +1,10 @@
 /** What Run shows: a leader that is paused beyond its lease, a takeover, and a stop. Nothing is judged. */
-import type { RunResult } from '../../../../contract/judge-session.ts';
-import type { Steps } from '../../../../grader/check/steps.ts';
-import { silent } from '../../../../grader/kit/log.ts';
-import type { Subject } from '../../../../grader/kit/subject.ts';
-import { defineWorld, type KitWorld } from '../../../../grader/kit/world.ts';
-import { duration } from '../../../words/moment.ts';
+import type { RunResult } from '#contract/judge-session.ts';
+import type { Steps } from '#grader/check/steps.ts';
+import { silent } from '#grader/kit/log.ts';
+import type { Subject } from '#grader/kit/subject.ts';
+import { defineWorld, type KitWorld } from '#grader/kit/world.ts';
+import { duration } from '#content/words/moment.ts';
 import type { Coordination, ElectionTypes } from './coordination.ts';
 import { playElection } from './play.ts';
 import { letterOf, type Schedule } from './schedule.ts';

@@ -1,5 +1,5 @@
 /** The rules that every store's payments keep, and the order in which a verdict lists them. */
-import type { Invariant } from '../../../../grader/kit/invariant.ts';
+import type { Invariant } from '#grader/kit/invariant.ts';
 import type { History } from '../world/history.ts';
 import * as answers from './rules/answers.ts';
 import * as bodies from './rules/bodies.ts';

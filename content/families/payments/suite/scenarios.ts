@@ -1,5 +1,5 @@
 /** The scenarios and settings that the suites of all three stores share. */
-import { type Plan, scenario, type Scenario } from '../../../../grader/kit/scenario.ts';
+import { type Plan, scenario, type Scenario } from '#grader/kit/scenario.ts';
 import type { History } from '../world/history.ts';
 import { playSchedule } from '../world/play.ts';
 import { asData, type Schedule } from '../world/schedule.ts';

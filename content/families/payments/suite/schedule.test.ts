@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { randomOf } from '../../../../grader/sim/random.ts';
+import { randomOf } from '#grader/sim/random.ts';
 import * as directed from './directed.ts';
 import { seededSchedule } from './seeded.ts';
 

@@ -2,7 +2,7 @@
  * Random schedules: two to four requests, any interleaving, and up to two troubles. The seed also decides how likely
  * each kind of trouble is.
  */
-import type { Random } from '../../../../grader/sim/random.ts';
+import type { Random } from '#grader/sim/random.ts';
 import {
   type Arrival,
   callMsMax,

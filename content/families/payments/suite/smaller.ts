@@ -1,5 +1,5 @@
 /** Shrinks a schedule of payments: fewer requests, fewer troubles, fewer fixed turns and more ordinary values. */
-import { withoutChunks } from '../../../../grader/check/shrink.ts';
+import { withoutChunks } from '#grader/check/shrink.ts';
 import type { History } from '../world/history.ts';
 import { after, type RequestPlan, type Schedule, type Trouble } from '../world/schedule.ts';
 import { slowStore } from './directed-parts.ts';

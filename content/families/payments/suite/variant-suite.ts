@@ -1,7 +1,7 @@
 /** Builds the suite for payments on a real store, where a write that fails may have taken effect. */
-import { defineSuite, type KitSuite } from '../../../../grader/kit/suite.ts';
-import type { KitWorld } from '../../../../grader/kit/world.ts';
-import type { Random } from '../../../../grader/sim/random.ts';
+import { defineSuite, type KitSuite } from '#grader/kit/suite.ts';
+import type { KitWorld } from '#grader/kit/world.ts';
+import type { Random } from '#grader/sim/random.ts';
 import type { History } from '../world/history.ts';
 import { handlerStage } from '../world/payments-world.ts';
 import type { Run } from '../world/runs.ts';

@@ -1,7 +1,7 @@
 /** Labels for broken rules about the answer that a client gets. */
-import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
-import { inLine, textIn } from '../../../words/reading.ts';
-import { spelt } from '../../../words/spelling.ts';
+import { breach, type Breach, type Breaches } from '#content/words/breach.ts';
+import { inLine, textIn } from '#content/words/reading.ts';
+import { spelt } from '#content/words/spelling.ts';
 import { answerInWords, isError, resultOf } from './calls.ts';
 import { chargeAsked, chargesInWords, letterOf, orderedBy, type PaymentMoment } from './moment.ts';
 import { inMoney } from './money.ts';

@@ -1,7 +1,7 @@
 /** Labels for broken rules about the calls that a request may make to the store and the processor, and when. */
-import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
-import { duration } from '../../../words/moment.ts';
-import { inLine } from '../../../words/reading.ts';
+import { breach, type Breach, type Breaches } from '#content/words/breach.ts';
+import { duration } from '#content/words/moment.ts';
+import { inLine } from '#content/words/reading.ts';
 import { answerInWords } from './calls.ts';
 import { chargeAsked, chargesInWords, letterOf, orderedBy, type PaymentMoment } from './moment.ts';
 import { figure, inMoney, sumInMoney } from './money.ts';

@@ -1,6 +1,6 @@
 /** The table of charges that moved money, with a total per key. */
-import { duration } from '../../../words/moment.ts';
-import type { StateCell, StatePart, StateRow } from '../../../words/state-view.ts';
+import { duration } from '#content/words/moment.ts';
+import type { StateCell, StatePart, StateRow } from '#content/words/state-view.ts';
 import { inMoney, sumInMoney } from './money.ts';
 import type { Move } from './moves.ts';
 import { keyInShort } from './orders.ts';

@@ -2,7 +2,7 @@
  * Amounts as people write them. Payment APIs count in a currency's smallest unit: 1999 EUR is 19.99 EUR, 1999 JPY is
  * 1999 JPY.
  */
-import { inLine, member } from '../../../words/reading.ts';
+import { inLine, member } from '#content/words/reading.ts';
 
 /** ISO 4217's currencies whose smallest unit is not a hundredth. */
 const withoutDecimals = new Set('BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF'.split(' '));

@@ -1,5 +1,5 @@
 /** Describes a request's order in two short lines. For a later request, it says what differs from an earlier one. */
-import { inLine } from '../../../words/reading.ts';
+import { inLine } from '#content/words/reading.ts';
 import { inMoney, moneyOf } from './money.ts';
 import type { PaymentsScene } from './scene.ts';
 

@@ -1,8 +1,8 @@
 /** The words of a payments kata, given those of its store. */
-import { counted } from '../../../../contract/text/counted.ts';
-import type { TraceEvent } from '../../../../contract/trace.ts';
-import type { KataWords } from '../../../words/kata-words.ts';
-import { sameState, textIn } from '../../../words/reading.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { TraceEvent } from '#contract/trace.ts';
+import type { KataWords } from '#content/words/kata-words.ts';
+import { sameState, textIn } from '#content/words/reading.ts';
 import { callHeads, callRowsOf } from './call-rows.ts';
 import { isAsked, isFailover, isRequest } from './calls.ts';
 import { paymentsDiagram } from './diagram.ts';

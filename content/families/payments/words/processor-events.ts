@@ -1,6 +1,6 @@
 /** Words for events at the processor. */
-import type { TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
-import type { EventWords } from '../../../words/telling.ts';
+import type { TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { EventWords } from '#content/words/telling.ts';
 import { answerInText, askInWords, failureOf, isError, resultOf } from './calls.ts';
 import { inMoney, sumInMoney } from './money.ts';
 import type { PaymentsScene } from './scene.ts';

@@ -1,7 +1,7 @@
 /** Follows the records that a store holds, write by write. */
-import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
-import { duration } from '../../../words/moment.ts';
-import { inLine, numberIn } from '../../../words/reading.ts';
+import type { Trace, TraceEvent } from '#contract/trace.ts';
+import { duration } from '#content/words/moment.ts';
+import { inLine, numberIn } from '#content/words/reading.ts';
 
 export interface StoredRecord {
   status: string;

@@ -1,8 +1,8 @@
 /** Words for a request's events: what its handler receives, and what it does next. */
-import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
-import { capitalised, inLine, textIn } from '../../../words/reading.ts';
-import type { EventWords } from '../../../words/telling.ts';
-import { sentenceIn, spelt } from '../../../words/spelling.ts';
+import type { Trace, TraceEvent } from '#contract/trace.ts';
+import { capitalised, inLine, textIn } from '#content/words/reading.ts';
+import type { EventWords } from '#content/words/telling.ts';
+import { sentenceIn, spelt } from '#content/words/spelling.ts';
 import { answerInWords, askInWords, deedInWords, failureOf, isError, replyInWords, sendsAgain } from './calls.ts';
 import { orderInWords } from './orders.ts';
 import type { PaymentsScene } from './scene.ts';

@@ -1,11 +1,11 @@
 /** The table of what each request is doing: which call it waits for, or what it answered. */
-import type { TraceMessage } from '../../../../contract/trace.ts';
-import { duration } from '../../../words/moment.ts';
-import { eventsByLane, latestUpTo } from '../../../words/on-lane.ts';
-import { openSpans, type Span } from '../../../words/open-spans.ts';
-import { inLine } from '../../../words/reading.ts';
-import { sentenceIn, spelt } from '../../../words/spelling.ts';
-import type { StatePart } from '../../../words/state-view.ts';
+import type { TraceMessage } from '#contract/trace.ts';
+import { duration } from '#content/words/moment.ts';
+import { eventsByLane, latestUpTo } from '#content/words/on-lane.ts';
+import { openSpans, type Span } from '#content/words/open-spans.ts';
+import { inLine } from '#content/words/reading.ts';
+import { sentenceIn, spelt } from '#content/words/spelling.ts';
+import type { StatePart } from '#content/words/state-view.ts';
 import { answerInWords, askInWords, isRequest } from './calls.ts';
 import type { PaymentsScene } from './scene.ts';
 

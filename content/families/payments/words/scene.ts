@@ -1,7 +1,7 @@
 /** What the payment words need to know about the whole trace. */
-import type { Trace } from '../../../../contract/trace.ts';
-import { textIn } from '../../../words/reading.ts';
-import type { Scene } from '../../../words/scene.ts';
+import type { Trace } from '#contract/trace.ts';
+import { textIn } from '#content/words/reading.ts';
+import type { Scene } from '#content/words/scene.ts';
 import { type Move, movesOf } from './moves.ts';
 import type { Write } from './records.ts';
 import type { StoreWords } from './store-words.ts';

@@ -1,6 +1,6 @@
 /** The viewer's state tables: the money moved, the store's records, and what each request is waiting for. */
-import { duration } from '../../../words/moment.ts';
-import type { PartsReader } from '../../../words/state-view.ts';
+import { duration } from '#content/words/moment.ts';
+import type { PartsReader } from '#content/words/state-view.ts';
 import { keyLivesMs, moneyTable } from './money-table.ts';
 import { keyInShort } from './orders.ts';
 import { recordTables } from './record-table.ts';

@@ -1,6 +1,6 @@
 /** A payment's table of events: when each call took effect, who made it and what the answer was. */
-import type { CallRow } from '../../../words/kata-words.ts';
-import type { TraceTable } from '../../../words/trace-table.ts';
+import type { CallRow } from '#content/words/kata-words.ts';
+import type { TraceTable } from '#content/words/trace-table.ts';
 import { callHeads, callRowsOf } from './call-rows.ts';
 import { isFailover } from './calls.ts';
 import type { PaymentsScene } from './scene.ts';

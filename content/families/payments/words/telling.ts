@@ -1,7 +1,7 @@
 /** Words for the events, messages and broken rules of a payments trace. */
-import type { TraceMessage } from '../../../../contract/trace.ts';
-import type { Breaches } from '../../../words/breach.ts';
-import type { EventWords, KataTelling } from '../../../words/telling.ts';
+import type { TraceMessage } from '#contract/trace.ts';
+import type { Breaches } from '#content/words/breach.ts';
+import type { EventWords, KataTelling } from '#content/words/telling.ts';
 import { brokenAnswers } from './broken-answers.ts';
 import { brokenCalls } from './broken-calls.ts';
 import { isRequest, paymentMessage } from './calls.ts';

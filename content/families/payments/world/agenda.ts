@@ -1,7 +1,7 @@
 /**
  * Decides what happens next in an execution: a request arrives, a call is carried out, or a handler runs out of time.
  */
-import type { Process } from '../../../../grader/sim/service/process.ts';
+import type { Process } from '#grader/sim/service/process.ts';
 import type { BackEnd } from './back-end.ts';
 import type { Deeds } from './deeds.ts';
 import type { Asked } from './environment.ts';

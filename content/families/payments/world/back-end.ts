@@ -1,5 +1,5 @@
 /** A store and the processor side by side, as the one service of a world. */
-import type { ServiceOf, Types } from '../../../../grader/sim/service/service.ts';
+import type { ServiceOf, Types } from '#grader/sim/service/service.ts';
 import { type ChargeAnswer, type ChargeCall, processor, type ProcessorState } from './processor.ts';
 import type { StoreAnswer, StoreCall, StoreState } from './store-service.ts';
 import type { Store } from './store.ts';

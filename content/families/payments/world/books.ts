@@ -1,5 +1,5 @@
 /** The judge's own record of an execution in claims, answers and money, written down as it happens. */
-import type { World } from '../../../../grader/sim/service/world.ts';
+import type { World } from '#grader/sim/service/world.ts';
 import type { BackEnd } from './back-end.ts';
 import { newCall, newRun, placeOf } from './book-entries.ts';
 import { Chronicle, isPoll } from './chronicle.ts';

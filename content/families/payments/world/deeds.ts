@@ -1,5 +1,5 @@
 /** Carries out calls: applies them to the world's store and processor, subject to the schedule's troubles. */
-import type { World } from '../../../../grader/sim/service/world.ts';
+import type { World } from '#grader/sim/service/world.ts';
 import { Unreadable } from './arguments.ts';
 import type { BackEnd } from './back-end.ts';
 import { placeOf } from './book-entries.ts';

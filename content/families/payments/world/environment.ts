@@ -3,8 +3,8 @@
  * guest's code is idle. Arguments are serialised to JSON immediately, so later changes have no effect and getters
  * cannot run during the judge's own work.
  */
-import type { Process } from '../../../../grader/sim/service/process.ts';
-import { draw } from '../../../../grader/sim/world/draw.ts';
+import type { Process } from '#grader/sim/service/process.ts';
+import { draw } from '#grader/sim/world/draw.ts';
 import type { BackEnd } from './back-end.ts';
 import { hashOf } from './hash.ts';
 import { epochMs } from './schedule.ts';

@@ -1,5 +1,5 @@
 /** The card processor, as a service. Its answers also say whether money really moved. */
-import type { Service } from '../../../../grader/sim/service/service.ts';
+import type { Service } from '#grader/sim/service/service.ts';
 import { dayMs } from './schedule.ts';
 
 export interface ChargeRequest {

@@ -1,6 +1,5 @@
 /** A handler's responses, as the judge reads and compares them. */
-import type { Unreadable } from './arguments.ts';
-import { isObject, part, unfit } from './arguments.ts';
+import { isObject, part, unfit, type Unreadable } from './arguments.ts';
 import { canonicalText } from './canonical-json.ts';
 
 export interface StoredResponse {

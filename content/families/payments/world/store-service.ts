@@ -1,5 +1,5 @@
 /** A store as a service: it keeps one entry per key, and says how each call settles. */
-import type { Service } from '../../../../grader/sim/service/service.ts';
+import type { Service } from '#grader/sim/service/service.ts';
 import type { StoredResponse } from './responses.ts';
 
 /** What a call is for. `add` writes only if the key is free. */

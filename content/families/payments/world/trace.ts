@@ -1,7 +1,7 @@
 /** Draws an execution, with one lane per request, one for the store and one for the processor. */
-import { counted } from '../../../../contract/text/counted.ts';
-import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
-import type { Finding } from '../../../../grader/check/finding.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Finding } from '#grader/check/finding.ts';
 import { type Ledger, moneyMoved, recordLedger } from './bookkeeping.ts';
 import type { Happening, History } from './history.ts';
 import { OwnFormatLedger } from './own-format-ledger.ts';

@@ -1,10 +1,10 @@
 /**
  * The visible scenario that Run shows: a payment, a duplicate while it is in flight, and a retry. Nothing is judged.
  */
-import type { RunResult } from '../../../../contract/judge-session.ts';
-import type { Steps } from '../../../../grader/check/steps.ts';
-import { silent } from '../../../../grader/kit/log.ts';
-import type { Subject } from '../../../../grader/kit/subject.ts';
+import type { RunResult } from '#contract/judge-session.ts';
+import type { Steps } from '#grader/check/steps.ts';
+import { silent } from '#grader/kit/log.ts';
+import type { Subject } from '#grader/kit/subject.ts';
 import { playSchedule } from './play.ts';
 import { after, at0, duringCharge, request, type Schedule } from './schedule.ts';
 import type { Store } from './store.ts';

@@ -1,5 +1,5 @@
 /** How findings and traces refer to requests, calls and times. */
-import { Citation, type Finding } from '../../../../grader/check/finding.ts';
+import { Citation, type Finding } from '#grader/check/finding.ts';
 import type { Call, Run } from './runs.ts';
 import { bodies, dayMs, letter } from './schedule.ts';
 

@@ -1,5 +1,5 @@
 /** Mutants that stop or let go wrongly. Each has one bug and names the rule that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 const revoke = 'if (this.lease) await this.env.etcd.leaseRevoke(this.lease).catch(() => {});';
 

@@ -1,5 +1,5 @@
 /** The fixed schedules for what only etcd does: compactions, broken watches and neighbours in the same store. */
-import { atEveryPlace } from '../../../families/election/suite/directed.ts';
+import { atEveryPlace } from '#content/families/election/suite/directed.ts';
 import {
   fault,
   hangMs,
@@ -7,8 +7,8 @@ import {
   schedule,
   settledAt,
   trouble,
-} from '../../../families/election/suite/schedule-parts.ts';
-import type { Fault, Schedule } from '../../../families/election/world/schedule.ts';
+} from '#content/families/election/suite/schedule-parts.ts';
+import type { Fault, Schedule } from '#content/families/election/world/schedule.ts';
 
 const stops = (at: number): Fault => fault(at, 0, { kind: 'stop' });
 

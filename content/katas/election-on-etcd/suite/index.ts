@@ -1,5 +1,5 @@
 /** The suite for leader election on etcd: all that elections share, with etcd's own rule and schedules. */
-import { electionSuite } from '../../../families/election/suite/election-suite.ts';
+import { electionSuite } from '#content/families/election/suite/election-suite.ts';
 import { etcd } from '../world/etcd.ts';
 import world from '../world/index.ts';
 import { directed } from './directed.ts';

@@ -1,10 +1,10 @@
 /** Tests the suite with in-process guests. content.test.ts judges the solutions and mutants in the sandbox. */
 import { expect, test } from 'vitest';
-import { isFull } from '../../../../contract/testing/depth.ts';
-import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
-import { inTime } from '../../../../grader/kit/testing/in-time.ts';
-import { mutantOf } from '../../../testing/mutants.ts';
-import { solutionsOf } from '../../../testing/solutions.ts';
+import { isFull } from '#contract/testing/depth.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inTime } from '#grader/kit/testing/in-time.ts';
+import { mutantOf } from '#content/testing/mutants.ts';
+import { solutionsOf } from '#content/testing/solutions.ts';
 import suite from './index.ts';
 
 const solutions = solutionsOf('election-on-etcd');

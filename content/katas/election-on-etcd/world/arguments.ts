@@ -2,8 +2,8 @@
  * Turns a program's arguments into calls. Any of them may be hostile, so each is read once, into plain data of the
  * judge's own. A reader throws `Misuse` for a value that the contract does not allow.
  */
-import { described } from '../../../../grader/sim/described.ts';
-import { Misuse } from '../../../../grader/sim/service/process.ts';
+import { described } from '#grader/sim/described.ts';
+import { Misuse } from '#grader/sim/service/process.ts';
 import type { Compare, LeaseID, Operation } from '../api.d.ts';
 import { type Call, noLease } from './calls.ts';
 import { writtenTwice } from './keys.ts';

@@ -1,5 +1,5 @@
 /** etcd's calls and answers as plain data, in the contract's names and shapes, and what the server keeps. */
-import type { ElectionTypes, Hold } from '../../../families/election/world/coordination.ts';
+import type { ElectionTypes, Hold } from '#content/families/election/world/coordination.ts';
 import type { Compare, Etcd, KeyValue, LeaseID, Operation, WatchEvent, WatchResponse } from '../api.d.ts';
 
 /** One key, or with `prefix` every key that begins with it. */

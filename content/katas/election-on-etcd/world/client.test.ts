@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { subjectOf } from '../../../../grader/kit/subject.ts';
-import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
-import { inTime } from '../../../../grader/kit/testing/in-time.ts';
-import type { Fate } from '../../../../grader/sim/service/network.ts';
-import { World } from '../../../../grader/sim/service/world.ts';
+import { subjectOf } from '#grader/kit/subject.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inTime } from '#grader/kit/testing/in-time.ts';
+import type { Fate } from '#grader/sim/service/network.ts';
+import { World } from '#grader/sim/service/world.ts';
 import type { Etcd } from '../api.d.ts';
 import type { EtcdTypes } from './calls.ts';
 import { clientOf } from './client.ts';

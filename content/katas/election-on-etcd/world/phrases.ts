@@ -1,5 +1,5 @@
 /** etcd's calls, answers and watch events, as a diagram labels them. */
-import type { Phrase, Phrases, Short } from '../../../families/election/world/coordination.ts';
+import type { Phrase, Phrases, Short } from '#content/families/election/world/coordination.ts';
 import type { KeyValue, Operation } from '../api.d.ts';
 import type { EtcdTypes } from './calls.ts';
 

@@ -1,5 +1,5 @@
 /** etcd's history: each change makes a revision, watches follow the revisions, and a compaction drops old ones. */
-import type { Step } from '../../../../grader/sim/service/service.ts';
+import type { Step } from '#grader/sim/service/service.ts';
 import type { WatchEvent, WatchResponse } from '../api.d.ts';
 import type { Answer, Change, Entry, Range, Store } from './calls.ts';
 import { covers } from './keys.ts';

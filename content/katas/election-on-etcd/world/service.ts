@@ -1,5 +1,5 @@
 /** etcd as a pure step from state and call to state and answer. service.test.ts holds it to a real server's answers. */
-import type { Origin, ServiceOf } from '../../../../grader/sim/service/service.ts';
+import type { Origin, ServiceOf } from '#grader/sim/service/service.ts';
 import type { LeaseID, Operation } from '../api.d.ts';
 import { type Call, type EtcdTypes, type Lease, noLease, type Store, type Transaction } from './calls.ts';
 import { carryOut, deletion, holds, kvsIn, writtenTwice } from './keys.ts';

@@ -1,5 +1,5 @@
 /** Mutants that stop badly, or leave something behind. Each has one bug and names the rule that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'closes-then-follows': {

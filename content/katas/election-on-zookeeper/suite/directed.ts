@@ -8,8 +8,8 @@ import {
   schedule,
   settledAt,
   trouble,
-} from '../../../families/election/suite/schedule-parts.ts';
-import type { Blow, Schedule } from '../../../families/election/world/schedule.ts';
+} from '#content/families/election/suite/schedule-parts.ts';
+import type { Blow, Schedule } from '#content/families/election/world/schedule.ts';
 
 const stop: Blow = { kind: 'stop' };
 /** The client learns of it at once, and is back long before its session can end. */

@@ -1,5 +1,5 @@
 /** The hidden suite: the rules and schedules that all elections share, and ZooKeeper's own. */
-import { electionSuite } from '../../../families/election/suite/election-suite.ts';
+import { electionSuite } from '#content/families/election/suite/election-suite.ts';
 import { zooKeeper } from '../world/coordination.ts';
 import world from '../world/index.ts';
 import { directed } from './directed.ts';

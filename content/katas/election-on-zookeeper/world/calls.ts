@@ -1,5 +1,5 @@
 /** What passes between a client and ZooKeeper, and what the server keeps. All of it is plain data. */
-import type { ElectionTypes } from '../../../families/election/world/coordination.ts';
+import type { ElectionTypes } from '#content/families/election/world/coordination.ts';
 import type { CreateMode, Stat, WatchedEvent } from '../api.d.ts';
 
 /** The contract's calls. `watch` says whether a watcher was given. */

@@ -1,6 +1,6 @@
 /** The client library's side of one session: it connects, reconnects, and tells the program what it knows. */
-import type { Request } from '../../../../grader/sim/service/history.ts';
-import type { Settling, Timer } from '../../../../grader/sim/service/process.ts';
+import type { Request } from '#grader/sim/service/history.ts';
+import type { Settling, Timer } from '#grader/sim/service/process.ts';
 import type { State, WatchedEvent } from '../api.d.ts';
 import type { Asked } from './arguments.ts';
 import type { Answer, ErrorCode, Granted, Routine, Value } from './calls.ts';

@@ -1,8 +1,8 @@
 /** One line to the server: it pings when the line is idle, and gives up when the server has been silent for too long. */
-import type { Request } from '../../../../grader/sim/service/history.ts';
-import type { Line } from '../../../../grader/sim/service/network.ts';
-import type { Process, Timer } from '../../../../grader/sim/service/process.ts';
-import type { World } from '../../../../grader/sim/service/world.ts';
+import type { Request } from '#grader/sim/service/history.ts';
+import type { Line } from '#grader/sim/service/network.ts';
+import type { Process, Timer } from '#grader/sim/service/process.ts';
+import type { World } from '#grader/sim/service/world.ts';
 import type { WatchedEvent } from '../api.d.ts';
 import type { Answer, Call, ZooKeeperTypes } from './calls.ts';
 

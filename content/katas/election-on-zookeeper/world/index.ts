@@ -1,4 +1,4 @@
-import { electionWorld } from '../../../families/election/world/visible.ts';
+import { electionWorld } from '#content/families/election/world/visible.ts';
 import { zooKeeper } from './coordination.ts';
 
 export default electionWorld(zooKeeper);

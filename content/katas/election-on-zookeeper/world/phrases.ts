@@ -1,5 +1,5 @@
 /** ZooKeeper's calls, answers and watch events, as a diagram labels them. */
-import type { Phrase, Phrases, Short } from '../../../families/election/world/coordination.ts';
+import type { Phrase, Phrases, Short } from '#content/families/election/world/coordination.ts';
 import type { Granted, ZooKeeperTypes } from './calls.ts';
 
 const plain = (brief: string, label = brief): Phrase => ({ brief, label });

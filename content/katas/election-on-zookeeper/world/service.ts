@@ -2,7 +2,7 @@
  * One ZooKeeper server, as a pure service. service.test.ts holds it to what a real one answered. It leaves out what the
  * contract does: further servers, ACLs, `setData`, `multi`, and watches that last.
  */
-import { type Origin, outsider, type ServiceOf } from '../../../../grader/sim/service/service.ts';
+import { type Origin, outsider, type ServiceOf } from '#grader/sim/service/service.ts';
 import type { Call, Server, Session, Znode, ZooKeeperTypes } from './calls.ts';
 import { create, type Done, parentOf, read, remove, without } from './tree.ts';
 import { type Change, setAgain, withoutWatches } from './watches.ts';

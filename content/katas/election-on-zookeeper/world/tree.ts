@@ -1,6 +1,6 @@
 /** The tree of znodes, and the contract's calls on it. A write belongs to the transaction `state.zxid`. */
-import type { Origin } from '../../../../grader/sim/service/service.ts';
-import { draw } from '../../../../grader/sim/world/draw.ts';
+import type { Origin } from '#grader/sim/service/service.ts';
+import { draw } from '#grader/sim/world/draw.ts';
 import type { Stat } from '../api.d.ts';
 import type { Call, Outcome, Server, Znode } from './calls.ts';
 import { type Change, fire, withWatch } from './watches.ts';

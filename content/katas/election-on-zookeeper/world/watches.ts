@@ -1,5 +1,5 @@
 /** The server's watches. Each fires once, and belongs to a line: a client that reconnects must set its own again. */
-import type { Step } from '../../../../grader/sim/service/service.ts';
+import type { Step } from '#grader/sim/service/service.ts';
 import type { WatchedEvent } from '../api.d.ts';
 import type { Server, Watch, WatchLists } from './calls.ts';
 

@@ -1,5 +1,5 @@
 /** Levels in which the client is told something untrue. */
-import type { Level } from '../../../levels/level.ts';
+import type { Level } from '#content/levels/level.ts';
 
 export const answerLevels: readonly Level[] = [
   {

@@ -1,5 +1,5 @@
 /** Levels in which the processor is asked for a charge that it should never have seen. */
-import type { Level } from '../../../levels/level.ts';
+import type { Level } from '#content/levels/level.ts';
 
 export const chargeLevels: readonly Level[] = [
   {

@@ -1,5 +1,5 @@
 /** Break it, for payments: three levels about what the client is told, then three about who may charge. */
-import type { LevelSet } from '../../../levels/level.ts';
+import type { LevelSet } from '#content/levels/level.ts';
 import steer from '../world/steering/index.ts';
 import { answerLevels } from './answers.ts';
 import { chargeLevels } from './charges.ts';

@@ -1,5 +1,5 @@
 /** Mutants that compare bodies wrongly: one bug each, with the invariant that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'compares-four-digits-of-the-card': {

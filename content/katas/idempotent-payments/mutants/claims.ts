@@ -1,5 +1,5 @@
 /** Mutants whose table of failure modes is wrong: one bug each, with the invariant that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'claims-a-retry-that-is-refused': {

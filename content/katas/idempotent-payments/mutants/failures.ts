@@ -1,5 +1,5 @@
 /** Mutants that answer a failure wrongly or not at all: one bug each, with the invariant that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'charges-without-the-store': {

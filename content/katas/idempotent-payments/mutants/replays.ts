@@ -1,5 +1,5 @@
 /** Mutants that answer duplicates and retries wrongly: one bug each, with the invariant that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'in-flight-is-202': {

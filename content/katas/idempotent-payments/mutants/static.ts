@@ -1,5 +1,5 @@
 /** Mutants with an invalid table or an overlong handler: one bug each, with the invariant that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'schema-of-an-unknown-type': {

@@ -1,5 +1,5 @@
 /** Mutants that go wrong while they wait or retry: one bug each, with the invariant that must kill it. */
-import { type Edit, mutants } from '../../../testing/mutants.ts';
+import { type Edit, mutants } from '#content/testing/mutants.ts';
 
 const releases: Edit = [
   "await environment.store.update(key, { status: 'completed', response });",

@@ -1,19 +1,19 @@
 /** Scenario: the learner's own table of failure modes, each row executed against the learner's own handler. */
-import { Citation, finding, type Finding } from '../../../../grader/check/finding.ts';
-import type { Steps } from '../../../../grader/check/steps.ts';
-import { invariant } from '../../../../grader/kit/invariant.ts';
-import type { Log } from '../../../../grader/kit/log.ts';
-import { described, Malformed, readList, readParts } from '../../../../grader/kit/reading.ts';
-import { scenario } from '../../../../grader/kit/scenario.ts';
-import type { Subject } from '../../../../grader/kit/subject.ts';
-import { catalogue, type FaultName, faultNames } from '../../../families/payments/suite/catalogue.ts';
-import { answerOf } from '../../../families/payments/suite/facts.ts';
-import type { History } from '../../../families/payments/world/history.ts';
-import { mayBeHeldUp, playAt } from '../../../families/payments/world/play.ts';
-import type { Run } from '../../../families/payments/world/runs.ts';
-import { asData, retryMsMax } from '../../../families/payments/world/schedule.ts';
-import { toldOf, traceOf } from '../../../families/payments/world/trace.ts';
-import { Name, when } from '../../../families/payments/world/words.ts';
+import { Citation, finding, type Finding } from '#grader/check/finding.ts';
+import type { Steps } from '#grader/check/steps.ts';
+import { invariant } from '#grader/kit/invariant.ts';
+import type { Log } from '#grader/kit/log.ts';
+import { described, Malformed, readList, readParts } from '#grader/kit/reading.ts';
+import { scenario } from '#grader/kit/scenario.ts';
+import type { Subject } from '#grader/kit/subject.ts';
+import { catalogue, type FaultName, faultNames } from '#content/families/payments/suite/catalogue.ts';
+import { answerOf } from '#content/families/payments/suite/facts.ts';
+import type { History } from '#content/families/payments/world/history.ts';
+import { mayBeHeldUp, playAt } from '#content/families/payments/world/play.ts';
+import type { Run } from '#content/families/payments/world/runs.ts';
+import { asData, retryMsMax } from '#content/families/payments/world/schedule.ts';
+import { toldOf, traceOf } from '#content/families/payments/world/trace.ts';
+import { Name, when } from '#content/families/payments/world/words.ts';
 import { table as store } from '../world/table.ts';
 
 /** One parsed row. */

@@ -7,7 +7,7 @@ import {
   slowCharge,
   slowStore,
   soon,
-} from '../../../families/payments/suite/directed-parts.ts';
+} from '#content/families/payments/suite/directed-parts.ts';
 import {
   at0,
   callMsMax,
@@ -17,7 +17,7 @@ import {
   later,
   request,
   type Schedule,
-} from '../../../families/payments/world/schedule.ts';
+} from '#content/families/payments/world/schedule.ts';
 
 /** A retry in the key's last second. A right handler may be too slow to find the record, but never removes it. */
 export const lastSecond: readonly Schedule[] = [schedule([request(at0), request(later(dayMs - 1_000))])];

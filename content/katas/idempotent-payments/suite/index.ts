@@ -1,15 +1,15 @@
 /** Payments on an ideal table: all that payments share, with rules that read its records, and two more exports. */
-import { defineSuite } from '../../../../grader/kit/suite.ts';
-import { rulesWith } from '../../../families/payments/suite/rule-order.ts';
-import { chargedWithAClaim } from '../../../families/payments/suite/rules/processing.ts';
+import { defineSuite } from '#grader/kit/suite.ts';
+import { rulesWith } from '#content/families/payments/suite/rule-order.ts';
+import { chargedWithAClaim } from '#content/families/payments/suite/rules/processing.ts';
 import {
   anything,
   everyStore,
   keyChangesHands,
   scenarioOn,
   settings,
-} from '../../../families/payments/suite/scenarios.ts';
-import { handlerStage } from '../../../families/payments/world/payments-world.ts';
+} from '#content/families/payments/suite/scenarios.ts';
+import { handlerStage } from '#content/families/payments/world/payments-world.ts';
 import world, { failureModesStage, tableStage } from '../world/index.ts';
 import { table } from '../world/table.ts';
 import { claims, failureModesHold, fourFailureModes } from './claims.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { applied } from '../../../testing/mutants.ts';
+import { applied } from '#content/testing/mutants.ts';
 import { judge, run } from './testing/judge-in-process.ts';
 
 const read = (file: string) => readFileSync(new URL(`../${file}`, import.meta.url), 'utf8');

@@ -1,12 +1,12 @@
 /** Labels for broken rules about this kata's records and its table of failure modes. */
-import { unfounded, yetAnswers } from '../../../families/payments/words/broken-answers.ts';
-import { either, takenOver, withoutKey, yetCharges } from '../../../families/payments/words/broken-calls.ts';
-import { callWords, isRequest } from '../../../families/payments/words/calls.ts';
-import type { PaymentMoment } from '../../../families/payments/words/moment.ts';
-import { stillThere } from '../../../families/payments/words/records.ts';
-import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
-import { member, numberIn, textIn } from '../../../words/reading.ts';
-import { spelt } from '../../../words/spelling.ts';
+import { unfounded, yetAnswers } from '#content/families/payments/words/broken-answers.ts';
+import { either, takenOver, withoutKey, yetCharges } from '#content/families/payments/words/broken-calls.ts';
+import { callWords, isRequest } from '#content/families/payments/words/calls.ts';
+import type { PaymentMoment } from '#content/families/payments/words/moment.ts';
+import { stillThere } from '#content/families/payments/words/records.ts';
+import { breach, type Breach, type Breaches } from '#content/words/breach.ts';
+import { member, numberIn, textIn } from '#content/words/reading.ts';
+import { spelt } from '#content/words/spelling.ts';
 
 /** The trace does not contain the rows of the submission's own table. */
 const unlikeTheTable = (moment: PaymentMoment): Breach =>

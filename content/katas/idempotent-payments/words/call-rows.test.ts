@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { twoLeaders } from '../../raft-election/words/testing/two-leaders.ts';
+import { twoLeaders } from '#content/katas/raft-election/words/testing/two-leaders.ts';
 import { paidTwice } from './testing/paid-twice.ts';
 import { words } from './words.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { recordTables } from '../../../families/payments/words/record-table.ts';
-import type { StoredRecord } from '../../../families/payments/words/records.ts';
+import { recordTables } from '#content/families/payments/words/record-table.ts';
+import type { StoredRecord } from '#content/families/payments/words/records.ts';
 import { store } from './store.ts';
 
 const claim: StoredRecord = { status: 'in_progress', by: 'A', response: null, expires: null };

@@ -1,12 +1,12 @@
 /** Words for the static checks of a submission. Nothing runs, so one event represents the source. */
-import type { Trace } from '../../../../contract/trace.ts';
-import { breach } from '../../../words/breach.ts';
-import { fieldTable } from '../../../words/field-table.ts';
-import type { KataWords } from '../../../words/kata-words.ts';
-import { inLine } from '../../../words/reading.ts';
-import type { Scene } from '../../../words/scene.ts';
-import type { PartsReader } from '../../../words/state-view.ts';
-import type { KataTelling } from '../../../words/telling.ts';
+import type { Trace } from '#contract/trace.ts';
+import { breach } from '#content/words/breach.ts';
+import { fieldTable } from '#content/words/field-table.ts';
+import type { KataWords } from '#content/words/kata-words.ts';
+import { inLine } from '#content/words/reading.ts';
+import type { Scene } from '#content/words/scene.ts';
+import type { PartsReader } from '#content/words/state-view.ts';
+import type { KataTelling } from '#content/words/telling.ts';
 
 /** Whether the trace is the single event that a static check reports. */
 export function isOfSource({ lanes, events }: Trace): boolean {

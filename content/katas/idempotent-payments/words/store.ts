@@ -1,5 +1,5 @@
 /** The words of this kata's store: a table of records in the contract's format. */
-import type { Trace } from '../../../../contract/trace.ts';
+import type { Trace } from '#contract/trace.ts';
 import {
   answerInText,
   askInWords,
@@ -7,12 +7,12 @@ import {
   isError,
   isRequest,
   resultOf,
-} from '../../../families/payments/words/calls.ts';
-import { requestEvent } from '../../../families/payments/words/request-events.ts';
-import type { PaymentsScene } from '../../../families/payments/words/scene.ts';
-import type { StoreTelling } from '../../../families/payments/words/telling.ts';
-import { duration } from '../../../words/moment.ts';
-import type { EventWords } from '../../../words/telling.ts';
+} from '#content/families/payments/words/calls.ts';
+import { requestEvent } from '#content/families/payments/words/request-events.ts';
+import type { PaymentsScene } from '#content/families/payments/words/scene.ts';
+import type { StoreTelling } from '#content/families/payments/words/telling.ts';
+import { duration } from '#content/words/moment.ts';
+import type { EventWords } from '#content/words/telling.ts';
 import { brokenOnTheTable } from './broken.ts';
 import { callInWords, callOf, resultWords } from './calls.ts';
 import { recordRows, recordWrites } from './records.ts';

@@ -1,6 +1,6 @@
 /** The words of the idempotent payments kata. */
-import { paymentsWords } from '../../../families/payments/words/payments-words.ts';
-import type { KataWords } from '../../../words/kata-words.ts';
+import { paymentsWords } from '#content/families/payments/words/payments-words.ts';
+import type { KataWords } from '#content/words/kata-words.ts';
 import { isOfSource, sourceWords } from './source.ts';
 import { store } from './store.ts';
 

@@ -1,7 +1,7 @@
 /** Reads the arguments of a call to the ideal table. */
-import { isObject, part, unfit, Unreadable } from '../../../families/payments/world/arguments.ts';
-import { readResponse } from '../../../families/payments/world/responses.ts';
-import type { Entry } from '../../../families/payments/world/store-service.ts';
+import { isObject, part, unfit, Unreadable } from '#content/families/payments/world/arguments.ts';
+import { readResponse } from '#content/families/payments/world/responses.ts';
+import type { Entry } from '#content/families/payments/world/store-service.ts';
 
 export type TableCall =
   | { name: 'insert'; key: string; written: Row; ttlMs: number }

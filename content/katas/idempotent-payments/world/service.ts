@@ -1,12 +1,12 @@
 /** An ideal table as a service: every call is atomic, and a record is gone the moment it expires. */
-import { Unreadable } from '../../../families/payments/world/arguments.ts';
-import { entryOf, expiring, replaced } from '../../../families/payments/world/entries.ts';
+import { Unreadable } from '#content/families/payments/world/arguments.ts';
+import { entryOf, expiring, replaced } from '#content/families/payments/world/entries.ts';
 import {
   type Entry,
   resolvesTo,
   type StoreAnswer,
   type StoreService,
-} from '../../../families/payments/world/store-service.ts';
+} from '#content/families/payments/world/store-service.ts';
 import { readRecord, type Row, type TableCall } from './arguments.ts';
 
 export interface TableState {

@@ -1,5 +1,5 @@
 /** This kata's store, as the payments' world and rules see it. */
-import type { Store } from '../../../families/payments/world/store.ts';
+import type { Store } from '#content/families/payments/world/store.ts';
 import { readCall, type TableCall } from './arguments.ts';
 import { watchRecords } from './record-watch.ts';
 import { service, type TableState } from './service.ts';

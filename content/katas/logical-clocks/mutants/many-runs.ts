@@ -1,5 +1,5 @@
 /** Mutants that leave too little to chance: one bug each, with the invariant that must kill it. */
-import { type Edit, mutants } from '../../../testing/mutants.ts';
+import { type Edit, mutants } from '#content/testing/mutants.ts';
 
 /** Edits that give a tick to a queued message whenever the condition holds. */
 const hurryingIf = (condition: string): Edit[] => [

@@ -1,5 +1,5 @@
 /** Mistakes that are typical of Python: one bug each, with the invariant that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'list-is-not-copied': {

@@ -1,7 +1,7 @@
 /** Rules for the two functions that take a trace: `concurrentPairs` and `verify`. */
-import { counted } from '../../../../contract/text/counted.ts';
-import { Citation, finding, type Finding, theEvent } from '../../../../grader/check/finding.ts';
-import { invariant, type Invariant } from '../../../../grader/kit/invariant.ts';
+import { counted } from '#contract/text/counted.ts';
+import { Citation, finding, type Finding, theEvent } from '#grader/check/finding.ts';
+import { invariant, type Invariant } from '#grader/kit/invariant.ts';
 import type { Pair, ReadPairs } from '../world/pairs.ts';
 import { listText, stampText } from '../world/stamp.ts';
 import type { Answer } from './answer.ts';

@@ -3,9 +3,9 @@
  * that went wrong, not a later one that inherited the error. The last rule is the property that the clocks exist to
  * provide.
  */
-import { at, type Finding, finding } from '../../../../grader/check/finding.ts';
-import { vectorOrder } from '../../../../grader/check/vector-order.ts';
-import { invariant } from '../../../../grader/kit/invariant.ts';
+import { at, type Finding, finding } from '#grader/check/finding.ts';
+import { vectorOrder } from '#grader/check/vector-order.ts';
+import { invariant } from '#grader/kit/invariant.ts';
 import { listText, sameVector } from '../world/stamp.ts';
 import { clockBefore, type Clocked } from './clocked.ts';
 

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { ScheduleEntry } from '../../../../contract/verdict.ts';
-import { Entry } from '../../../../grader/kit/schedule-data.ts';
-import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
-import { expectToReplay, verdictSeed } from '../../../../grader/kit/testing/replaying.ts';
-import { randomOf } from '../../../../grader/sim/random.ts';
-import { mutantOf } from '../../../testing/mutants.ts';
+import type { ScheduleEntry } from '#contract/verdict.ts';
+import { Entry } from '#grader/kit/schedule-data.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { expectToReplay, verdictSeed } from '#grader/kit/testing/replaying.ts';
+import { randomOf } from '#grader/sim/random.ts';
+import { mutantOf } from '#content/testing/mutants.ts';
 import { directedLies } from './directed-lies.ts';
 import { directedSchedules } from './directed-schedules.ts';
 import { fromData } from './from-data.ts';

@@ -1,5 +1,5 @@
 /** Lamport and vector clocks: what a submission goes through, and the rules it must keep. Hidden from learners. */
-import { defineSuite } from '../../../../grader/kit/suite.ts';
+import { defineSuite } from '#grader/kit/suite.ts';
 import { forgetExecution } from '../world/execution.ts';
 import world from '../world/index.ts';
 import { concurrentPairsStage, processStage, simulateStage, verifyStage } from '../world/stages.ts';

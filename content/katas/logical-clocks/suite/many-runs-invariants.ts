@@ -1,6 +1,6 @@
 /** Rules over many traces: randomness must really decide, and must reach every possibility. */
-import { at, Citation, finding } from '../../../../grader/check/finding.ts';
-import { invariant } from '../../../../grader/kit/invariant.ts';
+import { at, Citation, finding } from '#grader/check/finding.ts';
+import { invariant } from '#grader/kit/invariant.ts';
 import { kinds } from '../world/kinds.ts';
 import { type Line, sendsOf } from '../world/simulated.ts';
 import type { ScriptedTick } from './scripted-tick.ts';

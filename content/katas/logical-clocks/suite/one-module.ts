@@ -2,10 +2,10 @@
  * Scenario: the judge drives processes that all come from one module instance, so clocks in a module-level or static
  * variable get mixed up. Only the part `process` needs it: in the whole kata, `simulate` puts them together.
  */
-import type { Invariant } from '../../../../grader/kit/invariant.ts';
-import { type Log, silent } from '../../../../grader/kit/log.ts';
-import { scenario } from '../../../../grader/kit/scenario.ts';
-import type { Subject } from '../../../../grader/kit/subject.ts';
+import type { Invariant } from '#grader/kit/invariant.ts';
+import { type Log, silent } from '#grader/kit/log.ts';
+import { scenario } from '#grader/kit/scenario.ts';
+import type { Subject } from '#grader/kit/subject.ts';
 import { type Move, type Schedule, written } from '../world/schedule.ts';
 import { directedSchedules } from './directed-schedules.ts';
 import { drive } from './driven-processes.ts';

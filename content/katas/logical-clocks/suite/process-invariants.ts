@@ -1,6 +1,6 @@
 /** Rules for `Process` that the judge can check only by driving it directly. */
-import { at, finding } from '../../../../grader/check/finding.ts';
-import { invariant } from '../../../../grader/kit/invariant.ts';
+import { at, finding } from '#grader/check/finding.ts';
+import { invariant } from '#grader/kit/invariant.ts';
 import { startedWrongly, unreadable } from '../world/early-end.ts';
 import { sameStamp, stampText } from '../world/stamp.ts';
 import { hasReceive } from './clock-invariants.ts';

@@ -1,6 +1,6 @@
 /** The events that schedules produce, for hand-drawn, seeded and written-out schedules. */
 import { describe, expect, test } from 'vitest';
-import { randomOf } from '../../../../grader/sim/random.ts';
+import { randomOf } from '#grader/sim/random.ts';
 import { historyOf } from '../world/execution.ts';
 import { timesOf, written } from '../world/schedule.ts';
 import { diagram } from './diagram.ts';

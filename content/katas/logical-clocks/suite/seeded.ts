@@ -2,8 +2,8 @@
  * Random schedules. Each draws its own rates ("swarm testing", Groce et al. 2012), because extremes find bugs that
  * averages miss.
  */
-import type { Random } from '../../../../grader/sim/random.ts';
-import type { Network } from '../../../../grader/sim/world/schedule.ts';
+import type { Random } from '#grader/sim/random.ts';
+import type { Network } from '#grader/sim/world/schedule.ts';
 import type { Move, Schedule } from '../world/schedule.ts';
 
 /** Lower and upper bounds for a schedule's size. */

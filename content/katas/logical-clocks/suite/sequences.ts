@@ -2,7 +2,7 @@
  * The sequences that `random()` returns. An edge value repeats for a while but never forever, so that rejection
  * sampling, which is sound for uniform draws, also terminates here.
  */
-import { randomOf } from '../../../../grader/sim/random.ts';
+import { randomOf } from '#grader/sim/random.ts';
 
 export const sequenceNames = ['seeded', 'zeros', 'ones', 'alternating', 'edgy'] as const;
 export type SequenceName = (typeof sequenceNames)[number];

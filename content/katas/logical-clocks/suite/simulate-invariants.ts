@@ -1,7 +1,7 @@
 /** Rules for a single trace from `simulate`, other than the clock rules. */
-import { counted } from '../../../../contract/text/counted.ts';
-import { at, Citation, finding } from '../../../../grader/check/finding.ts';
-import { invariant, type Invariant } from '../../../../grader/kit/invariant.ts';
+import { counted } from '#contract/text/counted.ts';
+import { at, Citation, finding } from '#grader/check/finding.ts';
+import { invariant, type Invariant } from '#grader/kit/invariant.ts';
 import { type Line, type ReadTrace, sendsOf } from '../world/simulated.ts';
 import type { Clocked } from './clocked.ts';
 import { framed } from './framed.ts';

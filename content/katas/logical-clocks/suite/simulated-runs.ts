@@ -1,9 +1,9 @@
 /** Scenario: calls `simulate` twice with each random sequence, both seeded and awkward ones. */
-import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
-import type { Log } from '../../../../grader/kit/log.ts';
-import { scenario } from '../../../../grader/kit/scenario.ts';
-import type { Subject } from '../../../../grader/kit/subject.ts';
-import type { Random } from '../../../../grader/sim/random.ts';
+import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Log } from '#grader/kit/log.ts';
+import { scenario } from '#grader/kit/scenario.ts';
+import type { Subject } from '#grader/kit/subject.ts';
+import type { Random } from '#grader/sim/random.ts';
 import { kindWords } from '../world/kinds.ts';
 import { drawLines } from '../world/simulated.ts';
 import * as rule from './clock-invariants.ts';

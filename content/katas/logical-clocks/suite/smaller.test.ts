@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { shrink } from '../../../../grader/check/shrink.ts';
-import { atOnce } from '../../../../grader/check/steps.ts';
-import { randomOf } from '../../../../grader/sim/random.ts';
+import { shrink } from '#grader/check/shrink.ts';
+import { atOnce } from '#grader/check/steps.ts';
+import { randomOf } from '#grader/sim/random.ts';
 import { historyOf } from '../world/execution.ts';
 import { type Schedule, timesOf } from '../world/schedule.ts';
 import { diagram } from './diagram.ts';

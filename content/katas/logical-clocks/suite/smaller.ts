@@ -1,5 +1,5 @@
 /** Candidates for shrinking: smaller schedules that might show the same failure, boldest first. */
-import { withoutChunks } from '../../../../grader/check/shrink.ts';
+import { withoutChunks } from '#grader/check/shrink.ts';
 import { type Claim, type Move, type Schedule, timesOf } from '../world/schedule.ts';
 import { writtenOut } from './written-out.ts';
 

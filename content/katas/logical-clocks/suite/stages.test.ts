@@ -1,8 +1,8 @@
 /** Tests the four stages in the real sandbox, whose wording of an error decides what counts as not started. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { applied, type Edit } from '../../../testing/mutants.ts';
-import { judge } from '../../../../grader/sandbox/testing/shared-judge.ts';
+import { applied, type Edit } from '#content/testing/mutants.ts';
+import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 
 const kata = 'logical-clocks';
 

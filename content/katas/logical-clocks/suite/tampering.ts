@@ -1,5 +1,5 @@
 /** Falsifies stamps in all the ways that a faulty clock would. */
-import type { Random } from '../../../../grader/sim/random.ts';
+import type { Random } from '#grader/sim/random.ts';
 import { type Claim, type Schedule, timesOf } from '../world/schedule.ts';
 import type { Stamp } from '../world/stamp.ts';
 import { givenBy } from './given-trace.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { TraceEvent } from '../../../../contract/trace.ts';
-import type { Scene } from '../../../words/scene.ts';
-import { localEvent, traceOf } from '../../../words/testing/traces.ts';
+import type { TraceEvent } from '#contract/trace.ts';
+import type { Scene } from '#content/words/scene.ts';
+import { localEvent, traceOf } from '#content/words/testing/traces.ts';
 import { words } from './words.ts';
 
 const name = (lane: number) => String(lane);

@@ -1,5 +1,5 @@
 /** Formats a stamp: its vector if it has one, otherwise its Lamport time. */
-import { clip, inLine, member, numberIn } from '../../../words/reading.ts';
+import { clip, inLine, member, numberIn } from '#content/words/reading.ts';
 
 /** "[2,0]"; null if there is no vector. Entries that are not numbers appear as they are. */
 export function vectorIn(stamp: unknown): string | null {

@@ -1,9 +1,9 @@
 /** Words for a clocks trace: what a process did, and its clocks beside the expected ones. */
-import type { TraceEvent } from '../../../../contract/trace.ts';
-import { isUnreceived } from '../../../words/messages.ts';
-import { inLine, textIn } from '../../../words/reading.ts';
-import { before, type Scene } from '../../../words/scene.ts';
-import type { KataTelling } from '../../../words/telling.ts';
+import type { TraceEvent } from '#contract/trace.ts';
+import { isUnreceived } from '#content/words/messages.ts';
+import { inLine, textIn } from '#content/words/reading.ts';
+import { before, type Scene } from '#content/words/scene.ts';
+import type { KataTelling } from '#content/words/telling.ts';
 import { brokenClocks } from './broken.ts';
 import { isCorrupted } from './corrupted.ts';
 import { lamportIn, lamportInShort, stampInFull, stampInShort, vectorIn } from './stamps.ts';

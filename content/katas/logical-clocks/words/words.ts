@@ -1,7 +1,7 @@
 /** The words of the logical clocks kata. */
-import { counted } from '../../../../contract/text/counted.ts';
-import type { KataWords } from '../../../words/kata-words.ts';
-import { isUnreceived } from '../../../words/messages.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { KataWords } from '#content/words/kata-words.ts';
+import { isUnreceived } from '#content/words/messages.ts';
 import { table, tableNote } from './corrupted.ts';
 import { clocksState } from './state.ts';
 import { clocksTelling } from './telling.ts';

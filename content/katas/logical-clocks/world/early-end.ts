@@ -1,5 +1,5 @@
 /** Says why driving the processes ended early. Run complains in the same words as a verdict. */
-import { at, Citation, finding, type Finding } from '../../../../grader/check/finding.ts';
+import { at, Citation, finding, type Finding } from '#grader/check/finding.ts';
 import { type Recording, type Stop, wrongStart } from './recording.ts';
 import { type Stamp, stampText, zeroStamp } from './stamp.ts';
 

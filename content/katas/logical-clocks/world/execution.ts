@@ -2,8 +2,8 @@
  * Runs processes as nodes of the simulated world. Its clock decides when they act, and its network when their messages
  * arrive.
  */
-import type { Environment, Instance, Observer, Protocol } from '../../../../grader/sim/world/schedule.ts';
-import { World } from '../../../../grader/sim/world/world.ts';
+import type { Environment, Instance, Observer, Protocol } from '#grader/sim/world/schedule.ts';
+import { World } from '#grader/sim/world/world.ts';
 import { type Schedule, worldOf } from './schedule.ts';
 
 /** One event. Its index in the execution is its tick. */

@@ -1,5 +1,5 @@
 /** This kata's schedule: the processes' own moves, when their messages arrive, and any false stamps. */
-import type { Fate, Network, WorldSchedule } from '../../../../grader/sim/world/schedule.ts';
+import type { Fate, Network, WorldSchedule } from '#grader/sim/world/schedule.ts';
 
 /** Times are virtual milliseconds. */
 export type Move =

@@ -1,8 +1,8 @@
 /** Calls `simulate`, reads its trace, and links the trace's events. */
-import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
-import { Malformed, readCount, readCounts, readList, readParts } from '../../../../grader/kit/reading.ts';
-import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
-import { randomOf } from '../../../../grader/sim/random.ts';
+import type { Trace, TraceEvent } from '#contract/trace.ts';
+import { Malformed, readCount, readCounts, readList, readParts } from '#grader/kit/reading.ts';
+import { Crash, type Subject } from '#grader/kit/subject.ts';
+import { randomOf } from '#grader/sim/random.ts';
 import { drawHappening, plain } from './drawing.ts';
 import { isKind, type Kind } from './kinds.ts';
 import type { Stamp } from './stamp.ts';

@@ -1,6 +1,6 @@
 /** The judge's stamps: read once from the guest, and plain data from then on. */
-import { readCount, readCounts, readParts } from '../../../../grader/kit/reading.ts';
-import type { Subject } from '../../../../grader/kit/subject.ts';
+import { readCount, readCounts, readParts } from '#grader/kit/reading.ts';
+import type { Subject } from '#grader/kit/subject.ts';
 
 export interface Stamp {
   readonly lamport: number;

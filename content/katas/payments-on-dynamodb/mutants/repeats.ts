@@ -1,5 +1,5 @@
 /** Mutants that misjudge a write that failed or arrived twice. Each has one bug and names the rule that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'refuses-its-own-claim': {

@@ -12,8 +12,8 @@ import {
   soon,
   stale,
   storeFails,
-} from '../../../families/payments/suite/directed-parts.ts';
-import { endings } from '../../../families/payments/suite/directed-real-stores.ts';
+} from '#content/families/payments/suite/directed-parts.ts';
+import { endings } from '#content/families/payments/suite/directed-real-stores.ts';
 import {
   after,
   at0,
@@ -24,7 +24,7 @@ import {
   type Schedule,
   together,
   type Trouble,
-} from '../../../families/payments/world/schedule.ts';
+} from '#content/families/payments/world/schedule.ts';
 
 const [first, retry, duplicate] = [request(at0), request(soon), request(duringCharge)];
 

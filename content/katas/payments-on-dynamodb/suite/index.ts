@@ -1,13 +1,13 @@
 /** The suite for payments on DynamoDB: all that payments share, with the table's own rules and schedules. */
-import { variantSuite } from '../../../families/payments/suite/variant-suite.ts';
-import type { Trouble } from '../../../families/payments/world/schedule.ts';
+import { variantSuite } from '#content/families/payments/suite/variant-suite.ts';
+import type { Trouble } from '#content/families/payments/world/schedule.ts';
 import { dynamodb } from '../world/dynamodb.ts';
 import world from '../world/index.ts';
 import { expiredItems, repeatedWrites, staleReads } from './directed.ts';
 import { everyItemExpires, noAnswerFromStaleRead, ownWriteRecognised } from './rules.ts';
 
 // The site lists as bonuses the rules that a kata exports and does not require.
-export { staleClaimRecovered } from '../../../families/payments/suite/rules/takeovers.ts';
+export { staleClaimRecovered } from '#content/families/payments/suite/rules/takeovers.ts';
 
 export default variantSuite({
   world,

@@ -1,7 +1,7 @@
 /** Rules for what DynamoDB adds: writes that arrive twice, stale reads, and deletion by time to live. */
-import { finding } from '../../../../grader/check/finding.ts';
-import { invariant } from '../../../../grader/kit/invariant.ts';
-import { described } from '../../../../grader/sim/described.ts';
+import { finding } from '#grader/check/finding.ts';
+import { invariant } from '#grader/kit/invariant.ts';
+import { described } from '#grader/sim/described.ts';
 import {
   answerOf,
   hasClaimed,
@@ -10,22 +10,22 @@ import {
   ofAnyRun,
   overlap,
   settledBy,
-} from '../../../families/payments/suite/facts.ts';
-import { answersFitWhatHappened } from '../../../families/payments/suite/rules/answers.ts';
-import { otherBodyRefused } from '../../../families/payments/suite/rules/bodies.ts';
-import { oneFailureDoesNotLock } from '../../../families/payments/suite/rules/claims.ts';
-import { firstRequestIsCharged } from '../../../families/payments/suite/rules/keys.ts';
+} from '#content/families/payments/suite/facts.ts';
+import { answersFitWhatHappened } from '#content/families/payments/suite/rules/answers.ts';
+import { otherBodyRefused } from '#content/families/payments/suite/rules/bodies.ts';
+import { oneFailureDoesNotLock } from '#content/families/payments/suite/rules/claims.ts';
+import { firstRequestIsCharged } from '#content/families/payments/suite/rules/keys.ts';
 import {
   declinedIsFinal,
   inFlightDuplicate,
   replayRepeatsTheAnswer,
-} from '../../../families/payments/suite/rules/replays.ts';
-import { answered, retried } from '../../../families/payments/suite/situations.ts';
-import { placeOf } from '../../../families/payments/world/book-entries.ts';
-import type { History } from '../../../families/payments/world/history.ts';
-import type { Call } from '../../../families/payments/world/runs.ts';
-import { dayMs, toleranceMs } from '../../../families/payments/world/schedule.ts';
-import { because, done, lifeText, Name, when } from '../../../families/payments/world/words.ts';
+} from '#content/families/payments/suite/rules/replays.ts';
+import { answered, retried } from '#content/families/payments/suite/situations.ts';
+import { placeOf } from '#content/families/payments/world/book-entries.ts';
+import type { History } from '#content/families/payments/world/history.ts';
+import type { Call } from '#content/families/payments/world/runs.ts';
+import { dayMs, toleranceMs } from '#content/families/payments/world/schedule.ts';
+import { because, done, lifeText, Name, when } from '#content/families/payments/world/words.ts';
 import type { ItemEntry } from '../world/service.ts';
 
 export const ownWriteRecognised = invariant<History>({

@@ -1,4 +1,4 @@
-import { testVariant } from '../../../families/payments/suite/testing/variant-tests.ts';
+import { testVariant } from '#content/families/payments/suite/testing/variant-tests.ts';
 import { dynamodb } from '../world/dynamodb.ts';
 import { expiredItems, repeatedWrites, staleReads } from './directed.ts';
 import suite from './index.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shown } from '../../../families/payments/words/testing/shown.ts';
+import { shown } from '#content/families/payments/words/testing/shown.ts';
 import type { Condition } from '../api.d.ts';
 import { dynamodb } from '../world/dynamodb.ts';
 import { command } from './command.ts';

@@ -1,11 +1,11 @@
 /** The words of payments on DynamoDB. */
-import { yetAnswers } from '../../../families/payments/words/broken-answers.ts';
-import { either } from '../../../families/payments/words/broken-calls.ts';
-import type { PaymentMoment } from '../../../families/payments/words/moment.ts';
-import { expiryInWords } from '../../../families/payments/words/own-format/entries.ts';
-import { ownFormatStore } from '../../../families/payments/words/own-format/store.ts';
-import { paymentsWords } from '../../../families/payments/words/payments-words.ts';
-import { breach, type Breach } from '../../../words/breach.ts';
+import { yetAnswers } from '#content/families/payments/words/broken-answers.ts';
+import { either } from '#content/families/payments/words/broken-calls.ts';
+import type { PaymentMoment } from '#content/families/payments/words/moment.ts';
+import { expiryInWords } from '#content/families/payments/words/own-format/entries.ts';
+import { ownFormatStore } from '#content/families/payments/words/own-format/store.ts';
+import { paymentsWords } from '#content/families/payments/words/payments-words.ts';
+import { breach, type Breach } from '#content/words/breach.ts';
 import { command } from './command.ts';
 
 export const store = ownFormatStore({

@@ -1,6 +1,6 @@
 /** DynamoDB, as the payments' world and rules see it. */
-import { watchConduct } from '../../../families/payments/world/conduct-watch.ts';
-import type { Store } from '../../../families/payments/world/store.ts';
+import { watchConduct } from '#content/families/payments/world/conduct-watch.ts';
+import type { Store } from '#content/families/payments/world/store.ts';
 import { type DynamoCall, readCall } from './arguments.ts';
 import { type DynamoState, lateMsMax, service } from './service.ts';
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { epochMs } from '../../../families/payments/world/schedule.ts';
-import { bareStore } from '../../../families/payments/world/testing/bare-store.ts';
+import { epochMs } from '#content/families/payments/world/schedule.ts';
+import { bareStore } from '#content/families/payments/world/testing/bare-store.ts';
 import { dynamodb } from './dynamodb.ts';
 import { lateMsMax } from './service.ts';
 

@@ -1,5 +1,5 @@
 /** Mutants that give a request the wrong answer. Each has one bug and names the rule that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'answer-drops-the-hash': {

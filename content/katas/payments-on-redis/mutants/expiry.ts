@@ -1,5 +1,5 @@
 /** Mutants that keep a key too long or too briefly. Each has one bug and names the rule that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'answer-removes-the-ttl': {

@@ -1,5 +1,5 @@
 /** Mutants that trust Redis to keep what it acknowledged. Each has one bug and names the rule that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'no-downstream-key': {

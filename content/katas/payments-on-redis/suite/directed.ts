@@ -11,8 +11,8 @@ import {
   storeFails,
   soon,
   stale,
-} from '../../../families/payments/suite/directed-parts.ts';
-import { endings } from '../../../families/payments/suite/directed-real-stores.ts';
+} from '#content/families/payments/suite/directed-parts.ts';
+import { endings } from '#content/families/payments/suite/directed-real-stores.ts';
 import {
   after,
   at0,
@@ -20,7 +20,7 @@ import {
   request,
   type Schedule,
   type Trouble,
-} from '../../../families/payments/world/schedule.ts';
+} from '#content/families/payments/world/schedule.ts';
 
 const [first, retry] = [request(at0), request(soon)];
 const other = request(soon, { body: 1 });

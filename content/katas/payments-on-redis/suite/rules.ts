@@ -1,30 +1,30 @@
 /** What a handler still owes once a failover has undone writes, and what it no longer does. */
-import { counted } from '../../../../contract/text/counted.ts';
-import { finding } from '../../../../grader/check/finding.ts';
-import { invariant } from '../../../../grader/kit/invariant.ts';
-import { answerOf, ofAnyRun, sameBody, untroubled } from '../../../families/payments/suite/facts.ts';
-import { type Rule, unless } from '../../../families/payments/suite/rule-order.ts';
+import { counted } from '#contract/text/counted.ts';
+import { finding } from '#grader/check/finding.ts';
+import { invariant } from '#grader/kit/invariant.ts';
+import { answerOf, ofAnyRun, sameBody, untroubled } from '#content/families/payments/suite/facts.ts';
+import { type Rule, unless } from '#content/families/payments/suite/rule-order.ts';
 import {
   answersFitWhatHappened,
   answersWellFormed,
   everyRequestAnswered,
   neverRejects,
-} from '../../../families/payments/suite/rules/answers.ts';
-import { firstBodyNotLockedOut } from '../../../families/payments/suite/rules/claims.ts';
-import { keysExpire } from '../../../families/payments/suite/rules/expiry.ts';
-import { callsAsAgreed } from '../../../families/payments/suite/rules/failures.ts';
-import { differentKeysAreDifferentPayments } from '../../../families/payments/suite/rules/keys.ts';
+} from '#content/families/payments/suite/rules/answers.ts';
+import { firstBodyNotLockedOut } from '#content/families/payments/suite/rules/claims.ts';
+import { keysExpire } from '#content/families/payments/suite/rules/expiry.ts';
+import { callsAsAgreed } from '#content/families/payments/suite/rules/failures.ts';
+import { differentKeysAreDifferentPayments } from '#content/families/payments/suite/rules/keys.ts';
 import {
   answerNamesACharge,
   chargeIsWhatWasAsked,
   firstDouble,
   keyUsed,
   mover,
-} from '../../../families/payments/suite/rules/money.ts';
-import { movedMoney, retried, wasCharged } from '../../../families/payments/suite/situations.ts';
-import type { History } from '../../../families/payments/world/history.ts';
-import { isFinal, sameResponse } from '../../../families/payments/world/responses.ts';
-import { answerText, because, done, ended, Name, name, when } from '../../../families/payments/world/words.ts';
+} from '#content/families/payments/suite/rules/money.ts';
+import { movedMoney, retried, wasCharged } from '#content/families/payments/suite/situations.ts';
+import type { History } from '#content/families/payments/world/history.ts';
+import { isFinal, sameResponse } from '#content/families/payments/world/responses.ts';
+import { answerText, because, done, ended, Name, name, when } from '#content/families/payments/world/words.ts';
 
 export const failoverChargedOnce = invariant<History>({
   id: 'failover-charged-once',

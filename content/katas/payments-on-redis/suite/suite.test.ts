@@ -1,4 +1,4 @@
-import { testVariant } from '../../../families/payments/suite/testing/variant-tests.ts';
+import { testVariant } from '#content/families/payments/suite/testing/variant-tests.ts';
 import { redis } from '../world/redis.ts';
 import { failovers } from './directed.ts';
 import suite from './index.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shown } from '../../../families/payments/words/testing/shown.ts';
+import { shown } from '#content/families/payments/words/testing/shown.ts';
 import { redis } from '../world/redis.ts';
 
 const claim = `await redis.set('k', 'mine', { NX: true, PX: 86400000 });`;

@@ -1,14 +1,14 @@
 /** The words of payments on Redis. */
-import type { TraceMessage } from '../../../../contract/trace.ts';
-import { unlikeBefore, yetAnswers } from '../../../families/payments/words/broken-answers.ts';
-import { movedAgain } from '../../../families/payments/words/broken-calls.ts';
-import type { PaymentMoment } from '../../../families/payments/words/moment.ts';
-import { lifeInWords } from '../../../families/payments/words/own-format/entries.ts';
-import { ownFormatStore } from '../../../families/payments/words/own-format/store.ts';
-import { paymentsWords } from '../../../families/payments/words/payments-words.ts';
-import type { CallWords } from '../../../families/payments/words/store-words.ts';
-import type { Breach } from '../../../words/breach.ts';
-import { inLine, member } from '../../../words/reading.ts';
+import type { TraceMessage } from '#contract/trace.ts';
+import { unlikeBefore, yetAnswers } from '#content/families/payments/words/broken-answers.ts';
+import { movedAgain } from '#content/families/payments/words/broken-calls.ts';
+import type { PaymentMoment } from '#content/families/payments/words/moment.ts';
+import { lifeInWords } from '#content/families/payments/words/own-format/entries.ts';
+import { ownFormatStore } from '#content/families/payments/words/own-format/store.ts';
+import { paymentsWords } from '#content/families/payments/words/payments-words.ts';
+import type { CallWords } from '#content/families/payments/words/store-words.ts';
+import type { Breach } from '#content/words/breach.ts';
+import { inLine, member } from '#content/words/reading.ts';
 
 export const store = ownFormatStore({
   lane: 'Redis',

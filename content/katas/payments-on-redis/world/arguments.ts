@@ -1,5 +1,5 @@
 /** Reads the arguments of a call to Redis. It refuses what a real server or its client would refuse. */
-import { part, readOptions, unfit, Unreadable } from '../../../families/payments/world/arguments.ts';
+import { part, readOptions, unfit, Unreadable } from '#content/families/payments/world/arguments.ts';
 import type { SetOptions } from '../api.d.ts';
 
 export type RedisCall =

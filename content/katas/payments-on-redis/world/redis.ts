@@ -1,6 +1,6 @@
 /** Redis, as the payments' world and rules see it. */
-import { watchConduct } from '../../../families/payments/world/conduct-watch.ts';
-import type { Store } from '../../../families/payments/world/store.ts';
+import { watchConduct } from '#content/families/payments/world/conduct-watch.ts';
+import type { Store } from '#content/families/payments/world/store.ts';
 import { readCall, type RedisCall } from './arguments.ts';
 import { emptyRedis, type Promotion, type RedisState, service } from './service.ts';
 

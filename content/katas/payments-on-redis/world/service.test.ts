@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { bareStore } from '../../../families/payments/world/testing/bare-store.ts';
+import { bareStore } from '#content/families/payments/world/testing/bare-store.ts';
 import { redis } from './redis.ts';
 import { emptyRedis } from './service.ts';
 

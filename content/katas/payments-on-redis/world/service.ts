@@ -1,6 +1,6 @@
 /** Redis as a service: strings with a time to live, and a replica that may be up to a second behind. */
-import { entryOf, expiring, replicaOf, type Replicated, written } from '../../../families/payments/world/entries.ts';
-import { type Entry, resolvesTo, type StoreService } from '../../../families/payments/world/store-service.ts';
+import { entryOf, expiring, replicaOf, type Replicated, written } from '#content/families/payments/world/entries.ts';
+import { type Entry, resolvesTo, type StoreService } from '#content/families/payments/world/store-service.ts';
 import type { RedisCall } from './arguments.ts';
 
 export type RedisState = Replicated<Entry>;

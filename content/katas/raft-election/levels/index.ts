@@ -1,5 +1,5 @@
 /** Raft's levels of Break it. */
-import type { Level, LevelSet } from '../../../levels/level.ts';
+import type { Level, LevelSet } from '#content/levels/level.ts';
 import steer from '../world/steering/index.ts';
 import type { Setup } from '../world/steering/opening.ts';
 import { program } from './program.ts';

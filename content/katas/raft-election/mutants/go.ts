@@ -1,5 +1,5 @@
 /** Mutants with mistakes that are typical of Go. Each compiles. `npm test` judges the first. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'zero-value-as-no-vote': {

@@ -1,5 +1,5 @@
 /** Mutants that lead wrongly, or beside another leader. Each has one bug and names the rule that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'leader-takes-a-rivals-term': {

@@ -1,5 +1,5 @@
 /** Mutants that never elect a leader, or do not keep it. Each has one bug and names the rule that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'leader-keeps-its-election-timer': {

@@ -2,7 +2,7 @@
  * Mutants with mistakes that are typical of Python. Each node has its own module instance, so a default or a class
  * attribute is shared only within one node: between its elections. `npm test` judges the first.
  */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'vote-for-zero-is-falsy': {

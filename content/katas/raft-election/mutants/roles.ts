@@ -1,5 +1,5 @@
 /** Mutants that take or give up a role without a reason. Each has one bug and names the rule that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'lone-node-leads-unelected': {

@@ -1,5 +1,5 @@
 /** Mutants that do not compare logs as pairs of numbers. Each has one bug and names the rule that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'logs-compared-as-arrays': {

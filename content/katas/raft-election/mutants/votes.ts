@@ -1,5 +1,5 @@
 /** Mutants that give or keep votes wrongly. Each has one bug and names the rule that must kill it. */
-import { mutants } from '../../../testing/mutants.ts';
+import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({
   'candidate-yields-to-lower-id': {

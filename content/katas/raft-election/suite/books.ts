@@ -2,7 +2,7 @@
  * The judge's own books of votes, leaders, terms and timers. They follow the messages that nodes send and receive, not
  * what nodes claim. Rules compare a turn with the books before the books record it.
  */
-import type { Flight } from '../../../../grader/sim/world/schedule.ts';
+import type { Flight } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk, RaftMessage } from '../world/protocol.ts';
 import type { Entry } from '../world/turn.ts';
 import { asksAsCandidate } from '../world/votes-cast.ts';

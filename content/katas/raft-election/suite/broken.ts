@@ -1,5 +1,5 @@
 /** What the shrinkers know about the violation that they must keep. */
-import type { Fate } from '../../../../grader/sim/world/schedule.ts';
+import type { Fate } from '#grader/sim/world/schedule.ts';
 import type { Turn } from './book-entries.ts';
 
 /** How an execution broke the rule that is being shrunk. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { silent } from '../../../../grader/kit/log.ts';
-import { subjectOf } from '../../../../grader/kit/subject.ts';
-import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
+import { silent } from '#grader/kit/log.ts';
+import { subjectOf } from '#grader/kit/subject.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
 import { Player } from './player.ts';
 import type { RaftSchedule } from './schedule.ts';
 

@@ -1,5 +1,5 @@
 /** The calm after the faults: who can reach whom, and whether a leader emerges and stays. */
-import type { Finding } from '../../../../grader/check/finding.ts';
+import type { Finding } from '#grader/check/finding.ts';
 import type { NodeBook, Turn } from './book-entries.ts';
 import type { Books } from './books.ts';
 import { leaderStays, partitionMajorityElects, Watch, watchedMs } from './rules/live.ts';

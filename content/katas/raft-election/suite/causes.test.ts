@@ -1,7 +1,7 @@
 /** A verdict begins with the mistake, not with its consequences. */
 import { expect, test } from 'vitest';
-import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
-import { mutantOf } from '../../../testing/mutants.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { mutantOf } from '#content/testing/mutants.ts';
 import suite from './index.ts';
 
 async function verdictOn(mutant: string) {

@@ -1,5 +1,5 @@
 /** Directed schedules for whole clusters. Each targets a bug that random schedules find late. */
-import { lasting, type WorldFault } from '../../../../grader/sim/world/faults.ts';
+import { lasting, type WorldFault } from '#grader/sim/world/faults.ts';
 import { range } from './seeded.ts';
 import type { RaftSchedule, Trigger } from './schedule.ts';
 import type { RaftDisk } from '../world/protocol.ts';

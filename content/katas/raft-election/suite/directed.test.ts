@@ -1,10 +1,10 @@
 /** The directed schedules alone, which are the same for every seed, must find what they are for. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { silent } from '../../../../grader/kit/log.ts';
-import { subjectOf } from '../../../../grader/kit/subject.ts';
-import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
-import { applied, mutantOf } from '../../../testing/mutants.ts';
+import { silent } from '#grader/kit/log.ts';
+import { subjectOf } from '#grader/kit/subject.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { applied, mutantOf } from '#content/testing/mutants.ts';
 import { directedNodes, node } from './directed-nodes.ts';
 import { directedTimers, extremeSeeds, guestSeedOf, spreadSeed } from './directed-timers.ts';
 import { Player } from './player.ts';

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { ScheduleEntry } from '../../../../contract/verdict.ts';
-import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
-import { expectToReplay, judged, verdictSeed } from '../../../../grader/kit/testing/replaying.ts';
-import { randomOf } from '../../../../grader/sim/random.ts';
-import { mutantOf } from '../../../testing/mutants.ts';
+import type { ScheduleEntry } from '#contract/verdict.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { expectToReplay, judged, verdictSeed } from '#grader/kit/testing/replaying.ts';
+import { randomOf } from '#grader/sim/random.ts';
+import { mutantOf } from '#content/testing/mutants.ts';
 import { asData } from './as-data.ts';
 import { directedNodes } from './directed-nodes.ts';
 import suite from './index.ts';

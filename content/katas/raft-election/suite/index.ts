@@ -1,11 +1,11 @@
 /** Raft leader election: what a submission goes through, and the rules it must keep. Hidden from learners. */
-import type { Finding } from '../../../../grader/check/finding.ts';
-import type { Steps } from '../../../../grader/check/steps.ts';
-import { defineSuite } from '../../../../grader/kit/suite.ts';
-import { invariant } from '../../../../grader/kit/invariant.ts';
-import type { Log } from '../../../../grader/kit/log.ts';
-import { scenario, type Shown } from '../../../../grader/kit/scenario.ts';
-import type { Subject } from '../../../../grader/kit/subject.ts';
+import type { Finding } from '#grader/check/finding.ts';
+import type { Steps } from '#grader/check/steps.ts';
+import { defineSuite } from '#grader/kit/suite.ts';
+import { invariant } from '#grader/kit/invariant.ts';
+import type { Log } from '#grader/kit/log.ts';
+import { scenario, type Shown } from '#grader/kit/scenario.ts';
+import type { Subject } from '#grader/kit/subject.ts';
 import world from '../world/index.ts';
 import { traceOf } from '../world/trace.ts';
 import { asData } from './as-data.ts';

@@ -2,7 +2,7 @@
  * Cuts off a schedule's beginning. All nodes start with the terms and logs that they had on disk by then, and are free
  * to vote.
  */
-import { isOnLink, type WorldFault } from '../../../../grader/sim/world/faults.ts';
+import { isOnLink, type WorldFault } from '#grader/sim/world/faults.ts';
 import type { Turn } from './book-entries.ts';
 import type { RaftSchedule } from './schedule.ts';
 

@@ -2,7 +2,7 @@
  * Reduces a cluster's execution to one node's view: the messages it received and the faults that struck it. The judge
  * plays all other nodes.
  */
-import { renumbered } from '../../../../grader/sim/world/faults.ts';
+import { renumbered } from '#grader/sim/world/faults.ts';
 import type { Turn } from './book-entries.ts';
 import type { RaftSchedule, ScriptedMessage } from './schedule.ts';
 

@@ -3,10 +3,10 @@
  * schedule again with other draws, and expects other timeouts. It does not count calls to `random`: a node may use
  * `Math.random`, or seed a generator of its own.
  */
-import { finding, type Finding } from '../../../../grader/check/finding.ts';
-import type { Steps } from '../../../../grader/check/steps.ts';
-import { type Log, silent } from '../../../../grader/kit/log.ts';
-import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
+import type { Steps } from '#grader/check/steps.ts';
+import { type Log, silent } from '#grader/kit/log.ts';
+import { Crash, type Subject } from '#grader/kit/subject.ts';
 import type { Wait } from './book-entries.ts';
 import { type Observed, Player } from './player.ts';
 import { timeoutDrawnAnew } from './rules/elections.ts';

@@ -4,8 +4,8 @@
  * per term, and lead only terms that they could have won. So the node may rely on its peers: it sees only what Raft
  * allows.
  */
-import { draw } from '../../../../grader/sim/world/draw.ts';
-import type { Flight } from '../../../../grader/sim/world/schedule.ts';
+import { draw } from '#grader/sim/world/draw.ts';
+import type { Flight } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk, RaftMessage } from '../world/protocol.ts';
 import type { Entry } from '../world/turn.ts';
 import type { NodeBook } from './book-entries.ts';

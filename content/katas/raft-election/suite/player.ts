@@ -2,15 +2,15 @@
  * Plays one schedule: the world acts, each event becomes a turn, every rule looks at it, and then it goes into the
  * books.
  */
-import type { Finding } from '../../../../grader/check/finding.ts';
-import type { Sights } from '../../../../contract/judge-session.ts';
-import type { Steps } from '../../../../grader/check/steps.ts';
-import { Crash, seen, type Subject } from '../../../../grader/kit/subject.ts';
-import type { Log } from '../../../../grader/kit/log.ts';
-import type { WorldFault } from '../../../../grader/sim/world/faults.ts';
-import type { Ending, Flight, Instance, Observer, Step } from '../../../../grader/sim/world/schedule.ts';
-import { WatchedWorld } from '../../../../grader/sim/world/watched-world.ts';
-import { World } from '../../../../grader/sim/world/world.ts';
+import type { Finding } from '#grader/check/finding.ts';
+import type { Sights } from '#contract/judge-session.ts';
+import type { Steps } from '#grader/check/steps.ts';
+import { Crash, seen, type Subject } from '#grader/kit/subject.ts';
+import type { Log } from '#grader/kit/log.ts';
+import type { WorldFault } from '#grader/sim/world/faults.ts';
+import type { Ending, Flight, Instance, Observer, Step } from '#grader/sim/world/schedule.ts';
+import { WatchedWorld } from '#grader/sim/world/watched-world.ts';
+import { World } from '#grader/sim/world/world.ts';
 import { downMs, Saves } from '../world/between-saves.ts';
 import { createNode } from '../world/create-node.ts';
 import { raft, type RaftDisk, type RaftMessage } from '../world/protocol.ts';

@@ -1,7 +1,7 @@
 /** A verdict's list of rules gives a node no credit for what it never did. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
 import suite from './index.ts';
 import { leaderElected, leaderStays } from './rules/live.ts';
 

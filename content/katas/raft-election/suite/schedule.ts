@@ -1,6 +1,6 @@
 /** What Raft's schedules add to the world's: faults that events trigger, and peers that the judge plays. */
-import type { LastingKind, NodeFault } from '../../../../grader/sim/world/faults.ts';
-import type { WorldSchedule } from '../../../../grader/sim/world/schedule.ts';
+import type { LastingKind, NodeFault } from '#grader/sim/world/faults.ts';
+import type { WorldSchedule } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk, RaftMessage } from '../world/protocol.ts';
 
 /** A fault that strikes when something happens: a vote granted, an election won or started. */

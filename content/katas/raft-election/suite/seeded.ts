@@ -2,9 +2,9 @@
  * Random schedules. Each draws its own fault rates ("swarm testing", Groce et al. 2012), because extremes find bugs
  * that averages never reach.
  */
-import type { Random } from '../../../../grader/sim/random.ts';
-import { lasting, type WorldFault } from '../../../../grader/sim/world/faults.ts';
-import type { Network } from '../../../../grader/sim/world/schedule.ts';
+import type { Random } from '#grader/sim/random.ts';
+import { lasting, type WorldFault } from '#grader/sim/world/faults.ts';
+import type { Network } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk } from '../world/protocol.ts';
 import type { Move, RaftSchedule, Trigger } from './schedule.ts';
 

@@ -1,7 +1,7 @@
 /** Schedules that are no smaller than a failing one, but may fail in fewer events. */
-import { withoutChunks } from '../../../../grader/check/shrink.ts';
-import { isOnLink } from '../../../../grader/sim/world/faults.ts';
-import type { Fate } from '../../../../grader/sim/world/schedule.ts';
+import { withoutChunks } from '#grader/check/shrink.ts';
+import { isOnLink } from '#grader/sim/world/faults.ts';
+import type { Fate } from '#grader/sim/world/schedule.ts';
 import type { Broken } from './broken.ts';
 import { laterStart } from './later-start.ts';
 import { type RaftSchedule, withWorld } from './schedule.ts';

@@ -1,6 +1,6 @@
 /** How a schedule of this kata shrinks: every decision written out, then fewer of them, fewer nodes, no delays. */
-import { withoutChunks } from '../../../../grader/check/shrink.ts';
-import { renumbered, undoes, type WorldFault } from '../../../../grader/sim/world/faults.ts';
+import { withoutChunks } from '#grader/check/shrink.ts';
+import { renumbered, undoes, type WorldFault } from '#grader/sim/world/faults.ts';
 import type { Turn } from './book-entries.ts';
 import type { Broken } from './broken.ts';
 import { oneNodesView } from './one-nodes-view.ts';

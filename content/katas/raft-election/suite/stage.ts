@@ -2,8 +2,8 @@
  * Sends the scripted peers' messages: their moves, their answers to the node under test, or a counterexample's exact
  * messages.
  */
-import type { Flight } from '../../../../grader/sim/world/schedule.ts';
-import type { World } from '../../../../grader/sim/world/world.ts';
+import type { Flight } from '#grader/sim/world/schedule.ts';
+import type { World } from '#grader/sim/world/world.ts';
 import type { RaftDisk, RaftMessage } from '../world/protocol.ts';
 import type { Entry } from '../world/turn.ts';
 import type { Books } from './books.ts';

@@ -1,12 +1,12 @@
 /** What a trace adds to the nodes' own state: the network, and the judge's count of votes. */
 import { describe, expect, test } from 'vitest';
-import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
-import { silent } from '../../../../grader/kit/log.ts';
-import { subjectOf } from '../../../../grader/kit/subject.ts';
-import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
-import { lasting, type WorldFault } from '../../../../grader/sim/world/faults.ts';
-import type { Fate } from '../../../../grader/sim/world/schedule.ts';
-import { mutantOf } from '../../../testing/mutants.ts';
+import type { Trace, TraceEvent } from '#contract/trace.ts';
+import { silent } from '#grader/kit/log.ts';
+import { subjectOf } from '#grader/kit/subject.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { lasting, type WorldFault } from '#grader/sim/world/faults.ts';
+import type { Fate } from '#grader/sim/world/schedule.ts';
+import { mutantOf } from '#content/testing/mutants.ts';
 import { traceOf } from '../world/trace.ts';
 import suite from './index.ts';
 import { Player } from './player.ts';

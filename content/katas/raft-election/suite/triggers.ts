@@ -1,5 +1,5 @@
 /** Faults that strike when something happens: a vote granted, an election started or won. */
-import { lasting, type WorldFault } from '../../../../grader/sim/world/faults.ts';
+import { lasting, type WorldFault } from '#grader/sim/world/faults.ts';
 import type { Turn } from './book-entries.ts';
 import { grantsVote } from '../world/protocol.ts';
 import type { Trigger } from './schedule.ts';

@@ -1,6 +1,6 @@
 /** What a turn adds to the session's trace hash and coverage. */
-import { faults } from '../../../../contract/faults.ts';
-import type { Log } from '../../../../grader/kit/log.ts';
+import { faults } from '#contract/faults.ts';
+import type { Log } from '#grader/kit/log.ts';
 import type { Role } from '../world/turn.ts';
 import type { Turn } from './book-entries.ts';
 

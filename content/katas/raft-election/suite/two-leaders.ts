@@ -2,7 +2,7 @@
  * Directed schedules that turn a mistake into two leaders of one term. Other schedules find the mistake, but its harm
  * needs luck. These keep nodes down until their turn comes, so they work with any timeouts of 150 to 320 ms.
  */
-import { lasting, type WorldFault } from '../../../../grader/sim/world/faults.ts';
+import { lasting, type WorldFault } from '#grader/sim/world/faults.ts';
 import { cluster, linksAcross } from './directed-clusters.ts';
 import { type RaftSchedule, withWorld } from './schedule.ts';
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { silent } from '../../../../grader/kit/log.ts';
-import { subjectOf } from '../../../../grader/kit/subject.ts';
-import { inProcessGuest } from '../../../../grader/kit/testing/in-process-guest.ts';
-import { inTime } from '../../../../grader/kit/testing/in-time.ts';
-import { mutantsOf } from '../../../testing/mutants.ts';
-import { solutionsOf } from '../../../testing/solutions.ts';
+import { silent } from '#grader/kit/log.ts';
+import { subjectOf } from '#grader/kit/subject.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inTime } from '#grader/kit/testing/in-time.ts';
+import { mutantsOf } from '#content/testing/mutants.ts';
+import { solutionsOf } from '#content/testing/solutions.ts';
 import world from '../world/index.ts';
 import { traceOf } from '../world/trace.ts';
 import { shownWorld } from '../world/visible.ts';

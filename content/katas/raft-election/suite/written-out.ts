@@ -1,6 +1,6 @@
 /** Writes out every decision that an execution took. Shrinking starts from this form, and a replay plays it. */
-import type { WorldFault } from '../../../../grader/sim/world/faults.ts';
-import type { Fate } from '../../../../grader/sim/world/schedule.ts';
+import type { WorldFault } from '#grader/sim/world/faults.ts';
+import type { Fate } from '#grader/sim/world/schedule.ts';
 import type { RaftSchedule, ScriptedMessage } from './schedule.ts';
 
 /** What an execution added to its schedule. */

@@ -1,5 +1,5 @@
 /** Labels for broken rules about votes and roles: who may vote for whom, who leads, and who must step down. */
-import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
+import { breach, type Breach, type Breaches } from '#content/words/breach.ts';
 import { neverALeader } from './broken-timing.ts';
 import { logEndIn } from './logs.ts';
 import { type Purpose, purposeOf } from './messages.ts';

@@ -1,9 +1,9 @@
 /** Labels for broken rules about terms, the disk and the contents of messages. */
-import { bringsBack, takesDown } from '../../../../contract/faults.ts';
-import type { TraceMessage } from '../../../../contract/trace.ts';
-import { breach, type Breach, type Breaches } from '../../../words/breach.ts';
-import { inLine, member } from '../../../words/reading.ts';
-import { spelt } from '../../../words/spelling.ts';
+import { bringsBack, takesDown } from '#contract/faults.ts';
+import type { TraceMessage } from '#contract/trace.ts';
+import { breach, type Breach, type Breaches } from '#content/words/breach.ts';
+import { inLine, member } from '#content/words/reading.ts';
+import { spelt } from '#content/words/spelling.ts';
 import { logEndInWords } from './logs.ts';
 import { purposeOf, termOf } from './messages.ts';
 import { earlierWhere, leftOut, type Moment, selfOf, sentTo, standsAs } from './moment.ts';

@@ -1,8 +1,8 @@
 /** Which nodes cannot reach one another at a moment, in a sentence. */
-import type { Trace } from '../../../../contract/trace.ts';
-import type { Names } from '../../../words/names.ts';
-import { sidesOf } from '../../../words/partitions.ts';
-import { enumerated } from '../../../words/reading.ts';
+import type { Trace } from '#contract/trace.ts';
+import type { Names } from '#content/words/names.ts';
+import { sidesOf } from '#content/words/partitions.ts';
+import { enumerated } from '#content/words/reading.ts';
 
 /** "The network is partitioned: 0 and 1 | 2, 3 and 4."; null if no link is cut. */
 export function cutInWords({ nodes, cuts = [] }: Trace, names: Names, at: number): string | null {

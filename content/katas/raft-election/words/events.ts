@@ -1,8 +1,8 @@
 /** Words for a node's events, derived from its state before and after, and from what it sent. */
-import { faults, bringsBack, isNodeFault, type NodeFaultKind, takesDown } from '../../../../contract/faults.ts';
-import { capitalised, enumerated } from '../../../words/reading.ts';
-import { before } from '../../../words/scene.ts';
-import type { EventWords } from '../../../words/telling.ts';
+import { faults, bringsBack, isNodeFault, type NodeFaultKind, takesDown } from '#contract/faults.ts';
+import { capitalised, enumerated } from '#content/words/reading.ts';
+import { before } from '#content/words/scene.ts';
+import type { EventWords } from '#content/words/telling.ts';
 import { purposeOf, termOf } from './messages.ts';
 import { type Moment, selfOf, sentTo, standsAs, standsInShort, won } from './moment.ts';
 import { changeInShort, changes, leads, receives } from './receives.ts';

@@ -1,8 +1,8 @@
 /** Folds heartbeats that change nothing. */
-import { counted } from '../../../../contract/text/counted.ts';
-import type { TraceEvent } from '../../../../contract/trace.ts';
-import type { Folding } from '../../../words/kata-words.ts';
-import { sameState } from '../../../words/reading.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { TraceEvent } from '#contract/trace.ts';
+import type { Folding } from '#content/words/kata-words.ts';
+import { sameState } from '#content/words/reading.ts';
 
 export const heartbeatFolding: Folding = {
   isIdle: isOnlyHeartbeat,

@@ -1,6 +1,6 @@
 /** Short words for a narrow table: what a node received and sent in one event. */
-import type { TraceEvent } from '../../../../contract/trace.ts';
-import { enumerated } from '../../../words/reading.ts';
+import type { TraceEvent } from '#contract/trace.ts';
+import { enumerated } from '#content/words/reading.ts';
 import { type Purpose, purposeOf } from './messages.ts';
 
 interface Short {

@@ -1,6 +1,6 @@
 /** Sums up an election in one sentence. */
-import { capitalised } from '../../../words/reading.ts';
-import type { Scene } from '../../../words/scene.ts';
+import { capitalised } from '#content/words/reading.ts';
+import type { Scene } from '#content/words/scene.ts';
 import { purposeOf } from './messages.ts';
 
 /** Beyond this many leaders, their count says more than their names. */

@@ -1,6 +1,6 @@
 /** One event, with the context that its words need. */
-import type { TraceEvent } from '../../../../contract/trace.ts';
-import { before, type Scene } from '../../../words/scene.ts';
+import type { TraceEvent } from '#contract/trace.ts';
+import { before, type Scene } from '#content/words/scene.ts';
 import { type Purpose, purposeOf } from './messages.ts';
 import { type Standing, standingOf } from './standing.ts';
 import type { Votes } from './votes.ts';

@@ -1,11 +1,11 @@
 /**
  * Describes what the network did. It has no events of its own, so each fact is attached to the nearest event of a node.
  */
-import type { Trace } from '../../../../contract/trace.ts';
-import type { Names } from '../../../words/names.ts';
-import { eventsAfterCutChanges } from '../../../words/partitions.ts';
-import { isLate, type Passage, passagesOf } from '../../../words/passages.ts';
-import { enumerated } from '../../../words/reading.ts';
+import type { Trace } from '#contract/trace.ts';
+import type { Names } from '#content/words/names.ts';
+import { eventsAfterCutChanges } from '#content/words/partitions.ts';
+import { isLate, type Passage, passagesOf } from '#content/words/passages.ts';
+import { enumerated } from '#content/words/reading.ts';
 import { cutInWords } from './cuts.ts';
 
 /** The longest that the network takes to deliver a message, unless a schedule delays it. */

@@ -1,9 +1,9 @@
 /** Notes on what a reader might miss in the state tables, one sentence each. */
-import type { TraceEvent } from '../../../../contract/trace.ts';
-import type { LaneState } from '../../../words/lane-states.ts';
-import type { Names } from '../../../words/names.ts';
-import { enumerated } from '../../../words/reading.ts';
-import type { Scene } from '../../../words/scene.ts';
+import type { TraceEvent } from '#contract/trace.ts';
+import type { LaneState } from '#content/words/lane-states.ts';
+import type { Names } from '#content/words/names.ts';
+import { enumerated } from '#content/words/reading.ts';
+import type { Scene } from '#content/words/scene.ts';
 import { cutInWords } from './cuts.ts';
 import { logEndInWords } from './logs.ts';
 import { rivalLeaders } from './rivals.ts';

@@ -1,7 +1,7 @@
 /** A pass's sample as the pane draws it. The viewer still steps through all of it. */
-import { bringsBack, takesDown } from '../../../../contract/faults.ts';
-import type { Trace, TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
-import { previousOnLane } from '../../../words/on-lane.ts';
+import { bringsBack, takesDown } from '#contract/faults.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import { previousOnLane } from '#content/words/on-lane.ts';
 
 /**
  * Keeps only the events that changed a node, the messages that caused them, and their replies. Routine heartbeats and

@@ -1,8 +1,8 @@
 /** Words for how a node handles a message. */
-import type { TraceMessage } from '../../../../contract/trace.ts';
-import { enumerated } from '../../../words/reading.ts';
-import type { EventWords } from '../../../words/telling.ts';
-import { spelt } from '../../../words/spelling.ts';
+import type { TraceMessage } from '#contract/trace.ts';
+import { enumerated } from '#content/words/reading.ts';
+import type { EventWords } from '#content/words/telling.ts';
+import { spelt } from '#content/words/spelling.ts';
 import { isBehind } from './logs.ts';
 import { type Purpose, purposeOf, termOf } from './messages.ts';
 import { type Moment, selfOf, standsInShort, tallyOf, won } from './moment.ts';

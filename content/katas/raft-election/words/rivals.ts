@@ -1,4 +1,4 @@
-import type { LaneState } from '../../../words/lane-states.ts';
+import type { LaneState } from '#content/words/lane-states.ts';
 import { standingOf } from './standing.ts';
 
 /** Lanes that lead a term at the same time as another. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { sceneOf } from '../../../../app/_ui/story/scene.ts';
-import type { TraceEvent } from '../../../../contract/trace.ts';
+import { sceneOf } from '#ui/story/scene.ts';
+import type { TraceEvent } from '#contract/trace.ts';
 import { electionRows, isUnsaved } from './rows.ts';
 
 const state = (currentTerm: number, votedFor: number | null, role = 'Follower') => ({

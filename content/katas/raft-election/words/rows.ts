@@ -1,9 +1,9 @@
 /** An election as table rows: each event, what it sent, and what the node holds in memory and on disk. */
-import { takesDown } from '../../../../contract/faults.ts';
-import type { Trace, TraceEvent } from '../../../../contract/trace.ts';
-import type { Scene } from '../../../words/scene.ts';
-import { spelt } from '../../../words/spelling.ts';
-import { visibleText } from '../../../words/visible-text.ts';
+import { takesDown } from '#contract/faults.ts';
+import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Scene } from '#content/words/scene.ts';
+import { spelt } from '#content/words/spelling.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import { eventInShort, sentInShort } from './in-short.ts';
 
 /** A persistent field. `memory` is null after a crash. `disk` is present if it differs from memory. */

@@ -1,6 +1,6 @@
 /** Reads a node's term, vote and role as its submission reports them, and what its disk holds. */
-import type { TraceEvent } from '../../../../contract/trace.ts';
-import { inLine, isObject, numberIn } from '../../../words/reading.ts';
+import type { TraceEvent } from '#contract/trace.ts';
+import { inLine, isObject, numberIn } from '#content/words/reading.ts';
 
 export interface Standing {
   term: number | null;

@@ -1,7 +1,7 @@
 /** The state tables of who voted for whom, and when the next timers are due. */
-import type { LaneState } from '../../../words/lane-states.ts';
-import { enumerated } from '../../../words/reading.ts';
-import type { StateCell, StatePart } from '../../../words/state-view.ts';
+import type { LaneState } from '#content/words/lane-states.ts';
+import { enumerated } from '#content/words/reading.ts';
+import type { StateCell, StatePart } from '#content/words/state-view.ts';
 import { standingOf } from './standing.ts';
 import type { votesByEvent } from './votes.ts';
 

@@ -1,10 +1,10 @@
 /** The viewer's state tables, with a column per node: memory, disk, counted votes and timers. */
-import type { Trace } from '../../../../contract/trace.ts';
-import { absence, lanesOf, type LaneState, laneStatesOf } from '../../../words/lane-states.ts';
-import { inLine, isObject, member, sameValue } from '../../../words/reading.ts';
-import type { Scene } from '../../../words/scene.ts';
-import type { PartsReader, StateCell } from '../../../words/state-view.ts';
-import { spelt, valueInLine } from '../../../words/spelling.ts';
+import type { Trace } from '#contract/trace.ts';
+import { absence, lanesOf, type LaneState, laneStatesOf } from '#content/words/lane-states.ts';
+import { inLine, isObject, member, sameValue } from '#content/words/reading.ts';
+import type { Scene } from '#content/words/scene.ts';
+import type { PartsReader, StateCell } from '#content/words/state-view.ts';
+import { spelt, valueInLine } from '#content/words/spelling.ts';
 import { logEndInWords } from './logs.ts';
 import { electionNotes } from './notes.ts';
 import { rivalLeaders } from './rivals.ts';

@@ -1,8 +1,8 @@
 /** An election's table of events. What an event sent goes on a second line, so that the table fits a narrow pane. */
-import { playedByJudge } from '../../../words/on-lane.ts';
-import { enumerated } from '../../../words/reading.ts';
-import type { Scene } from '../../../words/scene.ts';
-import type { TableCell, TraceTable } from '../../../words/trace-table.ts';
+import { playedByJudge } from '#content/words/on-lane.ts';
+import { enumerated } from '#content/words/reading.ts';
+import type { Scene } from '#content/words/scene.ts';
+import type { TableCell, TraceTable } from '#content/words/trace-table.ts';
 import { electionRows, isUnsaved, type Kept } from './rows.ts';
 
 export const electionTable = (scene: Scene): TraceTable => ({

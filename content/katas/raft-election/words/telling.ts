@@ -1,7 +1,7 @@
 /** Words for the events, messages and broken rules of an election. */
-import type { Trace, TraceMessage } from '../../../../contract/trace.ts';
-import { before, type Scene } from '../../../words/scene.ts';
-import type { KataTelling } from '../../../words/telling.ts';
+import type { Trace, TraceMessage } from '#contract/trace.ts';
+import { before, type Scene } from '#content/words/scene.ts';
+import type { KataTelling } from '#content/words/telling.ts';
 import { brokenRoles } from './broken-roles.ts';
 import { brokenTerms, restartsHalfSaved } from './broken-terms.ts';
 import { brokenTiming } from './broken-timing.ts';

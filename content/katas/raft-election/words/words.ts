@@ -1,6 +1,6 @@
 /** The words of the Raft election kata. */
-import type { TraceEvent } from '../../../../contract/trace.ts';
-import type { KataWords } from '../../../words/kata-words.ts';
+import type { TraceEvent } from '#contract/trace.ts';
+import type { KataWords } from '#content/words/kata-words.ts';
 import { electionDiagram } from './diagram.ts';
 import { heartbeatFolding } from './folding.ts';
 import { leadersInWords } from './leaders.ts';

@@ -2,7 +2,7 @@
  * Crashes between two saves of one event. Nearly all such crashes are as harmless as one just before or after the
  * event, and chance would rarely find the others. So the judge crashes a node exactly when its disk holds half a change.
  */
-import type { Step } from '../../../../grader/sim/world/schedule.ts';
+import type { Step } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';
 import type { Flaw, KnownNode, Tear, TurnOf } from './turn.ts';
 

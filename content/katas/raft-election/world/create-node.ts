@@ -1,5 +1,5 @@
-import { Crash, type Subject } from '../../../../grader/kit/subject.ts';
-import type { Instance } from '../../../../grader/sim/world/schedule.ts';
+import { Crash, type Subject } from '#grader/kit/subject.ts';
+import type { Instance } from '#grader/sim/world/schedule.ts';
 import type { RaftMessage } from './protocol.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** The network's part of a trace: when each message arrives, and which links were cut. */
-import type { Cut } from '../../../../contract/trace.ts';
-import { isOnLink, type WorldFault } from '../../../../grader/sim/world/faults.ts';
-import type { Fate } from '../../../../grader/sim/world/schedule.ts';
+import type { Cut } from '#contract/trace.ts';
+import { isOnLink, type WorldFault } from '#grader/sim/world/faults.ts';
+import type { Fate } from '#grader/sim/world/schedule.ts';
 import type { TurnOf } from './turn.ts';
 
 /** Rounds a time as messages do, so that the table, the diagram and the message show the same figure. */

@@ -1,7 +1,7 @@
 /** Reads the state that a node reports, once after each of its events, and treats it as hostile. */
-import type { Subject } from '../../../../grader/kit/subject.ts';
-import { described } from '../../../../grader/sim/described.ts';
-import { isStart, Misuse } from '../../../../grader/sim/world/schedule.ts';
+import type { Subject } from '#grader/kit/subject.ts';
+import { described } from '#grader/sim/described.ts';
+import { isStart, Misuse } from '#grader/sim/world/schedule.ts';
 import { count, readLog, readRole, readVote } from './protocol.ts';
 import type { KnownNode, TurnOf } from './turn.ts';
 

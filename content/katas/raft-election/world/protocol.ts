@@ -2,9 +2,8 @@
  * Raft's four messages and its persistent state, and how the judge copies them from the submission into its own
  * records.
  */
-import { described } from '../../../../grader/sim/described.ts';
-import { Misuse } from '../../../../grader/sim/world/schedule.ts';
-import type { Protocol } from '../../../../grader/sim/world/schedule.ts';
+import { described } from '#grader/sim/described.ts';
+import { Misuse, type Protocol } from '#grader/sim/world/schedule.ts';
 
 export type MessageType = 'RequestVote' | 'RequestVoteReply' | 'AppendEntries' | 'AppendEntriesReply';
 

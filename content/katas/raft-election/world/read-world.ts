@@ -1,8 +1,8 @@
 /** Reads the cluster, its faults and its messages' fates from a counterexample's data. */
-import { isLinkFault, isNodeFault } from '../../../../contract/faults.ts';
-import { atMost, type Entry, type Range, uint32 } from '../../../../grader/kit/schedule-data.ts';
-import type { WorldFault } from '../../../../grader/sim/world/faults.ts';
-import type { Fate, WorldSchedule } from '../../../../grader/sim/world/schedule.ts';
+import { isLinkFault, isNodeFault } from '#contract/faults.ts';
+import { atMost, type Entry, type Range, uint32 } from '#grader/kit/schedule-data.ts';
+import type { WorldFault } from '#grader/sim/world/faults.ts';
+import type { Fate, WorldSchedule } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk } from './protocol.ts';
 
 // These limits leave room above every schedule of the suite, and keep a correct node below the world's limit on events.

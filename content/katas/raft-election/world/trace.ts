@@ -1,7 +1,7 @@
 /** An execution as the viewer steps through it. */
-import type { Trace, TraceEvent, TraceMessage } from '../../../../contract/trace.ts';
-import { withEvents } from '../../../../grader/kit/with-events.ts';
-import type { Flight, WorldSchedule } from '../../../../grader/sim/world/schedule.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import { withEvents } from '#grader/kit/with-events.ts';
+import type { Flight, WorldSchedule } from '#grader/sim/world/schedule.ts';
 import { arrivalsOf, cutsOf, shownMs } from './links.ts';
 import { type RaftDisk, type RaftMessage, toGuest } from './protocol.ts';
 import type { Details, TurnOf } from './turn.ts';

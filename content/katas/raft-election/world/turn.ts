@@ -1,5 +1,5 @@
 /** What the world records about a node and about one event. */
-import type { Flight, StepKind } from '../../../../grader/sim/world/schedule.ts';
+import type { Flight, StepKind } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';
 
 export type Role = 'Follower' | 'Candidate' | 'Leader';

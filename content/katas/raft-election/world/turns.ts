@@ -1,6 +1,6 @@
 /** Makes a turn of each of the world's steps. */
-import type { Subject } from '../../../../grader/kit/subject.ts';
-import { isStart, type Step } from '../../../../grader/sim/world/schedule.ts';
+import type { Subject } from '#grader/kit/subject.ts';
+import { isStart, type Step } from '#grader/sim/world/schedule.ts';
 import { readState } from './node-state.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';
 import type { KnownNode, TurnOf } from './turn.ts';

@@ -1,5 +1,5 @@
 /** `node logical-clocks.ts SOLUTION` speaks the protocol for a JavaScript solution. */
-import type * as contract from '../../../../content/katas/logical-clocks/api.d.ts';
+import type * as contract from '#content/katas/logical-clocks/api.d.ts';
 import { ask, call, serve, solution } from './serve.ts';
 
 type Row = [

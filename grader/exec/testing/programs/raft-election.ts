@@ -1,5 +1,5 @@
 /** `node raft-election.ts SOLUTION` speaks the protocol for a JavaScript solution. */
-import type * as contract from '../../../../content/katas/raft-election/api.d.ts';
+import type * as contract from '#content/katas/raft-election/api.d.ts';
 import { ask, call, serve, solution } from './serve.ts';
 
 type Disk = [currentTerm: number, votedFor: number | null, log: number[]];

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { suiteFiles } from '../../../../content/kata-files/suite-files.ts';
-import { descriptionOf, type Value } from '../../../../contract/guest-protocol.ts';
-import { randomOf } from '../../../sim/random.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { descriptionOf, type Value } from '#contract/guest-protocol.ts';
+import { randomOf } from '#grader/sim/random.ts';
 import { ensureImages, imageFilesOf } from '../image/images.ts';
 import { readImage } from './image.ts';
 import { runtime, startInterpreter } from './interpreter.ts';

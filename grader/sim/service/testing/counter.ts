@@ -1,7 +1,7 @@
 /** The smallest service that has everything: a counter that forgets after a second, and tells its watchers. */
-import { subjectOf } from '../../../kit/subject.ts';
-import { inProcessGuest } from '../../../kit/testing/in-process-guest.ts';
-import { inTime } from '../../../kit/testing/in-time.ts';
+import { subjectOf } from '#grader/kit/subject.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inTime } from '#grader/kit/testing/in-time.ts';
 import type { Fate } from '../network.ts';
 import { Misuse, type Process } from '../process.ts';
 import type { ServiceOf, Types } from '../service.ts';

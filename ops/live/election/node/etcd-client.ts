@@ -10,7 +10,7 @@ import type {
   Operation,
   OperationResponse,
   WatchResponse,
-} from '../../../../content/katas/election-on-etcd/api.d.ts';
+} from '#content/katas/election-on-etcd/api.d.ts';
 import type { Turns } from './turns.ts';
 
 export const openEtcd = (address: string): library.Etcd3 => {

@@ -1,8 +1,8 @@
 /** One node's process: it gives a solution the contract's `Environment` over a real server, and reports what it does. */
 import { once } from 'node:events';
 import { inspect } from 'node:util';
-import { host, thrown } from '../../solution/inside.ts';
-import type { SolutionReport } from '../../solution/reports.ts';
+import { host, thrown } from '#ops/live/solution/inside.ts';
+import type { SolutionReport } from '#ops/live/solution/reports.ts';
 import { beatMs, callsMax, leaseMs, type Report, type Setup } from './messages.ts';
 import { clockMs, createTurns } from './turns.ts';
 

@@ -1,6 +1,6 @@
 /** What the command and a node's process tell each other. The command sends one `Setup`, and later 'start'. */
 import { z } from 'zod';
-import type { Product } from '../../servers/installed.ts';
+import type { Product } from '#ops/live/servers/installed.ts';
 
 /** The lease's TTL, or the session's timeout. */
 export const leaseMs = 3_000;

@@ -1,7 +1,7 @@
 /** What only a broken connection shows of the real client. ops/live/same-answers-zookeeper.test.ts tries its calls. */
 import { expect, onTestFinished, test } from 'vitest';
-import { realServers } from '../../testing/real-servers.ts';
-import { openRelay } from '../../testing/relay.ts';
+import { realServers } from '#ops/live/testing/real-servers.ts';
+import { openRelay } from '#ops/live/testing/relay.ts';
 import { createTurns } from './turns.ts';
 import { connectZooKeeper } from './zookeeper-client.ts';
 

@@ -1,13 +1,7 @@
 /** The contract's `ZooKeeper` over the node-zookeeper-client library. zookeeper-session.ts keeps its states. */
 import { createRequire } from 'node:module';
 import library from 'node-zookeeper-client';
-import type {
-  Stat,
-  State,
-  WatchedEvent,
-  Watcher,
-  ZooKeeper,
-} from '../../../../content/katas/election-on-zookeeper/api.d.ts';
+import type { Stat, State, WatchedEvent, Watcher, ZooKeeper } from '#content/katas/election-on-zookeeper/api.d.ts';
 import type { Turns } from './turns.ts';
 import { type Done, type Link, openSession } from './zookeeper-session.ts';
 

@@ -1,6 +1,6 @@
 /** A server's line to the command. It also says when the process is idle, because only then may the clock skip. */
-import { giveUp } from '../../solution/inside.ts';
-import type { SolutionReport } from '../../solution/reports.ts';
+import { giveUp } from '#ops/live/solution/inside.ts';
+import type { SolutionReport } from '#ops/live/solution/reports.ts';
 import type { Question, Reply, Report } from './messages.ts';
 
 export interface Link {

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { inspect } from 'node:util';
-import { host, thrown } from '../../solution/inside.ts';
+import { host, thrown } from '#ops/live/solution/inside.ts';
 import { openStore } from '../stores/open-store.ts';
 import { environmentFor } from './environment.ts';
 import { openLink, report } from './link.ts';

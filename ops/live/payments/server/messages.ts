@@ -1,6 +1,6 @@
 /** What the command and a server's process tell each other. The command sends one `Setup`, and then only replies. */
 import { z } from 'zod';
-import type { Throwaway } from '../../servers/installed.ts';
+import type { Throwaway } from '#ops/live/servers/installed.ts';
 
 export interface Setup {
   store: Pick<Throwaway, 'name' | 'address'>;

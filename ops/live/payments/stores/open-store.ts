@@ -1,4 +1,4 @@
-import type { Throwaway } from '../../servers/installed.ts';
+import type { Throwaway } from '#ops/live/servers/installed.ts';
 import type { RealStore } from './real-store.ts';
 
 /** Loads only that server's client library. */

@@ -1,8 +1,8 @@
 /** The contract's `IdempotencyStore` on PostgreSQL: each call is one statement. */
 import pg from 'pg';
-import { Unreadable } from '../../../../content/families/payments/world/arguments.ts';
-import { readRecord, type TableCall } from '../../../../content/katas/idempotent-payments/world/arguments.ts';
-import { table } from '../../../../content/katas/idempotent-payments/world/table.ts';
+import { Unreadable } from '#content/families/payments/world/arguments.ts';
+import { readRecord, type TableCall } from '#content/katas/idempotent-payments/world/arguments.ts';
+import { table } from '#content/katas/idempotent-payments/world/table.ts';
 import type { RealStore } from './real-store.ts';
 
 /** Times come from the handlers' clock, so a skip needs no statement. */

@@ -1,5 +1,5 @@
-import type { StoreCall } from '../../../../content/families/payments/world/store-service.ts';
-import type { Store } from '../../../../content/families/payments/world/store.ts';
+import type { StoreCall } from '#content/families/payments/world/store-service.ts';
+import type { Store } from '#content/families/payments/world/store.ts';
 
 /** A kata's store, over a connection to a real server. */
 export interface RealStore<Call extends StoreCall = StoreCall> {

@@ -1,7 +1,7 @@
 /** The contract's `Redis` on a real one: each call is the command of the same name. */
 import { createClient } from '@redis/client';
-import type { RedisCall } from '../../../../content/katas/payments-on-redis/world/arguments.ts';
-import { redis } from '../../../../content/katas/payments-on-redis/world/redis.ts';
+import type { RedisCall } from '#content/katas/payments-on-redis/world/arguments.ts';
+import { redis } from '#content/katas/payments-on-redis/world/redis.ts';
 import type { RealStore } from './real-store.ts';
 
 /** Redis's clock cannot be set, so every expiry comes forward instead. One in the past deletes its key. */

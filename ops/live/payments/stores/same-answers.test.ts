@@ -1,12 +1,12 @@
 /** Seeded random calls, made on a real server through `live`'s client and on the judge's simulated store. */
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type { StoreCall } from '../../../../content/families/payments/world/store-service.ts';
-import { bareStore } from '../../../../content/families/payments/world/testing/bare-store.ts';
-import { table } from '../../../../content/katas/idempotent-payments/world/table.ts';
-import { redis } from '../../../../content/katas/payments-on-redis/world/redis.ts';
-import { emptyRedis } from '../../../../content/katas/payments-on-redis/world/service.ts';
-import { type Random, randomOf } from '../../../../grader/sim/random.ts';
-import { realServers } from '../../testing/real-servers.ts';
+import type { StoreCall } from '#content/families/payments/world/store-service.ts';
+import { bareStore } from '#content/families/payments/world/testing/bare-store.ts';
+import { table } from '#content/katas/idempotent-payments/world/table.ts';
+import { redis } from '#content/katas/payments-on-redis/world/redis.ts';
+import { emptyRedis } from '#content/katas/payments-on-redis/world/service.ts';
+import { type Random, randomOf } from '#grader/sim/random.ts';
+import { realServers } from '#ops/live/testing/real-servers.ts';
 import { openStore } from './open-store.ts';
 
 type Call = [name: string, ...args: unknown[]];

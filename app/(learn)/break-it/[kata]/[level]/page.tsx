@@ -1,9 +1,9 @@
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
-import { requireActor } from '../../../../_server/account/session.ts';
-import { findLevel } from '../../../../_server/level/queries.ts';
-import { KeepFresh } from '../../../../_ui/attempt/keep-fresh.tsx';
-import { notFoundTitle, titled } from '../../../../_ui/shell/titled.ts';
+import { requireActor } from '#server/account/session.ts';
+import { findLevel } from '#server/level/queries.ts';
+import { KeepFresh } from '#ui/attempt/keep-fresh.tsx';
+import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { LevelScreen } from './_level/level-screen.tsx';
 
 interface LevelPageProps {

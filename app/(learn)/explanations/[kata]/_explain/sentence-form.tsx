@@ -4,23 +4,23 @@
  */
 import { Check, CircleDashed } from 'lucide-react';
 import { useId } from 'react';
-import { checkSentence, explanationWords } from '../../../../../content/prose/explanations.ts';
-import { countSentences, countWords } from '../../../../../content/prose/prose.ts';
-import type { LeisureText } from '../../../../../contract/draft.ts';
-import { counted } from '../../../../../contract/text/counted.ts';
-import { submitExplanation } from '../../../../_server/review/actions.ts';
-import { RefusalNote } from '../../../../_ui/attempt/refusal-text.tsx';
-import type { ServerDraft } from '../../../../_ui/draft/draft-sync.ts';
-import { OfflineBar } from '../../../../_ui/draft/offline-bar.tsx';
-import { SavedState } from '../../../../_ui/draft/saved-state.tsx';
-import { useFreshPage } from '../../../../_ui/attempt/use-fresh-page.ts';
-import { Button } from '../../../../_ui/button.tsx';
-import { LeisureNotes } from '../../../../_ui/prose/leisure-notes.tsx';
-import { ProseDiverged } from '../../../../_ui/prose/prose-diverged.tsx';
-import { textShape } from '../../../../_ui/prose/prose-shape.ts';
-import { useLeisureText } from '../../../../_ui/prose/use-leisure-text.ts';
-import { Status } from '../../../../_ui/status.tsx';
-import { useShortcuts } from '../../../../_ui/desk/use-shortcuts.ts';
+import { checkSentence, explanationWords } from '#content/prose/explanations.ts';
+import { countSentences, countWords } from '#content/prose/prose.ts';
+import type { LeisureText } from '#contract/draft.ts';
+import { counted } from '#contract/text/counted.ts';
+import { submitExplanation } from '#server/review/actions.ts';
+import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import type { ServerDraft } from '#ui/draft/draft-sync.ts';
+import { OfflineBar } from '#ui/draft/offline-bar.tsx';
+import { SavedState } from '#ui/draft/saved-state.tsx';
+import { useFreshPage } from '#ui/attempt/use-fresh-page.ts';
+import { Button } from '#ui/button.tsx';
+import { LeisureNotes } from '#ui/prose/leisure-notes.tsx';
+import { ProseDiverged } from '#ui/prose/prose-diverged.tsx';
+import { textShape } from '#ui/prose/prose-shape.ts';
+import { useLeisureText } from '#ui/prose/use-leisure-text.ts';
+import { Status } from '#ui/status.tsx';
+import { useShortcuts } from '#ui/desk/use-shortcuts.ts';
 
 interface SentenceFormProps {
   account: string;

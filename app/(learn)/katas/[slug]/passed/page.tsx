@@ -1,10 +1,10 @@
 /** After a pass: what it achieved, what the standard asks next, and other ways to write it. Instructors need no pass. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { findKata } from '../../../../../content/catalogue.ts';
-import { requireActor } from '../../../../_server/account/session.ts';
-import { KeepFresh } from '../../../../_ui/attempt/keep-fresh.tsx';
-import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
+import { findKata } from '#content/catalogue.ts';
+import { requireActor } from '#server/account/session.ts';
+import { KeepFresh } from '#ui/attempt/keep-fresh.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { BreakItOffer } from './_passed/break-it-offer.tsx';
 import { InTheWild } from './_passed/in-the-wild.tsx';
 import { loadPassed } from './_passed/load-passed.ts';

@@ -1,25 +1,25 @@
 /** One incident: its facts and, once an attempt is open, the six questions. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { findKata } from '../../../../../content/catalogue.ts';
-import { requireActor } from '../../../../_server/account/session.ts';
-import { selectStartTerms } from '../../../../_server/assignment/start-terms.ts';
-import { listAttempts } from '../../../../_server/attempt/history.ts';
-import { selectOpenAttempt } from '../../../../_server/attempt/queries.ts';
-import { selectExtraMinutes } from '../../../../_server/extra-time/queries.ts';
+import { findKata } from '#content/catalogue.ts';
+import { requireActor } from '#server/account/session.ts';
+import { selectStartTerms } from '#server/assignment/start-terms.ts';
+import { listAttempts } from '#server/attempt/history.ts';
+import { selectOpenAttempt } from '#server/attempt/queries.ts';
+import { selectExtraMinutes } from '#server/extra-time/queries.ts';
 import {
   listWithoutPoints,
   mayAnalyse,
   selectOptionalShown,
   type ShownIncident,
-} from '../../../../_server/incident/for-learner.ts';
-import { selectIncidentTitles } from '../../../../_server/incident/titles.ts';
-import { isStored } from '../../../../_server/publication/queries.ts';
-import { listWritings } from '../../../../_server/review/queries.ts';
-import { selectNextStep } from '../../../../_server/standing/progress.ts';
-import { readKataTexts } from '../../../../../content/kata-files/read-kata.ts';
-import { incidentName, incidentTitle } from '../../../../_ui/prose/incident-name.ts';
-import { notFoundTitle, titled } from '../../../../_ui/shell/titled.ts';
+} from '#server/incident/for-learner.ts';
+import { selectIncidentTitles } from '#server/incident/titles.ts';
+import { isStored } from '#server/publication/queries.ts';
+import { listWritings } from '#server/review/queries.ts';
+import { selectNextStep } from '#server/standing/progress.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
+import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { Markdown } from '../../[slug]/markdown.tsx';
 import { pageAttemptOf, workOf } from '../../[slug]/page-attempt-of.ts';
 import { promptParts } from '../../[slug]/prompt.tsx';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { incidents } from '../../../../../content/katas/outage-postmortem/incidents/incidents.ts';
+import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { incidentGroups, type Offered } from './incident-groups.ts';
 import { incidentRow, ownRow } from './incident-rows.ts';
 

@@ -1,5 +1,5 @@
 /** Orders the list of incidents: what the learner's cohorts have set, then the rest. Pure. */
-import type { CohortOffer } from '../../../../_server/incident/for-learner.ts';
+import type { CohortOffer } from '#server/incident/for-learner.ts';
 import type { IncidentRow } from './incident-rows.ts';
 
 export interface IncidentGroup {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { incidents } from '../../../../../content/katas/outage-postmortem/incidents/incidents.ts';
-import { dayOf } from '../../../../_ui/prose/incident-name.ts';
+import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
+import { dayOf } from '#ui/prose/incident-name.ts';
 import { incidentRow, matches, type Filter } from './incident-rows.ts';
 
 const rows = incidents.map((incident) =>

@@ -1,7 +1,7 @@
 /** An incident's row in the list, and the list's filter. A row must not hint at a cause or a concept. Pure. */
-import type { Choosable } from '../../../../../content/course/incident-choice.ts';
-import type { Incident } from '../../../../../content/katas/outage-postmortem/incident.ts';
-import { isOwnIncident } from '../../../../../content/katas/outage-postmortem/own-incident.ts';
+import type { Choosable } from '#content/course/incident-choice.ts';
+import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
+import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { HowFar } from './how-far.ts';
 
 export interface IncidentRow extends Pick<Incident, 'slug' | 'title'> {

@@ -1,9 +1,9 @@
 /** The incidents to choose from, with publisher, date, duration and the learner's progress. */
 import { Check, Circle, CircleDashed, Hourglass, RotateCcw } from 'lucide-react';
 import { useId } from 'react';
-import { LedgerHead } from '../../../../_ui/ledger-head.tsx';
-import { Link } from '../../../../_ui/link.tsx';
-import { Status } from '../../../../_ui/status.tsx';
+import { LedgerHead } from '#ui/ledger-head.tsx';
+import { Link } from '#ui/link.tsx';
+import { Status } from '#ui/status.tsx';
 import type { HowFar } from './how-far.ts';
 import type { IncidentGroup } from './incident-groups.ts';
 import type { IncidentRow } from './incident-rows.ts';

@@ -1,10 +1,10 @@
 /** Says that an analysis is open, and leads back to it. */
-import type { IncidentTitles } from '../../../../../content/katas/outage-postmortem/own-incident.ts';
-import type { AttemptDetail } from '../../../../_server/attempt/queries.ts';
-import { attemptName } from '../../../../_ui/attempt/mode-words.ts';
-import { buttonClass } from '../../../../_ui/button.tsx';
-import { Link } from '../../../../_ui/link.tsx';
-import { incidentName } from '../../../../_ui/prose/incident-name.ts';
+import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
+import type { AttemptDetail } from '#server/attempt/queries.ts';
+import { attemptName } from '#ui/attempt/mode-words.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
+import { incidentName } from '#ui/prose/incident-name.ts';
 
 interface OpenAnalysisProps {
   attempt: Pick<AttemptDetail, 'incident' | 'mode' | 'number'>;

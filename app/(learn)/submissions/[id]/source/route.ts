@@ -1,7 +1,7 @@
-import { fileNameIn } from '../../../../../contract/languages.ts';
-import { currentActor } from '../../../../_server/account/session.ts';
-import { selectOptionalSubmission } from '../../../../_server/submission/queries.ts';
-import { missingFile } from '../../../../_ui/missing-file.ts';
+import { fileNameIn } from '#contract/languages.ts';
+import { currentActor } from '#server/account/session.ts';
+import { selectOptionalSubmission } from '#server/submission/queries.ts';
+import { missingFile } from '#ui/missing-file.ts';
 
 export const dynamic = 'force-dynamic';
 

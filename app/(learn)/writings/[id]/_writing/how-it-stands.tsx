@@ -1,13 +1,13 @@
 /** A writing's status (who it waits for, who accepted it, or why it was returned) and the actions available. */
 import { Check, Circle, Hourglass, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { isOwnIncident } from '../../../../../content/katas/outage-postmortem/own-incident.ts';
-import { visibleText } from '../../../../../content/words/visible-text.ts';
-import type { WritingDetail } from '../../../../_server/review/queries.ts';
-import { buttonClass } from '../../../../_ui/button.tsx';
-import { Link } from '../../../../_ui/link.tsx';
-import { Moment } from '../../../../_ui/moment.tsx';
-import { Status } from '../../../../_ui/status.tsx';
+import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { WritingDetail } from '#server/review/queries.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { Status } from '#ui/status.tsx';
 
 /** `bare` leaves out the actions, for a page that already is one of them. */
 export function HowItStands({ writing, bare = false }: { writing: WritingDetail; bare?: boolean }) {

@@ -1,13 +1,13 @@
 'use client';
 /** The writing's status and, once the learner may see it, the key with its marks. */
-import { assess, type Rubric } from '../../../../../content/prose/rubric.ts';
-import type { WritingDetail } from '../../../../_server/review/queries.ts';
-import { RefusalNote } from '../../../../_ui/attempt/refusal-text.tsx';
-import { Button } from '../../../../_ui/button.tsx';
-import { Pane } from '../../../../_ui/desk/desk.tsx';
-import { SavedState } from '../../../../_ui/draft/saved-state.tsx';
-import { markedCount } from '../../../../_ui/prose/marks.ts';
-import { RubricMarks } from '../../../../_ui/prose/rubric-marks.tsx';
+import { assess, type Rubric } from '#content/prose/rubric.ts';
+import type { WritingDetail } from '#server/review/queries.ts';
+import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import { Button } from '#ui/button.tsx';
+import { Pane } from '#ui/desk/desk.tsx';
+import { SavedState } from '#ui/draft/saved-state.tsx';
+import { markedCount } from '#ui/prose/marks.ts';
+import { RubricMarks } from '#ui/prose/rubric-marks.tsx';
 import { HowItStands } from './how-it-stands.tsx';
 import type { AssessmentState } from './use-assessment.ts';
 

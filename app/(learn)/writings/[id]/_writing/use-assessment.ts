@@ -2,10 +2,10 @@
 /** The marks on a learner's own text: a draft while they assess it, and the latest review's otherwise. */
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import type { Mark } from '../../../../../content/prose/rubric.ts';
-import { proseOfReview, reviewOf } from '../../../../_ui/prose/review-prose.ts';
-import { useLeisureDraft } from '../../../../_ui/prose/use-leisure-draft.ts';
-import { useMarkKeys } from '../../../../_ui/prose/use-mark-keys.ts';
+import type { Mark } from '#content/prose/rubric.ts';
+import { proseOfReview, reviewOf } from '#ui/prose/review-prose.ts';
+import { useLeisureDraft } from '#ui/prose/use-leisure-draft.ts';
+import { useMarkKeys } from '#ui/prose/use-mark-keys.ts';
 import type { WritingDeskProps } from './writing-desk-props.ts';
 
 export function useAssessment({ account, writing, draft: server, onAssess }: WritingDeskProps) {

@@ -1,9 +1,9 @@
 /** What a text's page gives its desk. */
-import type { WritingDetail } from '../../../../_server/review/queries.ts';
-import type { Reviewed } from '../../../../_server/review/record-judgement.ts';
-import type { SelfAssessmentGiven } from '../../../../_server/review/record-review.ts';
-import type { ServerDraft } from '../../../../_ui/draft/draft-sync.ts';
-import type { Quoted } from '../../../../_ui/prose/quotation-state.tsx';
+import type { WritingDetail } from '#server/review/queries.ts';
+import type { Reviewed } from '#server/review/record-judgement.ts';
+import type { SelfAssessmentGiven } from '#server/review/record-review.ts';
+import type { ServerDraft } from '#ui/draft/draft-sync.ts';
+import type { Quoted } from '#ui/prose/quotation-state.tsx';
 
 export interface WritingDeskProps {
   /** The writer's id. */

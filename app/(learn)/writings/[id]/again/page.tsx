@@ -1,15 +1,15 @@
 /** Lets the learner revise and resubmit returned prose, with the reviewer's remarks beside it. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
-import { requireActor } from '../../../../_server/account/session.ts';
-import { selectIncidentTitles } from '../../../../_server/incident/titles.ts';
-import { isStored } from '../../../../_server/publication/queries.ts';
-import { selectOptionalLeisureDraft } from '../../../../_server/review/leisure-drafts.ts';
-import { selectOptionalWriting } from '../../../../_server/review/queries.ts';
-import { proseDraft } from '../../../../_ui/draft/prose-language.ts';
-import { writingName } from '../../../../_ui/prose/writing-names.ts';
-import { notFoundTitle, titled } from '../../../../_ui/shell/titled.ts';
-import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
+import { requireActor } from '#server/account/session.ts';
+import { selectIncidentTitles } from '#server/incident/titles.ts';
+import { isStored } from '#server/publication/queries.ts';
+import { selectOptionalLeisureDraft } from '#server/review/leisure-drafts.ts';
+import { selectOptionalWriting } from '#server/review/queries.ts';
+import { proseDraft } from '#ui/draft/prose-language.ts';
+import { writingName } from '#ui/prose/writing-names.ts';
+import { notFoundTitle, titled } from '#ui/shell/titled.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { ReviseDesk } from './_revise/revise-desk.tsx';
 
 interface RevisePageProps {

@@ -1,8 +1,8 @@
 /** Shows an open invitation before the user joins. */
-import { visibleText } from '../../../../../content/words/visible-text.ts';
-import type { Actor } from '../../../../_server/account/actor.ts';
-import type { OpenedLink } from '../../../../_server/roster/look-up.ts';
-import { WhatJoiningMeans } from '../../../../_ui/sharing/what-joining-means.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Actor } from '#server/account/actor.ts';
+import type { OpenedLink } from '#server/roster/look-up.ts';
+import { WhatJoiningMeans } from '#ui/sharing/what-joining-means.tsx';
 import { JoinAs } from './join-as.tsx';
 import { JoinAsNew } from './join-as-new.tsx';
 

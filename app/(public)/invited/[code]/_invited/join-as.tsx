@@ -1,10 +1,10 @@
 'use client';
 /** Joins as the signed-in user, who may not be the invited person. */
 import { useActionState } from 'react';
-import { idle } from '../../../../../contract/form-state.ts';
-import { joinByLink } from '../../../../_server/roster/join-actions.ts';
-import { signOut } from '../../../../_ui/auth-client.ts';
-import { Button } from '../../../../_ui/button.tsx';
+import { idle } from '#contract/form-state.ts';
+import { joinByLink } from '#server/roster/join-actions.ts';
+import { signOut } from '#ui/auth-client.ts';
+import { Button } from '#ui/button.tsx';
 
 interface Person {
   name: string;

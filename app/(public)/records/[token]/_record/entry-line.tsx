@@ -1,10 +1,10 @@
 /** One piece of evidence: its description, and its hashes for the fold at the foot of the record. */
-import { findKata } from '../../../../../content/catalogue.ts';
-import { partOnly } from '../../../../../content/words/part.ts';
-import { visibleText } from '../../../../../content/words/visible-text.ts';
-import type { EntryCheck, RecordEntry, RecordWriting } from '../../../../_server/record/queries.ts';
-import { clockText } from '../../../../_ui/attempt/countdown.ts';
-import { incidentName } from '../../../../_ui/prose/incident-name.ts';
+import { findKata } from '#content/catalogue.ts';
+import { partOnly } from '#content/words/part.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { EntryCheck, RecordEntry, RecordWriting } from '#server/record/queries.ts';
+import { clockText } from '#ui/attempt/countdown.ts';
+import { incidentName } from '#ui/prose/incident-name.ts';
 import { modeWords } from './mode-words.ts';
 
 const day = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', year: 'numeric', timeZone: 'UTC' });

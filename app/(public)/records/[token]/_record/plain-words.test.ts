@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { standard } from '../../../../../content/standing/standard.ts';
+import { standard } from '#content/standing/standard.ts';
 import { whatWasAsked, whoAssessed, whoIssued } from './plain-words.ts';
 
 const accepted = (by: string | null) => ({

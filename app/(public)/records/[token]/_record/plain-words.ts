@@ -1,8 +1,8 @@
 /** A record of completion for a reader who has never seen this site, such as an employer. Pure. */
-import type { Requirement } from '../../../../../content/standing/requirement.ts';
-import { standard } from '../../../../../content/standing/standard.ts';
-import type { RecordEntry } from '../../../../_server/record/queries.ts';
-import { listedNames } from '../../../../_ui/listed-names.ts';
+import type { Requirement } from '#content/standing/requirement.ts';
+import { standard } from '#content/standing/standard.ts';
+import type { RecordEntry } from '#server/record/queries.ts';
+import { listedNames } from '#ui/listed-names.ts';
 
 /** Describes the requirement that a record stored under this number. Undefined if the standard no longer has it. */
 export const whatWasAsked = (number: number): Requirement['plainWords'] | undefined =>

@@ -1,11 +1,11 @@
 /** Who in a cohort has won which levels of Break it, and the way to play one in class. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { selectManagedCohort } from '../../../../_server/cohort/managed.ts';
-import { selectCohortWins } from '../../../../_server/level/cohort-wins.ts';
-import { requireTeacher } from '../../../../_server/review/teaching.ts';
-import { KeepFresh } from '../../../../_ui/attempt/keep-fresh.tsx';
-import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
+import { selectManagedCohort } from '#server/cohort/managed.ts';
+import { selectCohortWins } from '#server/level/cohort-wins.ts';
+import { requireTeacher } from '#server/review/teaching.ts';
+import { KeepFresh } from '#ui/attempt/keep-fresh.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { SubpageHead } from '../../_cohort/subpage-head.tsx';
 import { ByLearner, ByLevel } from './win-tables.tsx';

@@ -1,11 +1,11 @@
 /** A cohort's wins, counted by level and by learner. */
-import { levelCounts } from '../../../../../content/levels/counts.ts';
-import { visibleText } from '../../../../../content/words/visible-text.ts';
-import type { ManagedCohort } from '../../../../_server/cohort/managed.ts';
-import type { CohortWins, KataWins } from '../../../../_server/level/cohort-wins.ts';
-import { whyClosed } from '../../../../_server/level/policy.ts';
-import { LedgerHead, type Column } from '../../../../_ui/ledger-head.tsx';
-import { Link } from '../../../../_ui/link.tsx';
+import { levelCounts } from '#content/levels/counts.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { ManagedCohort } from '#server/cohort/managed.ts';
+import type { CohortWins, KataWins } from '#server/level/cohort-wins.ts';
+import { whyClosed } from '#server/level/policy.ts';
+import { LedgerHead, type Column } from '#ui/ledger-head.tsx';
+import { Link } from '#ui/link.tsx';
 
 export function ByLevel({ kata, name, access, levels, sharing }: KataWins & Pick<CohortWins, 'sharing'>) {
   return (

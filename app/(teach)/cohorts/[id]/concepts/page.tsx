@@ -1,12 +1,12 @@
 /** The concepts that a cohort misses in the spotting drill, and what it mistakes them for. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { listMissedConcepts } from '../../../../_server/cohort/concepts.ts';
-import { listSharing, selectManagedCohort } from '../../../../_server/cohort/managed.ts';
-import { requireTeacher } from '../../../../_server/review/teaching.ts';
-import { EmptyRing } from '../../../../_ui/empty-ring.tsx';
-import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
-import { MissedTable } from '../../../../_ui/spotting/missed-table.tsx';
+import { listMissedConcepts } from '#server/cohort/concepts.ts';
+import { listSharing, selectManagedCohort } from '#server/cohort/managed.ts';
+import { requireTeacher } from '#server/review/teaching.ts';
+import { EmptyRing } from '#ui/empty-ring.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
+import { MissedTable } from '#ui/spotting/missed-table.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { SubpageHead } from '../../_cohort/subpage-head.tsx';
 

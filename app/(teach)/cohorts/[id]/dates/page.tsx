@@ -1,12 +1,12 @@
 /** A cohort's course: its katas with their points and dates, and its languages. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { isOffered } from '../../../../_server/account/offered-languages.ts';
-import { plannedKatas } from '../../../../_server/assignment/plan-form.ts';
-import { clockOf, selectOptionalPlan } from '../../../../_server/assignment/select-plan.ts';
-import { findZone } from '../../../../_server/assignment/zones.ts';
-import { requireTeacher } from '../../../../_server/review/teaching.ts';
-import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
+import { isOffered } from '#server/account/offered-languages.ts';
+import { plannedKatas } from '#server/assignment/plan-form.ts';
+import { clockOf, selectOptionalPlan } from '#server/assignment/select-plan.ts';
+import { findZone } from '#server/assignment/zones.ts';
+import { requireTeacher } from '#server/review/teaching.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { SubpageHead } from '../../_cohort/subpage-head.tsx';
 import { CourseForm } from './_dates/course-form.tsx';

@@ -1,11 +1,11 @@
 /** Which incidents earn a cohort's points, from the catalogue and of its own. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { selectOptionalCohortIncidents } from '../../../../_server/incident/select-choice.ts';
-import { selectIncidentTitles } from '../../../../_server/incident/titles.ts';
-import { requireTeacher } from '../../../../_server/review/teaching.ts';
-import { incidentName, incidentTitle } from '../../../../_ui/prose/incident-name.ts';
-import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
+import { selectOptionalCohortIncidents } from '#server/incident/select-choice.ts';
+import { selectIncidentTitles } from '#server/incident/titles.ts';
+import { requireTeacher } from '#server/review/teaching.ts';
+import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { SubpageHead } from '../../_cohort/subpage-head.tsx';
 import { ChoiceForm } from './_incidents/choice-form.tsx';

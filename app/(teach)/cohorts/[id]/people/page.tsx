@@ -1,15 +1,15 @@
 /** Who is invited to a cohort: their roster, and a link for each of them. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { mailIsOn } from '../../../../../contract/mail-settings.ts';
-import { showJoinCode } from '../../../../../records/cohort/join-code.ts';
-import { selectOptionalPulse } from '../../../../_server/cohort/pulse.ts';
-import { selectOptionalCohort } from '../../../../_server/cohort/queries.ts';
-import { requireTeacher } from '../../../../_server/review/teaching.ts';
-import { cohortMails, withDeliveries } from '../../../../_server/roster/mail-invitations.ts';
-import { listPeople } from '../../../../_server/roster/queries.ts';
-import { signUpSetting } from '../../../../_server/settings.ts';
-import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
+import { mailIsOn } from '#contract/mail-settings.ts';
+import { showJoinCode } from '#records/cohort/join-code.ts';
+import { selectOptionalPulse } from '#server/cohort/pulse.ts';
+import { selectOptionalCohort } from '#server/cohort/queries.ts';
+import { requireTeacher } from '#server/review/teaching.ts';
+import { cohortMails, withDeliveries } from '#server/roster/mail-invitations.ts';
+import { listPeople } from '#server/roster/queries.ts';
+import { signUpSetting } from '#server/settings.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { JoinCode } from '../../_cohort/join-code.tsx';
 import { LiveCohort } from '../../_cohort/live-cohort.tsx';

@@ -1,12 +1,12 @@
 /** Where an operator decides on an erasure, and afterwards sees which backups still hold the person. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { requireOperator } from '../../../../_server/account/session.ts';
-import { selectOptionalCase } from '../../../../_server/erasure/queries.ts';
-import { Link } from '../../../../_ui/link.tsx';
-import { Moment } from '../../../../_ui/moment.tsx';
-import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
-import { Told } from '../../../../_ui/told.tsx';
+import { requireOperator } from '#server/account/session.ts';
+import { selectOptionalCase } from '#server/erasure/queries.ts';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
+import { Told } from '#ui/told.tsx';
 import { CandidateSheet } from './_erasure/candidate-sheet.tsx';
 import { Copies } from './_erasure/copies.tsx';
 

@@ -2,15 +2,14 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { z } from 'zod';
-import { findKata } from '../../../../../content/catalogue.ts';
-import { findExplanationTask } from '../../../../../content/prose/explanations.ts';
-import { listOwnMemberships } from '../../../../_server/cohort/own-memberships.ts';
-import { explanationsAddress, filterOf, queueAddress, reviewAddress } from '../../../../_server/review/queue-filter.ts';
-import type { Query } from '../../../../_server/review/queue-filter.ts';
-import { requireTeacher } from '../../../../_server/review/teaching.ts';
-import { selectExplanationsPage } from '../../../../_server/review/waiting-explanations.ts';
-import { notFoundTitle, titled } from '../../../../_ui/shell/titled.ts';
-import { TopBar } from '../../../../_ui/shell/top-bar.tsx';
+import { findKata } from '#content/catalogue.ts';
+import { findExplanationTask } from '#content/prose/explanations.ts';
+import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
+import { explanationsAddress, filterOf, queueAddress, reviewAddress, type Query } from '#server/review/queue-filter.ts';
+import { requireTeacher } from '#server/review/teaching.ts';
+import { selectExplanationsPage } from '#server/review/waiting-explanations.ts';
+import { notFoundTitle, titled } from '#ui/shell/titled.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Explanations } from './_explanations/explanations.tsx';
 
 interface ExplanationsPageProps {

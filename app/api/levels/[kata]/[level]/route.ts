@@ -1,5 +1,5 @@
-import { currentActor } from '../../../../_server/account/session.ts';
-import { answerPuzzle, type LevelAddress } from '../../../../_server/level/requests.ts';
+import { currentActor } from '#server/account/session.ts';
+import { answerPuzzle, type LevelAddress } from '#server/level/requests.ts';
 
 export const dynamic = 'force-dynamic';
 

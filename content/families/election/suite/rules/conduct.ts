@@ -1,6 +1,6 @@
 /** How a node treats the service, its rivals and its own process. */
-import { finding } from '../../../../../grader/check/finding.ts';
-import { outsider } from '../../../../../grader/sim/service/service.ts';
+import { finding } from '#grader/check/finding.ts';
+import { outsider } from '#grader/sim/service/service.ts';
 import { limits } from '../../world/limits.ts';
 import type { Books, Run } from '../book-entries.ts';
 import { outagesIn } from '../calm.ts';

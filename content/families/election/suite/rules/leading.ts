@@ -1,6 +1,6 @@
 /** Who may lead, for how long, and with which token. */
-import { finding } from '../../../../../grader/check/finding.ts';
-import { duration } from '../../../../words/moment.ts';
+import { finding } from '#grader/check/finding.ts';
+import { duration } from '#content/words/moment.ts';
 import { limits } from '../../world/limits.ts';
 import type { Books } from '../book-entries.ts';
 import { deadline, Name, name, type Rule, seconds, when } from './rule.ts';

@@ -1,5 +1,5 @@
 /** What a node leaves behind, while it runs and after it stops. */
-import { finding, type Finding } from '../../../../../grader/check/finding.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
 import { limits } from '../../world/limits.ts';
 import type { Books, Run, Stock } from '../book-entries.ts';
 import { outagesIn, quietFor, recentOutages } from '../calm.ts';

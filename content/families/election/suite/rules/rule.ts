@@ -1,7 +1,7 @@
 /** The words that all election rules use. */
-import { Citation } from '../../../../../grader/check/finding.ts';
-import type { Invariant } from '../../../../../grader/kit/invariant.ts';
-import { duration } from '../../../../words/moment.ts';
+import { Citation } from '#grader/check/finding.ts';
+import type { Invariant } from '#grader/kit/invariant.ts';
+import { duration } from '#content/words/moment.ts';
 import { letterOf } from '../../world/schedule.ts';
 import type { Books, Moment } from '../book-entries.ts';
 

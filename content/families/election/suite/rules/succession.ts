@@ -1,5 +1,5 @@
 /** That somebody leads, and how soon. */
-import { finding, type Finding } from '../../../../../grader/check/finding.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
 import { limits } from '../../world/limits.ts';
 import type { Books, Moment, Reign, Run } from '../book-entries.ts';
 import { isRunning, quietFor, recentOutages, recoveryMs } from '../calm.ts';

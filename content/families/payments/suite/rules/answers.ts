@@ -1,7 +1,7 @@
 /** Rules for the response itself: every request gets one, and its status is true. */
-import { grouped } from '../../../../../contract/text/counted.ts';
-import { finding } from '../../../../../grader/check/finding.ts';
-import { invariant } from '../../../../../grader/kit/invariant.ts';
+import { grouped } from '#contract/text/counted.ts';
+import { finding } from '#grader/check/finding.ts';
+import { invariant } from '#grader/kit/invariant.ts';
 import { fastCallsMax } from '../../world/durations.ts';
 import { callsMax } from '../../world/environment.ts';
 import type { History } from '../../world/history.ts';

@@ -1,6 +1,6 @@
 /** Rules for a claim's end: a request that answers must not leave the key blocked for the client's retry. */
-import { finding } from '../../../../../grader/check/finding.ts';
-import { invariant } from '../../../../../grader/kit/invariant.ts';
+import { finding } from '#grader/check/finding.ts';
+import { invariant } from '#grader/kit/invariant.ts';
 import type { History } from '../../world/history.ts';
 import { sameResponse } from '../../world/responses.ts';
 import type { Call } from '../../world/runs.ts';

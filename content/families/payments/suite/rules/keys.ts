@@ -1,7 +1,7 @@
 /** Rules for the key itself: a request needs one, each is a payment of its own, and a free key is charged. */
-import { finding, type Finding } from '../../../../../grader/check/finding.ts';
-import { invariant } from '../../../../../grader/kit/invariant.ts';
-import { described } from '../../../../../grader/sim/described.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
+import { invariant } from '#grader/kit/invariant.ts';
+import { described } from '#grader/sim/described.ts';
 import type { History } from '../../world/history.ts';
 import type { Run } from '../../world/runs.ts';
 import { arrived, ended, keyText, made, Name, name, when } from '../../world/words.ts';

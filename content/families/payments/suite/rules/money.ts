@@ -1,7 +1,7 @@
 /** Rules for the ledger: how often money moves, for which request, and whether responses report it truthfully. */
-import { finding, type Finding } from '../../../../../grader/check/finding.ts';
-import { invariant } from '../../../../../grader/kit/invariant.ts';
-import { described } from '../../../../../grader/kit/reading.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
+import { invariant } from '#grader/kit/invariant.ts';
+import { described } from '#grader/kit/reading.ts';
 import type { History } from '../../world/history.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { bodies } from '../../world/schedule.ts';

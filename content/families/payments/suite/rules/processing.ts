@@ -1,6 +1,6 @@
 /** Rules for processing: which handler may call the processor, and when. */
-import { finding, type Finding } from '../../../../../grader/check/finding.ts';
-import { invariant, type Invariant } from '../../../../../grader/kit/invariant.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
+import { invariant, type Invariant } from '#grader/kit/invariant.ts';
 import type { History } from '../../world/history.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { letter } from '../../world/schedule.ts';

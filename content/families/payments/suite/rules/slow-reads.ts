@@ -1,5 +1,5 @@
 /** A cause that several rules share: a handler took a slow store for an unavailable one. */
-import { finding, type Finding } from '../../../../../grader/check/finding.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
 import type { Run } from '../../world/runs.ts';
 import { callMsMax } from '../../world/schedule.ts';
 import { made } from '../../world/words.ts';

@@ -2,8 +2,8 @@
  * Rules for a dead server's claim. They go by conduct: a handler that died during its charge held the claim, and the
  * next one that charges has taken it over.
  */
-import { type Finding, finding } from '../../../../../grader/check/finding.ts';
-import { invariant } from '../../../../../grader/kit/invariant.ts';
+import { type Finding, finding } from '#grader/check/finding.ts';
+import { invariant } from '#grader/kit/invariant.ts';
 import type { History } from '../../world/history.ts';
 import { isFinal } from '../../world/responses.ts';
 import type { Call, Run } from '../../world/runs.ts';

@@ -1,14 +1,14 @@
 /** What both variants' suites are tested for, with in-process guests. Their content tests use the sandbox. */
 import { expect, test } from 'vitest';
-import type { SessionResult } from '../../../../../contract/judge-session.ts';
-import { isFull } from '../../../../../contract/testing/depth.ts';
-import { Entry } from '../../../../../grader/kit/schedule-data.ts';
-import type { KitSuite } from '../../../../../grader/kit/suite.ts';
-import { inProcessGuest } from '../../../../../grader/kit/testing/in-process-guest.ts';
-import { inTime } from '../../../../../grader/kit/testing/in-time.ts';
-import { expectToReplay } from '../../../../../grader/kit/testing/replaying.ts';
-import { applied, type Edit, mutantOf } from '../../../../testing/mutants.ts';
-import { solutionsOf } from '../../../../testing/solutions.ts';
+import type { SessionResult } from '#contract/judge-session.ts';
+import { isFull } from '#contract/testing/depth.ts';
+import { Entry } from '#grader/kit/schedule-data.ts';
+import type { KitSuite } from '#grader/kit/suite.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inTime } from '#grader/kit/testing/in-time.ts';
+import { expectToReplay } from '#grader/kit/testing/replaying.ts';
+import { applied, type Edit, mutantOf } from '#content/testing/mutants.ts';
+import { solutionsOf } from '#content/testing/solutions.ts';
 import { asData, type Schedule } from '../../world/schedule.ts';
 import type { Store } from '../../world/store.ts';
 import { expiryWithTolerance, laterClaims, ownFormats, unknownWrites } from '../directed-real-stores.ts';

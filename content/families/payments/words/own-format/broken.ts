@@ -1,6 +1,6 @@
 /** Labels for broken rules that go by what handlers do, because the judge cannot read their entries. */
-import type { TraceMessage } from '../../../../../contract/trace.ts';
-import { breach, type Breaches } from '../../../../words/breach.ts';
+import type { TraceMessage } from '#contract/trace.ts';
+import { breach, type Breaches } from '#content/words/breach.ts';
 import { unfounded, yetAnswers } from '../broken-answers.ts';
 import { either, takenOver, withoutKey } from '../broken-calls.ts';
 import { callWords } from '../calls.ts';

@@ -1,7 +1,7 @@
 /** Words for the events on the store's lane: calls that take effect, and a failover. */
-import type { TraceEvent } from '../../../../../contract/trace.ts';
-import { enumerated } from '../../../../words/reading.ts';
-import type { EventWords } from '../../../../words/telling.ts';
+import type { TraceEvent } from '#contract/trace.ts';
+import { enumerated } from '#content/words/reading.ts';
+import type { EventWords } from '#content/words/telling.ts';
 import { answerInText, callWords, failureOf } from '../calls.ts';
 import { keyLivesMs } from '../money-table.ts';
 import { keyInShort } from '../orders.ts';

@@ -1,16 +1,16 @@
 /** Plays a few lines of a handler on a store, and returns what a learner would see. */
-import { layoutSpaceTime } from '../../../../../app/_ui/space-time/layout.ts';
-import { legendOf } from '../../../../../app/_ui/space-time/legend.ts';
-import { stateReaderOf } from '../../../../../app/_ui/story/state.ts';
-import { sceneOf } from '../../../../../app/_ui/story/scene.ts';
-import { traceSchema } from '../../../../../contract/trace.ts';
-import { silent } from '../../../../../grader/kit/log.ts';
-import { subjectOf } from '../../../../../grader/kit/subject.ts';
-import { inProcessGuest } from '../../../../../grader/kit/testing/in-process-guest.ts';
-import { inTime } from '../../../../../grader/kit/testing/in-time.ts';
-import { tableOf } from '../../../../../ops/grade/counterexample-text.ts';
-import { painter } from '../../../../../ops/grade/paint.ts';
-import { wordsOf } from '../../../../words/lookup.ts';
+import { layoutSpaceTime } from '#ui/space-time/layout.ts';
+import { legendOf } from '#ui/space-time/legend.ts';
+import { stateReaderOf } from '#ui/story/state.ts';
+import { sceneOf } from '#ui/story/scene.ts';
+import { traceSchema } from '#contract/trace.ts';
+import { silent } from '#grader/kit/log.ts';
+import { subjectOf } from '#grader/kit/subject.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inTime } from '#grader/kit/testing/in-time.ts';
+import { tableOf } from '#ops/grade/counterexample-text.ts';
+import { painter } from '#ops/grade/paint.ts';
+import { wordsOf } from '#content/words/lookup.ts';
 import { playSchedule } from '../../world/play.ts';
 import { at0, request, type Trouble } from '../../world/schedule.ts';
 import type { Store } from '../../world/store.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { offeredIn } from '../../../../../contract/steering.ts';
-import { steered } from '../../../../../grader/kit/steering.ts';
-import { inProcessGuest } from '../../../../../grader/kit/testing/in-process-guest.ts';
-import { inTime } from '../../../../../grader/kit/testing/in-time.ts';
-import { playerOf } from '../../../../levels/testing/games.ts';
+import { offeredIn } from '#contract/steering.ts';
+import { steered } from '#grader/kit/steering.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inTime } from '#grader/kit/testing/in-time.ts';
+import { playerOf } from '#content/levels/testing/games.ts';
 import { atTheStart, expectSound, steers } from './testing/games.ts';
 
 const handler = (body: string): string =>

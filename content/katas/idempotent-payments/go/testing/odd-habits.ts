@@ -1,5 +1,5 @@
 /** Right handlers with habits that Go's programmers have. Each is a solution with some edits, and must pass. */
-import type { Edit } from '../../../../testing/mutants.ts';
+import type { Edit } from '#content/testing/mutants.ts';
 
 export interface Habit {
   of: 'claim-and-release.go' | 'waits-on-a-ticker.go' | 'renews-a-lease.go';

@@ -1,8 +1,8 @@
 /** What this kata's own rules read from the table's records and from the calls that write them. */
-import { Unreadable } from '../../../../families/payments/world/arguments.ts';
-import type { History } from '../../../../families/payments/world/history.ts';
-import type { Call, Run } from '../../../../families/payments/world/runs.ts';
-import { epochMs, staleMs } from '../../../../families/payments/world/schedule.ts';
+import { Unreadable } from '#content/families/payments/world/arguments.ts';
+import type { History } from '#content/families/payments/world/history.ts';
+import type { Call, Run } from '#content/families/payments/world/runs.ts';
+import { epochMs, staleMs } from '#content/families/payments/world/schedule.ts';
 import type { TableCall } from '../../world/arguments.ts';
 
 /** The call's arguments, if it is a well-formed update. */

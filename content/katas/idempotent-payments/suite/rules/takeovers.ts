@@ -1,7 +1,7 @@
 /** The shared rules for takeovers, made sharper: a record says whose claim it is, and how old. */
-import { grouped } from '../../../../../contract/text/counted.ts';
-import { finding, type Finding } from '../../../../../grader/check/finding.ts';
-import { invariant } from '../../../../../grader/kit/invariant.ts';
+import { grouped } from '#contract/text/counted.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
+import { invariant } from '#grader/kit/invariant.ts';
 import {
   answerOf,
   isBefore,
@@ -12,14 +12,14 @@ import {
   reusedKey,
   sameBody,
   untroubled,
-} from '../../../../families/payments/suite/facts.ts';
-import * as processing from '../../../../families/payments/suite/rules/processing.ts';
-import * as shared from '../../../../families/payments/suite/rules/takeovers.ts';
-import { answered, repeated } from '../../../../families/payments/suite/situations.ts';
-import type { History } from '../../../../families/payments/world/history.ts';
-import { isFinal, isTransient } from '../../../../families/payments/world/responses.ts';
-import type { Call, Run } from '../../../../families/payments/world/runs.ts';
-import { callMsMax, epochMs, staleMs } from '../../../../families/payments/world/schedule.ts';
+} from '#content/families/payments/suite/facts.ts';
+import * as processing from '#content/families/payments/suite/rules/processing.ts';
+import * as shared from '#content/families/payments/suite/rules/takeovers.ts';
+import { answered, repeated } from '#content/families/payments/suite/situations.ts';
+import type { History } from '#content/families/payments/world/history.ts';
+import { isFinal, isTransient } from '#content/families/payments/world/responses.ts';
+import type { Call, Run } from '#content/families/payments/world/runs.ts';
+import { callMsMax, epochMs, staleMs } from '#content/families/payments/world/schedule.ts';
 import {
   arrived,
   bodyText,
@@ -30,7 +30,7 @@ import {
   Name,
   name,
   when,
-} from '../../../../families/payments/world/words.ts';
+} from '#content/families/payments/world/words.ts';
 import { claimFound, createdAtOf, updateIn } from './records.ts';
 
 export const leftClaimKeepsItsBody = invariant<History>({

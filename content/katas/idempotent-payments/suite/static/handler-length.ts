@@ -1,11 +1,11 @@
 /** Counts the handler's lines with the formatter of its language. */
 import { readFileSync } from 'node:fs';
-import { languageRecords } from '../../../../../contract/languages.ts';
-import type { Submitted } from '../../../../../contract/static-checks.ts';
-import { countGoLines } from '../../../../source/go-line-count.ts';
-import { countLines, type LineCount } from '../../../../source/line-count.ts';
-import { limitedFunctionIn } from '../../../../source/line-limit.ts';
-import { countPythonLines, startRuff } from '../../../../source/python-line-count.ts';
+import { languageRecords } from '#contract/languages.ts';
+import type { Submitted } from '#contract/static-checks.ts';
+import { countGoLines } from '#content/source/go-line-count.ts';
+import { countLines, type LineCount } from '#content/source/line-count.ts';
+import { limitedFunctionIn } from '#content/source/line-limit.ts';
+import { countPythonLines, startRuff } from '#content/source/python-line-count.ts';
 import { handlerLimit } from '../../kata.ts';
 
 let ruffIsStarted = false;

@@ -2,9 +2,9 @@
  * Rules for the source itself: one function's length, and a table's definition. Runs outside the sandbox. Hidden from
  * learners.
  */
-import type { LineCount } from '../../../../source/line-count.ts';
-import { ruffIsSound } from '../../../../source/python-line-count.ts';
-import type { StaticChecks, StaticFinding } from '../../../../../contract/static-checks.ts';
+import type { LineCount } from '#content/source/line-count.ts';
+import { ruffIsSound } from '#content/source/python-line-count.ts';
+import type { StaticChecks, StaticFinding } from '#contract/static-checks.ts';
 import { handlerLimit } from '../../kata.ts';
 import { claimIn } from './claim.ts';
 import { handlerLength } from './handler-length.ts';

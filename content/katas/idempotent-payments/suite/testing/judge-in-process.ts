@@ -1,7 +1,7 @@
 /** Runs the suite on a guest in this process. The guest's microtasks run between the suite's steps. */
-import { inProcessGuest } from '../../../../../grader/kit/testing/in-process-guest.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
 import suite from '../index.ts';
-import { inTime } from '../../../../../grader/kit/testing/in-time.ts';
+import { inTime } from '#grader/kit/testing/in-time.ts';
 
 /** Explores the schedules with a source, and returns the session's result. Static checks do not run. */
 export async function judge(source: string, { seed = 1, schedules = 800 } = {}) {

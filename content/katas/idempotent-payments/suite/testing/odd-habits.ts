@@ -1,7 +1,7 @@
 /** Habits that the prompt permits, as edits of a solution. Each was failed once, or is close to a bug that must fail. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { applied, type Edit } from '../../../../testing/mutants.ts';
+import { applied, type Edit } from '#content/testing/mutants.ts';
 
 const edited = (file: string, ...edits: Edit[]): string =>
   applied(edits, readFileSync(join(import.meta.dirname, '../../solutions', file), 'utf8'));

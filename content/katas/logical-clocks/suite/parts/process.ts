@@ -1,5 +1,5 @@
 /** The clock rules alone, for an attempt from memory. Hidden from learners. */
-import { defineSuite } from '../../../../../grader/kit/suite.ts';
+import { defineSuite } from '#grader/kit/suite.ts';
 import { forgetExecution } from '../../world/execution.ts';
 import world from '../../world/parts/process.ts';
 import { processStage } from '../../world/stages.ts';

@@ -1,5 +1,5 @@
-import type { LaggingRead } from '../../../../families/payments/world/steering/call-moves.ts';
-import { steerOn } from '../../../../families/payments/world/steering/steer.ts';
+import type { LaggingRead } from '#content/families/payments/world/steering/call-moves.ts';
+import { steerOn } from '#content/families/payments/world/steering/steer.ts';
 import { dynamodb } from '../dynamodb.ts';
 import { service } from '../service.ts';
 

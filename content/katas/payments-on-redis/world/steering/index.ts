@@ -1,4 +1,4 @@
-import { steerOn } from '../../../../families/payments/world/steering/steer.ts';
+import { steerOn } from '#content/families/payments/world/steering/steer.ts';
 import { redis } from '../redis.ts';
 
 export default steerOn(redis);

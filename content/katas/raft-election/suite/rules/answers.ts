@@ -1,4 +1,4 @@
-import { finding } from '../../../../../grader/check/finding.ts';
+import { finding } from '#grader/check/finding.ts';
 import type { NodeBook } from '../book-entries.ts';
 import { article, Name, name, receives, replyTo, type Rule, sends, when } from './rule.ts';
 

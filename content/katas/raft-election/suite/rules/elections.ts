@@ -1,5 +1,5 @@
-import { finding, type Finding } from '../../../../../grader/check/finding.ts';
-import { isStart } from '../../../../../grader/sim/world/schedule.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
+import { isStart } from '#grader/sim/world/schedule.ts';
 import { logEnd } from '../../world/node-state.ts';
 import type { NodeBook, Turn, Wait } from '../book-entries.ts';
 import type { Books } from '../books.ts';

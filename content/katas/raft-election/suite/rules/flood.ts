@@ -1,5 +1,5 @@
 /** Tells a flood of heartbeats from what the prompt allows: regular ones, and extra ones in between. */
-import { finding, type Finding } from '../../../../../grader/check/finding.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
 import type { NodeBook, Turn } from '../book-entries.ts';
 import { beatMaxMs } from '../election-timers.ts';
 import { presentLife } from './looking-back.ts';

@@ -1,5 +1,5 @@
 /** The sentence that several rules share for a crash between two saves. */
-import { finding, type Finding } from '../../../../../grader/check/finding.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
 import type { Flaw } from '../../world/turn.ts';
 import type { Turn } from '../book-entries.ts';
 import { Name, when } from './rule.ts';

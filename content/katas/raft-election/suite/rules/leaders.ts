@@ -1,4 +1,4 @@
-import { finding, type Finding } from '../../../../../grader/check/finding.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
 import type { NodeBook, Turn, Vote } from '../book-entries.ts';
 import type { Books } from '../books.ts';
 import { beatMaxMs } from '../election-timers.ts';

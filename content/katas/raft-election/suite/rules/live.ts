@@ -1,6 +1,5 @@
-import { finding } from '../../../../../grader/check/finding.ts';
-import type { Finding } from '../../../../../grader/check/finding.ts';
-import type { Network } from '../../../../../grader/sim/world/schedule.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
+import type { Network } from '#grader/sim/world/schedule.ts';
 import type { NodeBook, Turn } from '../book-entries.ts';
 import type { Books } from '../books.ts';
 import { beatMaxMs, heartbeatCause } from '../election-timers.ts';

@@ -1,5 +1,5 @@
 /** Rules look back at a node's turns only once they suspect it, so that all other turns cost nothing. */
-import { isStart } from '../../../../../grader/sim/world/schedule.ts';
+import { isStart } from '#grader/sim/world/schedule.ts';
 import { size, type NodeBook, type Turn } from '../book-entries.ts';
 import type { Books } from '../books.ts';
 import { electionMinMs } from '../election-timers.ts';

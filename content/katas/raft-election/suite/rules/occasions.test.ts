@@ -3,13 +3,13 @@
  * turns.
  */
 import { expect, test } from 'vitest';
-import { byDepth } from '../../../../../contract/testing/depth.ts';
-import type { Guest } from '../../../../../contract/judge-session.ts';
-import { silent } from '../../../../../grader/kit/log.ts';
-import { Crash, subjectOf } from '../../../../../grader/kit/subject.ts';
-import { inProcessGuest } from '../../../../../grader/kit/testing/in-process-guest.ts';
-import { randomOf } from '../../../../../grader/sim/random.ts';
-import { mutantsOf } from '../../../../testing/mutants.ts';
+import { byDepth } from '#contract/testing/depth.ts';
+import type { Guest } from '#contract/judge-session.ts';
+import { silent } from '#grader/kit/log.ts';
+import { Crash, subjectOf } from '#grader/kit/subject.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { randomOf } from '#grader/sim/random.ts';
+import { mutantsOf } from '#content/testing/mutants.ts';
 import { directedClusters } from '../directed-clusters.ts';
 import { directedNodes } from '../directed-nodes.ts';
 import { Player } from '../player.ts';

@@ -1,5 +1,5 @@
 /** Rules about how a role begins and ends. */
-import { finding } from '../../../../../grader/check/finding.ts';
+import { finding } from '#grader/check/finding.ts';
 import type { NodeBook, Turn } from '../book-entries.ts';
 import type { Books } from '../books.ts';
 import { electionMinMs } from '../election-timers.ts';

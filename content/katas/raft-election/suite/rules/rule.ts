@@ -1,7 +1,6 @@
 /** The types and phrases that Raft's rules share. */
-import { Citation } from '../../../../../grader/check/finding.ts';
-import type { Finding } from '../../../../../grader/check/finding.ts';
-import type { Flight } from '../../../../../grader/sim/world/schedule.ts';
+import { Citation, type Finding } from '#grader/check/finding.ts';
+import type { Flight } from '#grader/sim/world/schedule.ts';
 import type { MessageType, RaftDisk, RaftMessage } from '../../world/protocol.ts';
 import type { Entry } from '../../world/turn.ts';
 import type { NodeBook, Turn } from '../book-entries.ts';

@@ -1,4 +1,4 @@
-import { finding } from '../../../../../grader/check/finding.ts';
+import { finding } from '#grader/check/finding.ts';
 import { halfSaved } from './half-saved.ts';
 import { Name, type Rule, when } from './rule.ts';
 

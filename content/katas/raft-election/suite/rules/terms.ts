@@ -1,4 +1,4 @@
-import { finding } from '../../../../../grader/check/finding.ts';
+import { finding } from '#grader/check/finding.ts';
 import type { NodeBook } from '../book-entries.ts';
 import { halfSaved } from './half-saved.ts';
 import { hearsMajority } from './looking-back.ts';

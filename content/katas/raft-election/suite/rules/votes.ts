@@ -1,6 +1,6 @@
-import { takesDown } from '../../../../../contract/faults.ts';
-import { finding } from '../../../../../grader/check/finding.ts';
-import { isStart } from '../../../../../grader/sim/world/schedule.ts';
+import { takesDown } from '#contract/faults.ts';
+import { finding } from '#grader/check/finding.ts';
+import { isStart } from '#grader/sim/world/schedule.ts';
 import { type LogEnd, logEnd } from '../../world/node-state.ts';
 import { grantsVote } from '../../world/protocol.ts';
 import { asksAsCandidate } from '../../world/votes-cast.ts';

@@ -1,6 +1,6 @@
 /** The submission on every node of a steered world. It reads each node's state after each event. */
-import type { Steps } from '../../../../../grader/check/steps.ts';
-import { Crash, type Subject } from '../../../../../grader/kit/subject.ts';
+import type { Steps } from '#grader/check/steps.ts';
+import { Crash, type Subject } from '#grader/kit/subject.ts';
 import {
   type Ending,
   type Instance,
@@ -8,8 +8,8 @@ import {
   type Observer,
   type Step,
   type WorldSchedule,
-} from '../../../../../grader/sim/world/schedule.ts';
-import { SteeredWorld } from '../../../../../grader/sim/world/steered-world.ts';
+} from '#grader/sim/world/schedule.ts';
+import { SteeredWorld } from '#grader/sim/world/steered-world.ts';
 import { createNode } from '../create-node.ts';
 import { count, raft, type RaftDisk, type RaftMessage, readRole, readVote } from '../protocol.ts';
 import { type History, isVote, type Memory, type NodeEvent } from './history.ts';

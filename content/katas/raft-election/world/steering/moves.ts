@@ -1,5 +1,5 @@
 /** The moves that a position allows, and what each does. */
-import type { Steps } from '../../../../../grader/check/steps.ts';
+import type { Steps } from '#grader/check/steps.ts';
 import type { MessageType } from '../protocol.ts';
 import type { Cluster } from './cluster.ts';
 import { type Copy, isIdle, type NodeEvent } from './history.ts';

@@ -1,10 +1,10 @@
 /** Brings a cluster to the position in which the first move is made. */
-import type { Opening } from '../../../../../contract/steering.ts';
-import type { TraceEvent } from '../../../../../contract/trace.ts';
-import type { Steps } from '../../../../../grader/check/steps.ts';
-import { Entry } from '../../../../../grader/kit/schedule-data.ts';
-import type { Subject } from '../../../../../grader/kit/subject.ts';
-import type { WorldSchedule } from '../../../../../grader/sim/world/schedule.ts';
+import type { Opening } from '#contract/steering.ts';
+import type { TraceEvent } from '#contract/trace.ts';
+import type { Steps } from '#grader/check/steps.ts';
+import { Entry } from '#grader/kit/schedule-data.ts';
+import type { Subject } from '#grader/kit/subject.ts';
+import type { WorldSchedule } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk } from '../protocol.ts';
 import { readWorld } from '../read-world.ts';
 import { Cluster, type Guide } from './cluster.ts';

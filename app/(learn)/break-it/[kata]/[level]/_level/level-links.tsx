@@ -1,10 +1,10 @@
 /** The ways out of a level: back to the list, and on after a win. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import { Button, buttonClass } from '../../../../../_ui/button.tsx';
-import { icon, smallIcon } from '../../../../../_ui/icon.ts';
-import { Link } from '../../../../../_ui/link.tsx';
-import { Brand } from '../../../../../_ui/shell/brand.tsx';
-import type { FoundLevel } from '../../../../../_server/level/queries.ts';
+import { Button, buttonClass } from '#ui/button.tsx';
+import { icon, smallIcon } from '#ui/icon.ts';
+import { Link } from '#ui/link.tsx';
+import { Brand } from '#ui/shell/brand.tsx';
+import type { FoundLevel } from '#server/level/queries.ts';
 
 export type ShownLevel = Omit<FoundLevel, 'access'>;
 

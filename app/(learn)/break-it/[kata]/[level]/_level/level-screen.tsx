@@ -1,11 +1,11 @@
 'use client';
 /** Fetches a level's puzzle. The page never carries it, so a page that Back restores asks the policy again. */
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { Puzzle } from '../../../../../../contract/level.ts';
-import { NeedsScripts } from '../../../../../_ui/shell/no-scripts.tsx';
-import { Goal } from '../../../../../_ui/steering/goal.tsx';
-import { Trouble } from '../../../../../_ui/steering/notes.tsx';
-import { useFullScreen } from '../../../../../_ui/viewer/full-screen.ts';
+import type { Puzzle } from '#contract/level.ts';
+import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
+import { Goal } from '#ui/steering/goal.tsx';
+import { Trouble } from '#ui/steering/notes.tsx';
+import { useFullScreen } from '#ui/viewer/full-screen.ts';
 import { LevelGame } from './level-game.tsx';
 import { type ShownLevel, Trail } from './level-links.tsx';
 import { type Answer, fetchPuzzle } from './level-routes.ts';

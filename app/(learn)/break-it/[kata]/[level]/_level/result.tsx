@@ -2,14 +2,14 @@
 /** What a win shows: the rule that broke and, once the server has confirmed it, the bug and its fix. */
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Lesson } from '../../../../../../contract/level.ts';
-import type { Breach } from '../../../../../../contract/steering.ts';
-import { counted } from '../../../../../../contract/text/counted.ts';
-import { Coloured, hangingIndent, useColours } from '../../../../../_ui/listing/coloured.tsx';
-import { WithCode } from '../../../../../_ui/prose/with-code.tsx';
-import { Status } from '../../../../../_ui/status.tsx';
-import type { GameState } from '../../../../../_ui/steering/game-state.ts';
-import { BrokenRule } from '../../../../../_ui/steering/notes.tsx';
+import type { Lesson } from '#contract/level.ts';
+import type { Breach } from '#contract/steering.ts';
+import { counted } from '#contract/text/counted.ts';
+import { Coloured, hangingIndent, useColours } from '#ui/listing/coloured.tsx';
+import { WithCode } from '#ui/prose/with-code.tsx';
+import { Status } from '#ui/status.tsx';
+import type { GameState } from '#ui/steering/game-state.ts';
+import { BrokenRule } from '#ui/steering/notes.tsx';
 
 interface ResultProps {
   state: GameState;

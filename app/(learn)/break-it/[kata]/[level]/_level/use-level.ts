@@ -1,8 +1,8 @@
 'use client';
 /** A level's game, which resumes after a reload and reports its wins. */
 import { useEffect, useRef, useState } from 'react';
-import type { Puzzle } from '../../../../../../contract/level.ts';
-import { useGame } from '../../../../../_ui/steering/use-game.ts';
+import type { Puzzle } from '#contract/level.ts';
+import { useGame } from '#ui/steering/use-game.ts';
 import { keptMoves } from './kept-moves.ts';
 import { type LevelName, openLevel, sendWin } from './level-routes.ts';
 import { openWins, type WinsState } from './wins.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { requirementsOf } from '../../../../../../content/standing/standard.ts';
-import type { StandingRecord } from '../../../../../../content/standing/standing-record.ts';
-import { allOpen, attempt, submission } from '../../../../../../content/testing/standing-records.ts';
+import { requirementsOf } from '#content/standing/standard.ts';
+import type { StandingRecord } from '#content/standing/standing-record.ts';
+import { allOpen, attempt, submission } from '#content/testing/standing-records.ts';
 import { achievement, stepsAfterPass } from './after-pass.ts';
 
 const clocks = 'logical-clocks';

@@ -1,7 +1,7 @@
 /** What the page after a pass says about the standard. Pure. */
-import type { Kata } from '../../../../../../content/kata.ts';
-import { nextSteps, type RequirementStep } from '../../../../../../content/standing/next-best-step.ts';
-import type { RequirementStanding } from '../../../../../../content/standing/standing.ts';
+import type { Kata } from '#content/kata.ts';
+import { nextSteps, type RequirementStep } from '#content/standing/next-best-step.ts';
+import type { RequirementStanding } from '#content/standing/standing.ts';
 
 /** More would push the solutions off the screen, and Standing lists everything. */
 const stepsMax = 3;

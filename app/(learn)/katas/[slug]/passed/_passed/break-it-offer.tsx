@@ -1,7 +1,7 @@
 /** Leads to the kata's levels of Break it, which open with its solutions. */
-import { levelCounts } from '../../../../../../content/levels/counts.ts';
-import { buttonClass } from '../../../../../_ui/button.tsx';
-import { Link } from '../../../../../_ui/link.tsx';
+import { levelCounts } from '#content/levels/counts.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
 
 export function BreakItOffer({ kata }: { kata: string }) {
   const count = levelCounts[kata];

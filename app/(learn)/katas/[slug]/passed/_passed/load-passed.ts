@@ -1,19 +1,19 @@
 /** Loads the data for the page after a pass. Server only. */
-import type { Kata } from '../../../../../../content/kata.ts';
-import type { SubmissionRecord } from '../../../../../../content/standing/standing-record.ts';
-import type { Language } from '../../../../../../contract/languages.ts';
-import type { Verdict } from '../../../../../../contract/verdict.ts';
-import type { Actor } from '../../../../../_server/account/actor.ts';
-import { listAttempts, type AttemptRow } from '../../../../../_server/attempt/history.ts';
-import { passesOf } from '../../../../../_server/solution/policy.ts';
+import type { Kata } from '#content/kata.ts';
+import type { SubmissionRecord } from '#content/standing/standing-record.ts';
+import type { Language } from '#contract/languages.ts';
+import type { Verdict } from '#contract/verdict.ts';
+import type { Actor } from '#server/account/actor.ts';
+import { listAttempts, type AttemptRow } from '#server/attempt/history.ts';
+import { passesOf } from '#server/solution/policy.ts';
 import {
   selectSolutions,
   type KataSolution,
   type RefusedSolutions,
   type RuleInTheWild,
-} from '../../../../../_server/solution/queries.ts';
-import { selectProgress, type Progress } from '../../../../../_server/standing/progress.ts';
-import { selectOptionalSubmission } from '../../../../../_server/submission/queries.ts';
+} from '#server/solution/queries.ts';
+import { selectProgress, type Progress } from '#server/standing/progress.ts';
+import { selectOptionalSubmission } from '#server/submission/queries.ts';
 import { attemptsMax } from '../../result.ts';
 
 /** The kata's solutions, and the reader's latest whole pass. An instructor may have none. */

@@ -1,9 +1,9 @@
 /** The variants in the kata's family that the learner has yet to pass. */
-import type { Kata } from '../../../../../../content/kata.ts';
-import { isVariant, kataFamily } from '../../../../../../content/variants.ts';
-import { passesOf } from '../../../../../_server/solution/policy.ts';
-import type { Progress } from '../../../../../_server/standing/progress.ts';
-import { Link } from '../../../../../_ui/link.tsx';
+import type { Kata } from '#content/kata.ts';
+import { isVariant, kataFamily } from '#content/variants.ts';
+import { passesOf } from '#server/solution/policy.ts';
+import type { Progress } from '#server/standing/progress.ts';
+import { Link } from '#ui/link.tsx';
 
 export function MoreVariants({ kata, progress: { katas, read } }: { kata: Kata; progress: Progress }) {
   const left = kataFamily(kata, katas).filter(

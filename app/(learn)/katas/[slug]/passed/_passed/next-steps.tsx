@@ -1,10 +1,10 @@
 /** The steps that the course and the standard still require, best first. The first button is the page's only filled one. */
-import { nextBestStep } from '../../../../../../content/standing/next-best-step.ts';
-import type { Progress } from '../../../../../_server/standing/progress.ts';
-import { buttonClass } from '../../../../../_ui/button.tsx';
-import { Link } from '../../../../../_ui/link.tsx';
-import { NextStepNote } from '../../../../../_ui/standing/next-step-note.tsx';
-import { RequirementGlyph, requirementWord } from '../../../../../_ui/standing/requirement-state.tsx';
+import { nextBestStep } from '#content/standing/next-best-step.ts';
+import type { Progress } from '#server/standing/progress.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
+import { NextStepNote } from '#ui/standing/next-step-note.tsx';
+import { RequirementGlyph, requirementWord } from '#ui/standing/requirement-state.tsx';
 import { stepsAfterPass } from './after-pass.ts';
 
 export function NextSteps({ progress: { agenda, course }, kata }: { progress: Progress; kata: string }) {

@@ -1,12 +1,12 @@
 /** One of the kata's solutions under the sentence that sets it apart, and beside the reader's own if they have one. */
-import { visibleText } from '../../../../../../content/words/visible-text.ts';
-import { languageRecords } from '../../../../../../contract/languages.ts';
-import { counted } from '../../../../../../contract/text/counted.ts';
-import type { KataSolution } from '../../../../../_server/solution/queries.ts';
-import { Link } from '../../../../../_ui/link.tsx';
-import { WithCode } from '../../../../../_ui/prose/with-code.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { languageRecords } from '#contract/languages.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { KataSolution } from '#server/solution/queries.ts';
+import { Link } from '#ui/link.tsx';
+import { WithCode } from '#ui/prose/with-code.tsx';
 import { excerptOf, linesOf, linesWith } from './excerpt.ts';
-import { Listing } from '../../../../../_ui/listing/listing.tsx';
+import { Listing } from '#ui/listing/listing.tsx';
 import type { Compared } from './load-passed.ts';
 import { SolutionList } from './solution-list.tsx';
 

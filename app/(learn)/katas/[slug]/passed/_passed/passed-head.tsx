@@ -1,11 +1,11 @@
 /** The pass in two lines, beside the learner's standing. */
-import type { Kata } from '../../../../../../content/kata.ts';
-import { findRule } from '../../../../../../content/kata-files/read-rules.ts';
-import { attemptName } from '../../../../../_ui/attempt/mode-words.ts';
-import { Link } from '../../../../../_ui/link.tsx';
-import { WithCode } from '../../../../../_ui/prose/with-code.tsx';
-import { StandingRing } from '../../../../../_ui/standing/ring.tsx';
-import { summarisePassed } from '../../../../../_ui/verdict/words.ts';
+import type { Kata } from '#content/kata.ts';
+import { findRule } from '#content/kata-files/read-rules.ts';
+import { attemptName } from '#ui/attempt/mode-words.ts';
+import { Link } from '#ui/link.tsx';
+import { WithCode } from '#ui/prose/with-code.tsx';
+import { StandingRing } from '#ui/standing/ring.tsx';
+import { summarisePassed } from '#ui/verdict/words.ts';
 import { argumentSentence, passedSentence } from '../../result.ts';
 import { achievement } from './after-pass.ts';
 import type { Passed } from './load-passed.ts';

@@ -1,10 +1,10 @@
 /** Replaces the solutions while the learner may not see them. */
-import type { Kata } from '../../../../../../content/kata.ts';
-import type { RefusedSolutions } from '../../../../../_server/solution/queries.ts';
-import { modeNames } from '../../../../../_ui/attempt/mode-words.ts';
-import { buttonClass } from '../../../../../_ui/button.tsx';
-import { EmptyRing } from '../../../../../_ui/empty-ring.tsx';
-import { Link } from '../../../../../_ui/link.tsx';
+import type { Kata } from '#content/kata.ts';
+import type { RefusedSolutions } from '#server/solution/queries.ts';
+import { modeNames } from '#ui/attempt/mode-words.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { EmptyRing } from '#ui/empty-ring.tsx';
+import { Link } from '#ui/link.tsx';
 
 export function Refused({ kata, why }: { kata: Kata; why: RefusedSolutions }) {
   const { title, text, act } = wordsOf(kata, why);

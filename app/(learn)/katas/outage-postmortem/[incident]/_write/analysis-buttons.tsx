@@ -1,8 +1,8 @@
 'use client';
 /** Submit and Give up: in the top bar of a wide window, and in the footer of a small one. */
-import type { Finding } from '../../../../../../content/katas/outage-postmortem/findings.ts';
-import { Button } from '../../../../../_ui/button.tsx';
-import { count } from '../../../../../_ui/verdict/words.ts';
+import type { Finding } from '#content/katas/outage-postmortem/findings.ts';
+import { Button } from '#ui/button.tsx';
+import { count } from '#ui/verdict/words.ts';
 
 interface ButtonsProps {
   /** Nothing blocks submitting. */

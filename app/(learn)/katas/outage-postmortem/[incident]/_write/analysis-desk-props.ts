@@ -1,16 +1,16 @@
 /** What an incident's page gives its desk. */
 import type { ReactNode } from 'react';
-import type { Kata } from '../../../../../../content/kata.ts';
-import type { IncidentTitles } from '../../../../../../content/katas/outage-postmortem/own-incident.ts';
-import type { NextBestStep } from '../../../../../../content/standing/standing.ts';
-import type { Mode } from '../../../../../../contract/attempt.ts';
-import type { Work } from '../../../../../../contract/newest-draft.ts';
-import type { Lock } from '../../../../../_server/assignment/start-terms.ts';
-import type { AttemptRow } from '../../../../../_server/attempt/history.ts';
-import type { WritingRow } from '../../../../../_server/review/queries.ts';
-import type { PageAttempt } from '../../../../../_ui/attempt/page-attempt.ts';
-import type { PromptParts } from '../../../../../_ui/prompt/prompt-view.tsx';
-import type { Person } from '../../../../../_ui/shell/account-menu.tsx';
+import type { Kata } from '#content/kata.ts';
+import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
+import type { NextBestStep } from '#content/standing/standing.ts';
+import type { Mode } from '#contract/attempt.ts';
+import type { Work } from '#contract/newest-draft.ts';
+import type { Lock } from '#server/assignment/start-terms.ts';
+import type { AttemptRow } from '#server/attempt/history.ts';
+import type { WritingRow } from '#server/review/queries.ts';
+import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
+import type { PromptParts } from '#ui/prompt/prompt-view.tsx';
+import type { Person } from '#ui/shell/account-menu.tsx';
 
 export interface AnalysisDeskProps {
   account: string;

@@ -1,10 +1,10 @@
 'use client';
 /** The checklist for submitting, and the fifteen concepts with the answers that cite them. */
 import type { Ref } from 'react';
-import type { Finding } from '../../../../../../content/katas/outage-postmortem/findings.ts';
-import { Pane } from '../../../../../_ui/desk/desk.tsx';
-import { CheckList } from '../../../../../_ui/prose/check-list.tsx';
-import { ConceptList } from '../../../../../_ui/prose/concept-list.tsx';
+import type { Finding } from '#content/katas/outage-postmortem/findings.ts';
+import { Pane } from '#ui/desk/desk.tsx';
+import { CheckList } from '#ui/prose/check-list.tsx';
+import { ConceptList } from '#ui/prose/concept-list.tsx';
 
 interface ChecksPaneProps {
   bodyRef: Ref<HTMLDivElement>;

@@ -1,9 +1,9 @@
 'use client';
 /** Asks before an analysis is submitted, or before its attempt is given up. */
-import { leastWordsForReview, type Finding } from '../../../../../../content/katas/outage-postmortem/findings.ts';
-import { EndDialog, endings, type EndAs } from '../../../../../_ui/attempt/end-dialog.tsx';
-import { CheckList } from '../../../../../_ui/prose/check-list.tsx';
-import { flagged } from '../../../../../_ui/prose/live-findings.ts';
+import { leastWordsForReview, type Finding } from '#content/katas/outage-postmortem/findings.ts';
+import { EndDialog, endings, type EndAs } from '#ui/attempt/end-dialog.tsx';
+import { CheckList } from '#ui/prose/check-list.tsx';
+import { flagged } from '#ui/prose/live-findings.ts';
 
 interface EndAnalysisProps {
   as: EndAs;

@@ -1,10 +1,10 @@
 /** The facts of an incident and their source. A page may show nothing more before an analysis is submitted. */
 import { ExternalLink } from 'lucide-react';
-import type { Incident } from '../../../../../../content/katas/outage-postmortem/incident.ts';
-import { buttonClass } from '../../../../../_ui/button.tsx';
-import { smallIcon } from '../../../../../_ui/icon.ts';
-import { dayOf } from '../../../../../_ui/prose/incident-name.ts';
-import { Markdown } from '../../../[slug]/markdown.tsx';
+import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
+import { dayOf } from '#ui/prose/incident-name.ts';
+import { Markdown } from '#app/(learn)/katas/[slug]/markdown.tsx';
 
 const extents: Record<Incident['sources'][number]['read'], string> = {
   whole: 'in full',

@@ -1,13 +1,13 @@
 'use client';
 /** The incident, the task and the hints. */
 import { useState, type Ref } from 'react';
-import { buttonClass } from '../../../../../_ui/button.tsx';
-import type { HintNotes } from '../../../../../_ui/attempt/use-hint-notes.ts';
-import { Hints } from '../../../../../_ui/attempt/hints.tsx';
-import { Pane } from '../../../../../_ui/desk/desk.tsx';
-import { Tabs } from '../../../../../_ui/desk/tabs.tsx';
-import { Link } from '../../../../../_ui/link.tsx';
-import { PromptView } from '../../../../../_ui/prompt/prompt-view.tsx';
+import { buttonClass } from '#ui/button.tsx';
+import type { HintNotes } from '#ui/attempt/use-hint-notes.ts';
+import { Hints } from '#ui/attempt/hints.tsx';
+import { Pane } from '#ui/desk/desk.tsx';
+import { Tabs } from '#ui/desk/tabs.tsx';
+import { Link } from '#ui/link.tsx';
+import { PromptView } from '#ui/prompt/prompt-view.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 
 interface IncidentPaneProps {

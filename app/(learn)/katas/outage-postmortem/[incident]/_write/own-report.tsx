@@ -1,6 +1,6 @@
 /** The report of an instructor's own incident. Its link and text are hostile, so the text is never read as markup. */
-import { visibleText } from '../../../../../../content/words/visible-text.ts';
-import type { OwnReport } from '../../../../../_server/incident/select-own.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { OwnReport } from '#server/incident/select-own.ts';
 import { ReportLink } from './incident-facts.tsx';
 
 /** `report` is null if the learner is no longer in its cohort. */

@@ -1,29 +1,23 @@
 'use client';
 /** An incident's page while it has no open attempt: the incident and the task to read, and the form to start. */
-import { leastWordsForReview, listed } from '../../../../../../content/katas/outage-postmortem/findings.ts';
-import { compareCopy, postStart } from '../../../../../_server/attempt/actions.ts';
-import type { AttemptRow } from '../../../../../_server/attempt/history.ts';
-import { Hints } from '../../../../../_ui/attempt/hints.tsx';
-import {
-  attemptName,
-  clockTerms,
-  extraText,
-  nextAttemptName,
-  type Offer,
-} from '../../../../../_ui/attempt/mode-words.ts';
-import { RefusalNote } from '../../../../../_ui/attempt/refusal-text.tsx';
-import { Chosen, StartChoice } from '../../../../../_ui/attempt/start-choice.tsx';
-import { StartLayout } from '../../../../../_ui/attempt/start-layout.tsx';
-import type { AttemptControls } from '../../../../../_ui/attempt/use-attempt.ts';
-import { useStart } from '../../../../../_ui/attempt/use-start.ts';
-import { buttonClass } from '../../../../../_ui/button.tsx';
-import { LeftList } from '../../../../../_ui/draft/left-list.tsx';
-import { Link } from '../../../../../_ui/link.tsx';
-import { Fold, PromptView } from '../../../../../_ui/prompt/prompt-view.tsx';
-import { ConceptList } from '../../../../../_ui/prose/concept-list.tsx';
-import { incidentInSentence } from '../../../../../_ui/prose/incident-name.ts';
-import { NextStepNote } from '../../../../../_ui/standing/next-step-note.tsx';
-import { LockedStart } from '../../../../_course/locked-start.tsx';
+import { leastWordsForReview, listed } from '#content/katas/outage-postmortem/findings.ts';
+import { compareCopy, postStart } from '#server/attempt/actions.ts';
+import type { AttemptRow } from '#server/attempt/history.ts';
+import { Hints } from '#ui/attempt/hints.tsx';
+import { attemptName, clockTerms, extraText, nextAttemptName, type Offer } from '#ui/attempt/mode-words.ts';
+import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import { Chosen, StartChoice } from '#ui/attempt/start-choice.tsx';
+import { StartLayout } from '#ui/attempt/start-layout.tsx';
+import type { AttemptControls } from '#ui/attempt/use-attempt.ts';
+import { useStart } from '#ui/attempt/use-start.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { LeftList } from '#ui/draft/left-list.tsx';
+import { Link } from '#ui/link.tsx';
+import { Fold, PromptView } from '#ui/prompt/prompt-view.tsx';
+import { ConceptList } from '#ui/prose/concept-list.tsx';
+import { incidentInSentence } from '#ui/prose/incident-name.ts';
+import { NextStepNote } from '#ui/standing/next-step-note.tsx';
+import { LockedStart } from '#app/(learn)/_course/locked-start.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { howItEnded } from './how-it-ended.ts';
 

@@ -2,17 +2,17 @@
 /** The analysis desk's state: the attempt, its draft, and the checks that run as the learner types. */
 import { useRouter } from 'next/navigation';
 import { useRef, useState } from 'react';
-import type { AttemptNews } from '../../../../../../contract/attempt-events.ts';
-import { endAttempt, openHint, startAttempt } from '../../../../../_server/attempt/actions.ts';
-import { checkQuotation } from '../../../../../_server/publication/actions.ts';
-import type { EndAs } from '../../../../../_ui/attempt/end-dialog.tsx';
-import { timingOf } from '../../../../../_ui/attempt/page-attempt.ts';
-import { useAttempt, type AttemptActions } from '../../../../../_ui/attempt/use-attempt.ts';
-import { useDeadlineSaves } from '../../../../../_ui/attempt/use-countdown.ts';
-import { useHintNotes } from '../../../../../_ui/attempt/use-hint-notes.ts';
-import { incidentInSentence } from '../../../../../_ui/prose/incident-name.ts';
-import { liveFindings } from '../../../../../_ui/prose/live-findings.ts';
-import { useQuotationCheck } from '../../../../../_ui/prose/use-quotation-check.ts';
+import type { AttemptNews } from '#contract/attempt-events.ts';
+import { endAttempt, openHint, startAttempt } from '#server/attempt/actions.ts';
+import { checkQuotation } from '#server/publication/actions.ts';
+import type { EndAs } from '#ui/attempt/end-dialog.tsx';
+import { timingOf } from '#ui/attempt/page-attempt.ts';
+import { useAttempt, type AttemptActions } from '#ui/attempt/use-attempt.ts';
+import { useDeadlineSaves } from '#ui/attempt/use-countdown.ts';
+import { useHintNotes } from '#ui/attempt/use-hint-notes.ts';
+import { incidentInSentence } from '#ui/prose/incident-name.ts';
+import { liveFindings } from '#ui/prose/live-findings.ts';
+import { useQuotationCheck } from '#ui/prose/use-quotation-check.ts';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { useAnalysis } from './use-analysis.ts';
 

@@ -1,13 +1,13 @@
 'use client';
 /** The analysis in the editor, and its draft. */
 import { useMemo } from 'react';
-import type { Analysis } from '../../../../../../content/katas/outage-postmortem/structure.ts';
-import type { AttemptNews } from '../../../../../../contract/attempt-events.ts';
-import type { Work } from '../../../../../../contract/newest-draft.ts';
-import type { ServerDraft } from '../../../../../_ui/draft/draft-sync.ts';
-import type { CopyOwner } from '../../../../../_ui/draft/local-copy.ts';
-import { analysisOf, proseOf } from '../../../../../_ui/prose/analysis-draft.ts';
-import { useProseDraft } from '../../../../../_ui/prose/use-prose-draft.ts';
+import type { Analysis } from '#content/katas/outage-postmortem/structure.ts';
+import type { AttemptNews } from '#contract/attempt-events.ts';
+import type { Work } from '#contract/newest-draft.ts';
+import type { ServerDraft } from '#ui/draft/draft-sync.ts';
+import type { CopyOwner } from '#ui/draft/local-copy.ts';
+import { analysisOf, proseOf } from '#ui/prose/analysis-draft.ts';
+import { useProseDraft } from '#ui/prose/use-prose-draft.ts';
 
 export interface AnalysisSettings {
   owner: CopyOwner;

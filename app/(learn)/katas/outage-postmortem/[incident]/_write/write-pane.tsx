@@ -1,13 +1,13 @@
 'use client';
 /** The answers, with any notices above them. */
 import type { Ref } from 'react';
-import type { WritingRow } from '../../../../../_server/review/queries.ts';
-import { buttonClass } from '../../../../../_ui/button.tsx';
-import { Pane } from '../../../../../_ui/desk/desk.tsx';
-import { Link } from '../../../../../_ui/link.tsx';
-import { AnalysisSheet, type AnalysisSheetHandle } from '../../../../../_ui/prose/analysis-sheet.tsx';
-import { QuotationState } from '../../../../../_ui/prose/quotation-state.tsx';
-import type { QuotationKnown } from '../../../../../_ui/prose/use-quotation-check.ts';
+import type { WritingRow } from '#server/review/queries.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { Pane } from '#ui/desk/desk.tsx';
+import { Link } from '#ui/link.tsx';
+import { AnalysisSheet, type AnalysisSheetHandle } from '#ui/prose/analysis-sheet.tsx';
+import { QuotationState } from '#ui/prose/quotation-state.tsx';
+import type { QuotationKnown } from '#ui/prose/use-quotation-check.ts';
 import { notReviewedSentence } from './how-it-ended.ts';
 import type { AnalysisInHand } from './use-analysis.ts';
 

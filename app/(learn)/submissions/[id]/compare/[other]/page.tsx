@@ -1,18 +1,17 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { findKata } from '../../../../../../content/catalogue.ts';
-import { requireActor } from '../../../../../_server/account/session.ts';
-import { sightOfSubmission } from '../../../../../_server/attempt/history-sight.ts';
-import { selectWorkOwner } from '../../../../../_server/cohort/sharing.ts';
-import { selectOptionalSubmissionName } from '../../../../../_server/submission/name.ts';
-import { selectOptionalSubmission } from '../../../../../_server/submission/queries.ts';
-import type { SubmissionDetail } from '../../../../../_server/submission/queries.ts';
-import { compareLines } from '../../../../../_ui/editor/line-difference.ts';
-import { CompareView } from '../../../../../_ui/history/compare-view.tsx';
-import { comparedSide } from '../../../../attempts/_history/compared-side.tsx';
-import { HiddenPage } from '../../../../attempts/_history/hidden-page.tsx';
-import { Crumbs, learnerHref } from '../../../../attempts/_history/page-frame.tsx';
-import { comparisonTitle } from '../../../titles.ts';
+import { findKata } from '#content/catalogue.ts';
+import { requireActor } from '#server/account/session.ts';
+import { sightOfSubmission } from '#server/attempt/history-sight.ts';
+import { selectWorkOwner } from '#server/cohort/sharing.ts';
+import { selectOptionalSubmissionName } from '#server/submission/name.ts';
+import { selectOptionalSubmission, type SubmissionDetail } from '#server/submission/queries.ts';
+import { compareLines } from '#ui/editor/line-difference.ts';
+import { CompareView } from '#ui/history/compare-view.tsx';
+import { comparedSide } from '#app/(learn)/attempts/_history/compared-side.tsx';
+import { HiddenPage } from '#app/(learn)/attempts/_history/hidden-page.tsx';
+import { Crumbs, learnerHref } from '#app/(learn)/attempts/_history/page-frame.tsx';
+import { comparisonTitle } from '#app/(learn)/submissions/titles.ts';
 
 type Params = Promise<{ id: string; other: string }>;
 

@@ -1,6 +1,6 @@
 /** What the revision page gives its desk. */
-import type { WritingDetail } from '../../../../../_server/review/queries.ts';
-import type { ServerDraft } from '../../../../../_ui/draft/draft-sync.ts';
+import type { WritingDetail } from '#server/review/queries.ts';
+import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 
 export interface ReviseDeskProps {
   account: string;

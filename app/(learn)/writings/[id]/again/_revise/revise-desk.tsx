@@ -1,15 +1,15 @@
 'use client';
 /** The desk for a returned text: the feedback, the new version and, for an analysis, the checks. */
-import type { WritingDetail } from '../../../../../_server/review/queries.ts';
-import { useFreshPage } from '../../../../../_ui/attempt/use-fresh-page.ts';
-import { Desk, Pane } from '../../../../../_ui/desk/desk.tsx';
-import type { PaneTab } from '../../../../../_ui/desk/pane-switch.tsx';
-import { OfflineBar } from '../../../../../_ui/draft/offline-bar.tsx';
-import { CheckList } from '../../../../../_ui/prose/check-list.tsx';
-import { ConceptList } from '../../../../../_ui/prose/concept-list.tsx';
-import { ProseDiverged } from '../../../../../_ui/prose/prose-diverged.tsx';
-import { analysisShape, textShape } from '../../../../../_ui/prose/prose-shape.ts';
-import { RubricMarks } from '../../../../../_ui/prose/rubric-marks.tsx';
+import type { WritingDetail } from '#server/review/queries.ts';
+import { useFreshPage } from '#ui/attempt/use-fresh-page.ts';
+import { Desk, Pane } from '#ui/desk/desk.tsx';
+import type { PaneTab } from '#ui/desk/pane-switch.tsx';
+import { OfflineBar } from '#ui/draft/offline-bar.tsx';
+import { CheckList } from '#ui/prose/check-list.tsx';
+import { ConceptList } from '#ui/prose/concept-list.tsx';
+import { ProseDiverged } from '#ui/prose/prose-diverged.tsx';
+import { analysisShape, textShape } from '#ui/prose/prose-shape.ts';
+import { RubricMarks } from '#ui/prose/rubric-marks.tsx';
 import { HowItStands } from '../../_writing/how-it-stands.tsx';
 import type { ReviseDeskProps } from './revise-desk-props.ts';
 import { useRevision, type PaneName, type RevisionState } from './use-revision.ts';

@@ -1,17 +1,17 @@
 'use client';
 /** The new version of a returned text: its draft, its checks, and resubmitting it. */
 import { useRef } from 'react';
-import type { Prose } from '../../../../../../contract/draft.ts';
-import { checkQuotation } from '../../../../../_server/publication/actions.ts';
-import { submitRevision } from '../../../../../_server/review/actions.ts';
-import type { WritingDetail } from '../../../../../_server/review/queries.ts';
-import { useFront } from '../../../../../_ui/desk/desk.tsx';
-import { useShortcuts } from '../../../../../_ui/desk/use-shortcuts.ts';
-import { analysisOf, proseOf } from '../../../../../_ui/prose/analysis-draft.ts';
-import type { AnalysisSheetHandle } from '../../../../../_ui/prose/analysis-sheet.tsx';
-import { holds, liveFindings } from '../../../../../_ui/prose/live-findings.ts';
-import { useLeisureText } from '../../../../../_ui/prose/use-leisure-text.ts';
-import { useQuotationCheck } from '../../../../../_ui/prose/use-quotation-check.ts';
+import type { Prose } from '#contract/draft.ts';
+import { checkQuotation } from '#server/publication/actions.ts';
+import { submitRevision } from '#server/review/actions.ts';
+import type { WritingDetail } from '#server/review/queries.ts';
+import { useFront } from '#ui/desk/desk.tsx';
+import { useShortcuts } from '#ui/desk/use-shortcuts.ts';
+import { analysisOf, proseOf } from '#ui/prose/analysis-draft.ts';
+import type { AnalysisSheetHandle } from '#ui/prose/analysis-sheet.tsx';
+import { holds, liveFindings } from '#ui/prose/live-findings.ts';
+import { useLeisureText } from '#ui/prose/use-leisure-text.ts';
+import { useQuotationCheck } from '#ui/prose/use-quotation-check.ts';
 import type { ReviseDeskProps } from './revise-desk-props.ts';
 
 export type PaneName = 'feedback' | 'write' | 'checks';

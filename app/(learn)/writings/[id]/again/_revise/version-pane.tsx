@@ -1,15 +1,15 @@
 'use client';
 /** The fields of the new version, with the reviewer's remarks beside them. */
 import { useEffect, useRef } from 'react';
-import type { WritingDetail } from '../../../../../_server/review/queries.ts';
-import { RefusalNote } from '../../../../../_ui/attempt/refusal-text.tsx';
-import { Button } from '../../../../../_ui/button.tsx';
-import { Pane } from '../../../../../_ui/desk/desk.tsx';
-import { SavedState } from '../../../../../_ui/draft/saved-state.tsx';
-import { analysisOf, proseOf } from '../../../../../_ui/prose/analysis-draft.ts';
-import { AnalysisSheet } from '../../../../../_ui/prose/analysis-sheet.tsx';
-import { LeisureNotes } from '../../../../../_ui/prose/leisure-notes.tsx';
-import { QuotationState } from '../../../../../_ui/prose/quotation-state.tsx';
+import type { WritingDetail } from '#server/review/queries.ts';
+import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import { Button } from '#ui/button.tsx';
+import { Pane } from '#ui/desk/desk.tsx';
+import { SavedState } from '#ui/draft/saved-state.tsx';
+import { analysisOf, proseOf } from '#ui/prose/analysis-draft.ts';
+import { AnalysisSheet } from '#ui/prose/analysis-sheet.tsx';
+import { LeisureNotes } from '#ui/prose/leisure-notes.tsx';
+import { QuotationState } from '#ui/prose/quotation-state.tsx';
 import { ArgumentField } from './argument-field.tsx';
 import type { RevisionState } from './use-revision.ts';
 

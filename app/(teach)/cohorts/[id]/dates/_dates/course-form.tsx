@@ -1,15 +1,15 @@
 'use client';
 /** Saves the whole course at once. After an error, the typed values stay. */
 import { startTransition, useActionState, type SubmitEvent } from 'react';
-import { idle, type FormState } from '../../../../../../contract/form-state.ts';
-import { counted, grouped } from '../../../../../../contract/text/counted.ts';
-import { setDatesByForm } from '../../../../../_server/assignment/actions.ts';
-import { faultsOf, type PlannedKata } from '../../../../../_server/assignment/plan-faults.ts';
-import type { Plan } from '../../../../../_server/assignment/plan.ts';
-import type { OddDate, ZoneClock } from '../../../../../_server/assignment/select-plan.ts';
-import { Button } from '../../../../../_ui/button.tsx';
-import { Held } from '../../../../../_ui/status.tsx';
-import { useRefresh } from '../../../../../_ui/use-refresh.ts';
+import { idle, type FormState } from '#contract/form-state.ts';
+import { counted, grouped } from '#contract/text/counted.ts';
+import { setDatesByForm } from '#server/assignment/actions.ts';
+import { faultsOf, type PlannedKata } from '#server/assignment/plan-faults.ts';
+import type { Plan } from '#server/assignment/plan.ts';
+import type { OddDate, ZoneClock } from '#server/assignment/select-plan.ts';
+import { Button } from '#ui/button.tsx';
+import { Held } from '#ui/status.tsx';
+import { useRefresh } from '#ui/use-refresh.ts';
 import { fieldsOf, planOf } from './fields.ts';
 import { KataTerms } from './kata-terms.tsx';
 import { LanguagesField, type ListedLanguage } from './languages-field.tsx';

@@ -1,8 +1,8 @@
 'use client';
 /** Native date and time fields, with the weekday. */
 import { useId } from 'react';
-import type { KataDates } from '../../../../../_server/assignment/plan.ts';
-import { weekdayOf } from '../../../../../../records/cohort/wall-time.ts';
+import type { KataDates } from '#server/assignment/plan.ts';
+import { weekdayOf } from '#records/cohort/wall-time.ts';
 import type { Fields } from './fields.ts';
 
 const roleNames: Record<keyof KataDates, string> = { opens: 'Opens', due: 'Due' };

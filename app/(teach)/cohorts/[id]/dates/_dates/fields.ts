@@ -1,10 +1,9 @@
 /** A plan as the values of its form's fields. Pure. */
-import { languages } from '../../../../../../contract/languages.ts';
-import { readPoints } from '../../../../../_server/assignment/plan-faults.ts';
-import { dateRoles, usualTimes } from '../../../../../_server/assignment/plan.ts';
-import type { KataDates, KataTerms, Plan } from '../../../../../_server/assignment/plan.ts';
-import { timeOf } from '../../../../../../records/cohort/wall-time.ts';
-import { findZone, zoneWords } from '../../../../../_server/assignment/zones.ts';
+import { languages } from '#contract/languages.ts';
+import { readPoints } from '#server/assignment/plan-faults.ts';
+import { dateRoles, usualTimes, type KataDates, type KataTerms, type Plan } from '#server/assignment/plan.ts';
+import { timeOf } from '#records/cohort/wall-time.ts';
+import { findZone, zoneWords } from '#server/assignment/zones.ts';
 
 /** Keyed by field name, as `planFormSchema` reads them. */
 export type Fields = Readonly<Record<string, string>>;

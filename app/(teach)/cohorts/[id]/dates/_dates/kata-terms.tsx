@@ -2,10 +2,10 @@
 /** One kata's row: whether it is set, its points, its dates and its lock, with notes on them. */
 import { X } from 'lucide-react';
 import { type MouseEvent, type ReactNode, useId } from 'react';
-import type { Fault, PlannedKata } from '../../../../../_server/assignment/plan-faults.ts';
-import { dateRoles } from '../../../../../_server/assignment/plan.ts';
-import { Button } from '../../../../../_ui/button.tsx';
-import { smallIcon } from '../../../../../_ui/icon.ts';
+import type { Fault, PlannedKata } from '#server/assignment/plan-faults.ts';
+import { dateRoles } from '#server/assignment/plan.ts';
+import { Button } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
 import { DateField } from './date-field.tsx';
 import type { Fields } from './fields.ts';
 import { notesOn, type Surroundings } from './kata-notes.ts';

@@ -5,10 +5,10 @@
  */
 import { useRouter } from 'next/navigation';
 import { useEffect, useId, useState, useSyncExternalStore, useTransition } from 'react';
-import type { ZoneClock } from '../../../../../_server/assignment/select-plan.ts';
-import { dayWords, timeOf } from '../../../../../../records/cohort/wall-time.ts';
-import { findZone, listZones, zoneWords } from '../../../../../_server/assignment/zones.ts';
-import { Button } from '../../../../../_ui/button.tsx';
+import type { ZoneClock } from '#server/assignment/select-plan.ts';
+import { dayWords, timeOf } from '#records/cohort/wall-time.ts';
+import { findZone, listZones, zoneWords } from '#server/assignment/zones.ts';
+import { Button } from '#ui/button.tsx';
 
 interface ZoneFieldProps {
   value: string;

@@ -1,13 +1,13 @@
 /** The form for an instructor's own incident. The address holds its id, or `new`. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { visibleText } from '../../../../../../content/words/visible-text.ts';
-import { selectManagedCohort } from '../../../../../_server/cohort/managed.ts';
-import { selectOptionalEdited } from '../../../../../_server/incident/select-own.ts';
-import { requireTeacher } from '../../../../../_server/review/teaching.ts';
-import { Link } from '../../../../../_ui/link.tsx';
-import { TopBar } from '../../../../../_ui/shell/top-bar.tsx';
-import { cohortTitle } from '../../../_cohort/cohort-title.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { selectManagedCohort } from '#server/cohort/managed.ts';
+import { selectOptionalEdited } from '#server/incident/select-own.ts';
+import { requireTeacher } from '#server/review/teaching.ts';
+import { Link } from '#ui/link.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
+import { cohortTitle } from '#app/(teach)/cohorts/_cohort/cohort-title.ts';
 import { OwnForm } from '../_incidents/own-form.tsx';
 import { Withdrawal } from '../_incidents/withdrawal.tsx';
 

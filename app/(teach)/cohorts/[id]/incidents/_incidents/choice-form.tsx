@@ -3,12 +3,12 @@
 import { Plus } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { startTransition, useState } from 'react';
-import { chooseIncidents } from '../../../../../_server/incident/actions.ts';
-import { RefusalText } from '../../../../../_ui/attempt/refusal-text.tsx';
-import { Button, buttonClass } from '../../../../../_ui/button.tsx';
-import { smallIcon } from '../../../../../_ui/icon.ts';
-import { Link } from '../../../../../_ui/link.tsx';
-import { Held } from '../../../../../_ui/status.tsx';
+import { chooseIncidents } from '#server/incident/actions.ts';
+import { RefusalText } from '#ui/attempt/refusal-text.tsx';
+import { Button, buttonClass } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
+import { Link } from '#ui/link.tsx';
+import { Held } from '#ui/status.tsx';
 import { ChoiceTable, type ChoiceRow } from './choice-table.tsx';
 import { lossWords } from './loss-words.ts';
 import { useSending } from './use-sending.ts';

@@ -1,5 +1,5 @@
 /** Warns, before a save, of the points that it would take away. Pure. */
-import { counted } from '../../../../../../contract/text/counted.ts';
+import { counted } from '#contract/text/counted.ts';
 import type { ChoiceRow } from './choice-table.tsx';
 
 type Row = Pick<ChoiceRow, 'ticked' | 'analysedBy'>;

@@ -1,7 +1,7 @@
 /** One field of an own incident, with its advice, its limit and its error. */
 import { useId, type ChangeEvent } from 'react';
-import { ownFieldLimits, type OwnIncidentFields } from '../../../../../../content/course/own-incident-fields.ts';
-import { figure } from '../../../../../../content/katas/outage-postmortem/findings.ts';
+import { ownFieldLimits, type OwnIncidentFields } from '#content/course/own-incident-fields.ts';
+import { figure } from '#content/katas/outage-postmortem/findings.ts';
 
 interface OwnFieldProps {
   name: keyof OwnIncidentFields;

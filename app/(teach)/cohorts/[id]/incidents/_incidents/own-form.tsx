@@ -2,15 +2,14 @@
 /** Adds or edits an own incident. The typed values stay after any refusal, and after a visit to another page. */
 import { useRouter } from 'next/navigation';
 import { startTransition, useState } from 'react';
-import { ownIncidentFieldsSchema } from '../../../../../../content/course/own-incident-fields.ts';
-import type { OwnIncidentFields } from '../../../../../../content/course/own-incident-fields.ts';
-import { saveOwnIncident } from '../../../../../_server/incident/actions.ts';
-import type { EditedIncident } from '../../../../../_server/incident/select-own.ts';
-import { RefusalNote } from '../../../../../_ui/attempt/refusal-text.tsx';
-import { useFreshPage } from '../../../../../_ui/attempt/use-fresh-page.ts';
-import { Button, buttonClass } from '../../../../../_ui/button.tsx';
-import { Link } from '../../../../../_ui/link.tsx';
-import { useUnsaved } from '../../../../../_ui/use-unsaved.ts';
+import { ownIncidentFieldsSchema, type OwnIncidentFields } from '#content/course/own-incident-fields.ts';
+import { saveOwnIncident } from '#server/incident/actions.ts';
+import type { EditedIncident } from '#server/incident/select-own.ts';
+import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import { useFreshPage } from '#ui/attempt/use-fresh-page.ts';
+import { Button, buttonClass } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
+import { useUnsaved } from '#ui/use-unsaved.ts';
 import { OwnField } from './own-field.tsx';
 import { useSending } from './use-sending.ts';
 

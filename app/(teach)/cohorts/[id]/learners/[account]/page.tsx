@@ -1,11 +1,11 @@
 /** A learner, as their instructors see them. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { selectOptionalPlace } from '../../../../../_server/cohort/learner.ts';
-import { selectLearnerSheet } from '../../../../../_server/cohort/learner-sheet.ts';
-import { requireTeacher } from '../../../../../_server/review/teaching.ts';
-import { notFoundTitle, titled } from '../../../../../_ui/shell/titled.ts';
-import { TopBar } from '../../../../../_ui/shell/top-bar.tsx';
+import { selectOptionalPlace } from '#server/cohort/learner.ts';
+import { selectLearnerSheet } from '#server/cohort/learner-sheet.ts';
+import { requireTeacher } from '#server/review/teaching.ts';
+import { notFoundTitle, titled } from '#ui/shell/titled.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { LearnerView } from './_learner/learner-view.tsx';
 import { Pager } from './_learner/pager.tsx';
 import { selectNeighbours } from './_learner/select-neighbours.ts';

@@ -1,9 +1,9 @@
 'use client';
 /** Asks which column holds the address, if two could and no heading decides. */
 import { useId } from 'react';
-import { visibleText } from '../../../../../../content/words/visible-text.ts';
-import type { Layout } from '../../../../../_server/roster/row.ts';
-import { Button } from '../../../../../_ui/button.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Layout } from '#server/roster/row.ts';
+import { Button } from '#ui/button.tsx';
 import { type ChoiceProps, each, headingOf } from './column-choice.tsx';
 
 /** Buttons rather than radios, because an arrow key would choose a radio on its way to the next. */

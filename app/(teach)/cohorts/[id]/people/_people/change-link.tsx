@@ -1,17 +1,17 @@
 'use client';
 /** Asks before changing an invitation, because its link may already have been sent. */
 import type { ReactNode } from 'react';
-import { visibleText } from '../../../../../../content/words/visible-text.ts';
-import type { FormState } from '../../../../../../contract/form-state.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { FormState } from '#contract/form-state.ts';
 import {
   correctInvitationByForm,
   mailInvitationByForm,
   matchLearnerByForm,
   removeInvitationByForm,
   replaceLinkByForm,
-} from '../../../../../_server/roster/actions.ts';
-import type { Person } from '../../../../../_server/roster/person.ts';
-import { Question } from '../../../../../_ui/ask-first.tsx';
+} from '#server/roster/actions.ts';
+import type { Person } from '#server/roster/person.ts';
+import { Question } from '#ui/ask-first.tsx';
 import { CorrectFields, MatchField } from './person-fields.tsx';
 
 export type LinkChange = 'correct' | 'mail' | 'match' | 'replace' | 'remove';

@@ -1,9 +1,15 @@
 'use client';
 /** Says which sheet and columns were read, and lets the instructor choose others. */
 import { type ReactNode, useId } from 'react';
-import { visibleText } from '../../../../../../content/words/visible-text.ts';
-import { legacyEncodings, namePartsMax } from '../../../../../_server/roster/row.ts';
-import type { Choice, Layout, LegacyEncoding, Reading } from '../../../../../_server/roster/row.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import {
+  legacyEncodings,
+  namePartsMax,
+  type Choice,
+  type Layout,
+  type LegacyEncoding,
+  type Reading,
+} from '#server/roster/row.ts';
 import { Select } from './select.tsx';
 
 export interface ChoiceProps {

@@ -2,10 +2,9 @@
 /** Copies text, and briefly says so in its label. */
 import { Check, Copy } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
-import { Button } from '../../../../../_ui/button.tsx';
-import type { ButtonLook } from '../../../../../_ui/button.tsx';
-import { copyText } from '../../../../../_ui/copy-text.ts';
-import { smallIcon } from '../../../../../_ui/icon.ts';
+import { Button, type ButtonLook } from '#ui/button.tsx';
+import { copyText } from '#ui/copy-text.ts';
+import { smallIcon } from '#ui/icon.ts';
 
 /** How long "Copied" shows. */
 const copiedMs = 2500;

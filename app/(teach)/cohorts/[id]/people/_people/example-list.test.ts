@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readText } from '../../../../../_server/roster/reading/read-roster.ts';
+import { readText } from '#server/roster/reading/read-roster.ts';
 import { exampleList } from './example-list.ts';
 import { openSheet, reviewSheet } from './sheet.ts';
 

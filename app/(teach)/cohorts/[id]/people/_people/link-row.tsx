@@ -1,12 +1,12 @@
 'use client';
 /** One invited person: their link while it is open, and afterwards when they joined. */
 import { Ellipsis } from 'lucide-react';
-import { visibleText } from '../../../../../../content/words/visible-text.ts';
-import type { Person } from '../../../../../_server/roster/person.ts';
-import { icon } from '../../../../../_ui/icon.ts';
-import { Moment } from '../../../../../_ui/moment.tsx';
-import { Disclosure, panelItem } from '../../../../../_ui/shell/disclosure.tsx';
-import { Held } from '../../../../../_ui/status.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Person } from '#server/roster/person.ts';
+import { icon } from '#ui/icon.ts';
+import { Moment } from '#ui/moment.tsx';
+import { Disclosure, panelItem } from '#ui/shell/disclosure.tsx';
+import { Held } from '#ui/status.tsx';
 import type { LinkChange } from './change-link.tsx';
 import { CopyButton } from './copy-button.tsx';
 import { linkOf } from './link-lines.ts';

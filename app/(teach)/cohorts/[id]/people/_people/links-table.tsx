@@ -2,15 +2,13 @@
 /** Everyone invited, with their personal links, and everyone who has joined. */
 import { Download } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { plainName } from '../../../../../_server/roster/compare.ts';
-import { awaited, isUnmatched } from '../../../../../_server/roster/person.ts';
-import type { Person } from '../../../../../_server/roster/person.ts';
-import { Button, buttonClass } from '../../../../../_ui/button.tsx';
-import { smallIcon } from '../../../../../_ui/icon.ts';
-import { FollowDeliveries } from '../../../../../_ui/mail/delivery.tsx';
-import { Told } from '../../../../../_ui/told.tsx';
-import { ChangeLink } from './change-link.tsx';
-import type { LinkChange } from './change-link.tsx';
+import { plainName } from '#server/roster/compare.ts';
+import { awaited, isUnmatched, type Person } from '#server/roster/person.ts';
+import { Button, buttonClass } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
+import { FollowDeliveries } from '#ui/mail/delivery.tsx';
+import { Told } from '#ui/told.tsx';
+import { ChangeLink, type LinkChange } from './change-link.tsx';
 import { CopyButton } from './copy-button.tsx';
 import { linkLines } from './link-lines.ts';
 import { LinkRow } from './link-row.tsx';

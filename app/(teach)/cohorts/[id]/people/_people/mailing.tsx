@@ -1,10 +1,10 @@
 'use client';
 /** The table's parts about mail. They show nothing if the site sends none. */
-import { counted } from '../../../../../../contract/text/counted.ts';
-import { mailInvitationsByForm } from '../../../../../_server/roster/actions.ts';
-import { isUnmailed, type Person } from '../../../../../_server/roster/person.ts';
-import { AskFirst } from '../../../../../_ui/ask-first.tsx';
-import { DeliveryStatus } from '../../../../../_ui/mail/delivery.tsx';
+import { counted } from '#contract/text/counted.ts';
+import { mailInvitationsByForm } from '#server/roster/actions.ts';
+import { isUnmailed, type Person } from '#server/roster/person.ts';
+import { AskFirst } from '#ui/ask-first.tsx';
+import { DeliveryStatus } from '#ui/mail/delivery.tsx';
 
 export function Mailed({ person: { mail, email } }: { person: Person }) {
   if (mail === undefined) return null;

@@ -1,9 +1,9 @@
 'use client';
 /** Rows that cannot be imported yet or that the instructor is editing, each with its number, fields and verdict. */
-import { visibleText } from '../../../../../../content/words/visible-text.ts';
-import { nameFromAddress } from '../../../../../_server/roster/name-from-address.ts';
-import { Button } from '../../../../../_ui/button.tsx';
-import { Held } from '../../../../../_ui/status.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { nameFromAddress } from '#server/roster/name-from-address.ts';
+import { Button } from '#ui/button.tsx';
+import { Held } from '#ui/status.tsx';
 import { type Detail, detailLabels, useShown } from './row-table.tsx';
 import type { Edit, Line } from './sheet.ts';
 

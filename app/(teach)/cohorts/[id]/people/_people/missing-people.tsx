@@ -4,8 +4,8 @@
  * latter, because a list may only add people. An import never removes anyone.
  */
 import { useId } from 'react';
-import { visibleText } from '../../../../../../content/words/visible-text.ts';
-import { counted } from '../../../../../../contract/text/counted.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { counted } from '#contract/text/counted.ts';
 import type { Review } from './sheet.ts';
 
 const shownNames = 12;

@@ -1,6 +1,6 @@
 'use client';
 /** People whose email differs from the previous roster's, usually because that one was mistyped. */
-import { visibleText } from '../../../../../../content/words/visible-text.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import type { Review, Sheet } from './sheet.ts';
 
 interface MovedPeopleProps extends Pick<Review, 'moved'>, Pick<Sheet, 'namesakes'> {

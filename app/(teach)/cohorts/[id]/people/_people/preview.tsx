@@ -2,12 +2,12 @@
 /** Previews a roster before anyone is invited: which columns were read, what to fix, who is new, and who is missing. */
 import { FileText } from 'lucide-react';
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
-import { visibleText } from '../../../../../../content/words/visible-text.ts';
-import { counted } from '../../../../../../contract/text/counted.ts';
-import type { Choice } from '../../../../../_server/roster/row.ts';
-import { Button } from '../../../../../_ui/button.tsx';
-import { icon } from '../../../../../_ui/icon.ts';
-import { isShortcut } from '../../../../../_ui/shell/shortcut.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { Choice } from '#server/roster/row.ts';
+import { Button } from '#ui/button.tsx';
+import { icon } from '#ui/icon.ts';
+import { isShortcut } from '#ui/shell/shortcut.ts';
 import { AddressQuestion } from './address-question.tsx';
 import { ColumnChoice } from './column-choice.tsx';
 import { MissingPeople } from './missing-people.tsx';

@@ -1,11 +1,11 @@
 'use client';
 /** Rows that need no fixing: those that will be imported and what that changes, or those set aside and why. */
 import { useState } from 'react';
-import { visibleText } from '../../../../../../content/words/visible-text.ts';
-import type { RowState } from '../../../../../_server/roster/compare.ts';
-import { nameFromAddress } from '../../../../../_server/roster/name-from-address.ts';
-import { Button } from '../../../../../_ui/button.tsx';
-import { type Column, LedgerHead } from '../../../../../_ui/ledger-head.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { RowState } from '#server/roster/compare.ts';
+import { nameFromAddress } from '#server/roster/name-from-address.ts';
+import { Button } from '#ui/button.tsx';
+import { type Column, LedgerHead } from '#ui/ledger-head.tsx';
 import type { Line } from './sheet.ts';
 
 /** Which of a person's details the list has columns for. */

@@ -1,11 +1,10 @@
 'use client';
 /** Takes a list from its reading to its import. The list and its edits survive errors and reloads. */
 import { useCallback, useLayoutEffect, useRef, useState } from 'react';
-import { bodyTooLarge, isTooLarge } from '../../../../../../contract/access/body-limits.ts';
-import { inviteRoster, readRoster } from '../../../../../_server/roster/actions.ts';
-import { fileBytesMax, fileTooLarge, textTooLarge } from '../../../../../_server/roster/row.ts';
-import type { Choice, GivenList } from '../../../../../_server/roster/row.ts';
-import { useRefresh } from '../../../../../_ui/use-refresh.ts';
+import { bodyTooLarge, isTooLarge } from '#contract/access/body-limits.ts';
+import { inviteRoster, readRoster } from '#server/roster/actions.ts';
+import { fileBytesMax, fileTooLarge, textTooLarge, type Choice, type GivenList } from '#server/roster/row.ts';
+import { useRefresh } from '#ui/use-refresh.ts';
 import { importedWords } from './imported-words.ts';
 import { openSheet, type Review, type Sheet } from './sheet.ts';
 import { useKept } from './use-kept.ts';

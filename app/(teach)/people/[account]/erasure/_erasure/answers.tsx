@@ -1,11 +1,11 @@
 'use client';
 /** The operator's two answers. Either replaces the page that holds its form. */
 import { useActionState } from 'react';
-import { idle } from '../../../../../../contract/form-state.ts';
-import { Field } from '../../../../../(account)/_enter/field.tsx';
-import { Refusal } from '../../../../../(account)/_enter/refusal.tsx';
-import { declineErasureByForm, eraseAccountByForm } from '../../../../../_server/erasure/actions.ts';
-import { Button } from '../../../../../_ui/button.tsx';
+import { idle } from '#contract/form-state.ts';
+import { Field } from '#app/(account)/_enter/field.tsx';
+import { Refusal } from '#app/(account)/_enter/refusal.tsx';
+import { declineErasureByForm, eraseAccountByForm } from '#server/erasure/actions.ts';
+import { Button } from '#ui/button.tsx';
 
 export function EraseForm({ accountId, fingerprint }: { accountId: string; fingerprint: string }) {
   const [state, send, pending] = useActionState(eraseAccountByForm, idle);

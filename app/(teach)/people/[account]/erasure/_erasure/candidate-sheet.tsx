@@ -1,11 +1,11 @@
 /** Who would be erased, what goes and what stays, and the two answers. */
-import { visibleText } from '../../../../../../content/words/visible-text.ts';
-import { grouped } from '../../../../../../contract/text/counted.ts';
-import type { Preview, PreviewLine } from '../../../../../../records/erasure/preview.ts';
-import type { Candidate } from '../../../../../_server/erasure/queries.ts';
-import { Link } from '../../../../../_ui/link.tsx';
-import { Moment } from '../../../../../_ui/moment.tsx';
-import { Told } from '../../../../../_ui/told.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { grouped } from '#contract/text/counted.ts';
+import type { Preview, PreviewLine } from '#records/erasure/preview.ts';
+import type { Candidate } from '#server/erasure/queries.ts';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { Told } from '#ui/told.tsx';
 import { DeclineForm, EraseForm } from './answers.tsx';
 import { Copies } from './copies.tsx';
 

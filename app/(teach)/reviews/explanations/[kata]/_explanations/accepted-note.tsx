@@ -2,10 +2,10 @@
 /** What became of the previous page. It takes the focus, because the button that had it is gone. */
 import { Check, Flag } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { visibleText } from '../../../../../../content/words/visible-text.ts';
-import { counted } from '../../../../../../contract/text/counted.ts';
-import type { PassedOver } from '../../../../../_server/review/accept-explanations.ts';
-import { smallIcon } from '../../../../../_ui/icon.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { PassedOver } from '#server/review/accept-explanations.ts';
+import { smallIcon } from '#ui/icon.ts';
 import type { Accepted } from './use-acceptance.ts';
 
 export function AcceptedNote({ accepted }: { accepted: Accepted | null }) {

@@ -1,15 +1,15 @@
 'use client';
 /** The explanations beside their key, or the end of the list. Both say what became of the previous page. */
 import type { MouseEvent } from 'react';
-import { visibleText } from '../../../../../../content/words/visible-text.ts';
-import { counted, grouped } from '../../../../../../contract/text/counted.ts';
-import { RefusalNote } from '../../../../../_ui/attempt/refusal-text.tsx';
-import { Button, buttonClass } from '../../../../../_ui/button.tsx';
-import { Desk, Pane, useFront } from '../../../../../_ui/desk/desk.tsx';
-import { Link } from '../../../../../_ui/link.tsx';
-import { RubricMarks } from '../../../../../_ui/prose/rubric-marks.tsx';
-import { useKeys } from '../../../../../_ui/shell/use-keys.ts';
-import { NothingWaits } from '../../../_review/nothing-waits.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import { counted, grouped } from '#contract/text/counted.ts';
+import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import { Button, buttonClass } from '#ui/button.tsx';
+import { Desk, Pane, useFront } from '#ui/desk/desk.tsx';
+import { Link } from '#ui/link.tsx';
+import { RubricMarks } from '#ui/prose/rubric-marks.tsx';
+import { useKeys } from '#ui/shell/use-keys.ts';
+import { NothingWaits } from '#app/(teach)/reviews/_review/nothing-waits.tsx';
 import { AcceptedNote } from './accepted-note.tsx';
 import { Sentences } from './sentences.tsx';
 import { useAcceptance, type Acceptance, type ShownPage } from './use-acceptance.ts';

@@ -2,10 +2,10 @@
 /** Which explanations of a page are ticked, and the step that accepts them and turns the page. */
 import { useRouter } from 'next/navigation';
 import { useLayoutEffect, useState, useTransition } from 'react';
-import type { Rubric } from '../../../../../../content/prose/rubric.ts';
-import type { PageAccepted } from '../../../../../_server/review/accept-explanations.ts';
-import { submitAcceptances } from '../../../../../_server/review/actions.ts';
-import type { WaitingExplanation } from '../../../../../_server/review/waiting-explanations.ts';
+import type { Rubric } from '#content/prose/rubric.ts';
+import type { PageAccepted } from '#server/review/accept-explanations.ts';
+import { submitAcceptances } from '#server/review/actions.ts';
+import type { WaitingExplanation } from '#server/review/waiting-explanations.ts';
 
 export type ExplanationRow = WaitingExplanation & { href: string };
 

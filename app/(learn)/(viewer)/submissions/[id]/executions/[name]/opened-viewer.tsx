@@ -2,16 +2,16 @@
 /** Opens the viewer at the event that the address names, even after going back to the page. */
 import { useRouter, useSearchParams } from 'next/navigation';
 import { useMemo, useState } from 'react';
-import type { Discussion } from '../../../../../../../contract/conversation.ts';
-import type { Execution } from '../../../../../../../contract/execution.ts';
-import type { PageAttempt } from '../../../../../../_ui/attempt/page-attempt.ts';
-import { Timer } from '../../../../../../_ui/attempt/timer.tsx';
-import { useServerClock } from '../../../../../../_ui/attempt/use-countdown.ts';
-import { shownOf } from '../../../../../../_ui/viewer/execution.ts';
-import { askedEvent } from '../../../../../../_ui/viewer/use-address.ts';
-import { Viewer, type ViewerProps } from '../../../../../../_ui/viewer/viewer.tsx';
-import { useDiscussion } from '../../../../../submissions/_conversation/use-discussion.ts';
-import { useStepComments } from '../../../../../submissions/_conversation/use-step-comments.tsx';
+import type { Discussion } from '#contract/conversation.ts';
+import type { Execution } from '#contract/execution.ts';
+import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
+import { Timer } from '#ui/attempt/timer.tsx';
+import { useServerClock } from '#ui/attempt/use-countdown.ts';
+import { shownOf } from '#ui/viewer/execution.ts';
+import { askedEvent } from '#ui/viewer/use-address.ts';
+import { Viewer, type ViewerProps } from '#ui/viewer/viewer.tsx';
+import { useDiscussion } from '#app/(learn)/submissions/_conversation/use-discussion.ts';
+import { useStepComments } from '#app/(learn)/submissions/_conversation/use-step-comments.tsx';
 
 interface OpenedViewerProps extends Pick<ViewerProps, 'kata' | 'part' | 'suite' | 'rule' | 'crumbs' | 'ownCode'> {
   /** The execution as one string, because React would serialise 50,000 events value by value. */

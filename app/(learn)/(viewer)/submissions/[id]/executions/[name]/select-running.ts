@@ -1,10 +1,10 @@
 /** Finds the attempt whose clock the viewer's own page shows. Server only. */
-import { findKata } from '../../../../../../../content/catalogue.ts';
-import type { Actor } from '../../../../../../_server/account/session.ts';
-import { selectOpenAttempt } from '../../../../../../_server/attempt/queries.ts';
-import type { SubmissionDetail } from '../../../../../../_server/submission/queries.ts';
-import type { PageAttempt } from '../../../../../../_ui/attempt/page-attempt.ts';
-import { pageAttemptOf } from '../../../../../katas/[slug]/page-attempt-of.ts';
+import { findKata } from '#content/catalogue.ts';
+import type { Actor } from '#server/account/session.ts';
+import { selectOpenAttempt } from '#server/attempt/queries.ts';
+import type { SubmissionDetail } from '#server/submission/queries.ts';
+import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
+import { pageAttemptOf } from '#app/(learn)/katas/[slug]/page-attempt-of.ts';
 
 /** Null unless the reader wrote the submission, and is in a timed attempt at its kata. */
 export async function selectRunning(actor: Actor, submission: SubmissionDetail): Promise<PageAttempt | null> {

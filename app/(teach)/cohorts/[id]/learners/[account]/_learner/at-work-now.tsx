@@ -2,13 +2,13 @@
 /** The learner's open attempts: time left, last save, and a button to grant minutes. */
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
-import type { Mode } from '../../../../../../../contract/attempt.ts';
-import { countdownAt, timerText } from '../../../../../../_ui/attempt/countdown.ts';
-import { grantedText, modeNames, ordinalWord } from '../../../../../../_ui/attempt/mode-words.ts';
-import { spanText } from '../../../../../../_ui/history/time-words.ts';
-import { Moment } from '../../../../../../_ui/moment.tsx';
-import { Held } from '../../../../../../_ui/status.tsx';
-import { GrantMinutes } from '../../../../_cohort/grant-minutes.tsx';
+import type { Mode } from '#contract/attempt.ts';
+import { countdownAt, timerText } from '#ui/attempt/countdown.ts';
+import { grantedText, modeNames, ordinalWord } from '#ui/attempt/mode-words.ts';
+import { spanText } from '#ui/history/time-words.ts';
+import { Moment } from '#ui/moment.tsx';
+import { Held } from '#ui/status.tsx';
+import { GrantMinutes } from '#app/(teach)/cohorts/_cohort/grant-minutes.tsx';
 
 export interface OpenAttempt {
   attempt: string;

@@ -1,9 +1,9 @@
 /** A learner's attempts at one kata or all, a page at a time. */
-import { catalogue } from '../../../../../../../content/catalogue.ts';
-import type { IncidentTitles } from '../../../../../../../content/katas/outage-postmortem/own-incident.ts';
-import type { SheetAttempt } from '../../../../../../_server/cohort/learner-sheet.ts';
-import { buttonClass } from '../../../../../../_ui/button.tsx';
-import { Link } from '../../../../../../_ui/link.tsx';
+import { catalogue } from '#content/catalogue.ts';
+import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
+import type { SheetAttempt } from '#server/cohort/learner-sheet.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
 import { AttemptsTable } from './attempts-table.tsx';
 import { scaleOf } from './line-layout.ts';
 import { partHref, type SheetQuery } from './sheet-address.ts';

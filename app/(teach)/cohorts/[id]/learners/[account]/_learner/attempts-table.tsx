@@ -1,10 +1,10 @@
 /** Every attempt as a line on one scale of minutes, with a mark for each submission. */
 import type { CSSProperties } from 'react';
-import { isPasted } from '../../../../../../../content/attempt/arrival.ts';
-import { PastedSign } from '../../../../../../_ui/history/arrival.tsx';
-import { spanText } from '../../../../../../_ui/history/time-words.ts';
-import { Link } from '../../../../../../_ui/link.tsx';
-import { Moment } from '../../../../../../_ui/moment.tsx';
+import { isPasted } from '#content/attempt/arrival.ts';
+import { PastedSign } from '#ui/history/arrival.tsx';
+import { spanText } from '#ui/history/time-words.ts';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
 import { layoutLine, type Scale } from './line-layout.ts';
 import { MarkKeys } from './mark-keys.tsx';
 import { RowOutcome } from './row-outcome.tsx';

@@ -1,15 +1,15 @@
 /** The learner's questions and the instructors' comments in this cohort. Nothing if there are none. */
 import { Hourglass, MessageSquareText } from 'lucide-react';
-import { placePath } from '../../../../../../../contract/conversation.ts';
-import { requireActor } from '../../../../../../_server/account/session.ts';
-import type { LearnerPlace } from '../../../../../../_server/cohort/learner.ts';
-import { listConversationsOf, type ListedConversation } from '../../../../../../_server/conversation/lists.ts';
-import { KeepFresh } from '../../../../../../_ui/attempt/keep-fresh.tsx';
-import { placeInKata } from '../../../../../../_ui/conversation/words.ts';
-import { Link } from '../../../../../../_ui/link.tsx';
-import { Moment } from '../../../../../../_ui/moment.tsx';
-import { WithCode } from '../../../../../../_ui/prose/with-code.tsx';
-import { Status } from '../../../../../../_ui/status.tsx';
+import { placePath } from '#contract/conversation.ts';
+import { requireActor } from '#server/account/session.ts';
+import type { LearnerPlace } from '#server/cohort/learner.ts';
+import { listConversationsOf, type ListedConversation } from '#server/conversation/lists.ts';
+import { KeepFresh } from '#ui/attempt/keep-fresh.tsx';
+import { placeInKata } from '#ui/conversation/words.ts';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { WithCode } from '#ui/prose/with-code.tsx';
+import { Status } from '#ui/status.tsx';
 
 /** The rest are folded away. */
 const shownMax = 4;

@@ -1,13 +1,13 @@
 /** A learner's points, dates and lateness in each kata that their cohort has set. */
-import { totalOf } from '../../../../../../../content/course/credit.ts';
-import type { RequirementState } from '../../../../../../../content/standing/standing.ts';
-import { wallWords } from '../../../../../../../records/cohort/wall-time.ts';
-import { wallAt } from '../../../../../../_server/assignment/moment-of.ts';
-import { placeOf } from '../../../../../../_server/assignment/zones.ts';
-import type { LearnerPlace } from '../../../../../../_server/cohort/learner.ts';
-import { titleOf, type Grade } from '../../../../../../_server/gradebook/grade.ts';
-import type { LearnerGrades } from '../../../../../../_server/gradebook/learner-grades.ts';
-import { RequirementGlyph } from '../../../../../../_ui/standing/requirement-state.tsx';
+import { totalOf } from '#content/course/credit.ts';
+import type { RequirementState } from '#content/standing/standing.ts';
+import { wallWords } from '#records/cohort/wall-time.ts';
+import { wallAt } from '#server/assignment/moment-of.ts';
+import { placeOf } from '#server/assignment/zones.ts';
+import type { LearnerPlace } from '#server/cohort/learner.ts';
+import { titleOf, type Grade } from '#server/gradebook/grade.ts';
+import type { LearnerGrades } from '#server/gradebook/learner-grades.ts';
+import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
 import { ExcuseButton } from './excuse-button.tsx';
 
 const states: Record<Grade['state'], { glyph: RequirementState; word: string }> = {

@@ -2,9 +2,9 @@
 /** Excuses lateness in one kata. The same button takes that back, so it asks no question and keeps the focus. */
 import { useRouter } from 'next/navigation';
 import { useActionState } from 'react';
-import { idle, type FormState } from '../../../../../../../contract/form-state.ts';
-import { setExcuseByForm } from '../../../../../../_server/gradebook/actions.ts';
-import { Button } from '../../../../../../_ui/button.tsx';
+import { idle, type FormState } from '#contract/form-state.ts';
+import { setExcuseByForm } from '#server/gradebook/actions.ts';
+import { Button } from '#ui/button.tsx';
 
 interface ExcuseButtonProps {
   cohort: string;

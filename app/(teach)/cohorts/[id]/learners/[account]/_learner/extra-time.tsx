@@ -1,12 +1,12 @@
 'use client';
 /** Gives a learner extra time on every attempt that they start from now on. */
 import { useState } from 'react';
-import { catalogue } from '../../../../../../../content/catalogue.ts';
-import { visibleText } from '../../../../../../../content/words/visible-text.ts';
-import type { LearnerPlace } from '../../../../../../_server/cohort/learner.ts';
-import { setExtraTimeByForm } from '../../../../../../_server/extra-time/actions.ts';
-import { extraMinutesOf, minutesMax, percentMax } from '../../../../../../_server/extra-time/extra-time.ts';
-import { AskFirst } from '../../../../../../_ui/ask-first.tsx';
+import { catalogue } from '#content/catalogue.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { LearnerPlace } from '#server/cohort/learner.ts';
+import { setExtraTimeByForm } from '#server/extra-time/actions.ts';
+import { extraMinutesOf, minutesMax, percentMax } from '#server/extra-time/extra-time.ts';
+import { AskFirst } from '#ui/ask-first.tsx';
 
 export function ExtraTime({
   place: { id, name, cohort, extra },

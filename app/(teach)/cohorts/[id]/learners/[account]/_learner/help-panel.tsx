@@ -1,9 +1,9 @@
 /** The help that a learner had: opened hints and granted minutes. */
-import { findKata } from '../../../../../../../content/catalogue.ts';
-import { visibleText } from '../../../../../../../content/words/visible-text.ts';
-import type { SheetAttempt } from '../../../../../../_server/cohort/learner-sheet.ts';
-import { Link } from '../../../../../../_ui/link.tsx';
-import { Moment } from '../../../../../../_ui/moment.tsx';
+import { findKata } from '#content/catalogue.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { SheetAttempt } from '#server/cohort/learner-sheet.ts';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
 
 interface HelpPanelProps {
   /** Newest first. */

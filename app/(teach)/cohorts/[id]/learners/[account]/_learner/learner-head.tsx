@@ -1,13 +1,13 @@
 /** The learner's name and cohort, why they need help now, and who else sees this page. */
 import { Eye } from 'lucide-react';
-import type { StuckWords } from '../../../../../../../content/trouble/stuck-words.ts';
-import { visibleText } from '../../../../../../../content/words/visible-text.ts';
-import type { LearnerPlace } from '../../../../../../_server/cohort/learner.ts';
-import type { LearnerSheet } from '../../../../../../_server/cohort/learner-sheet.ts';
-import { extraWords } from '../../../../../../_server/extra-time/extra-time.ts';
-import { smallIcon } from '../../../../../../_ui/icon.ts';
-import { Link } from '../../../../../../_ui/link.tsx';
-import { Moment } from '../../../../../../_ui/moment.tsx';
+import type { StuckWords } from '#content/trouble/stuck-words.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { LearnerPlace } from '#server/cohort/learner.ts';
+import type { LearnerSheet } from '#server/cohort/learner-sheet.ts';
+import { extraWords } from '#server/extra-time/extra-time.ts';
+import { smallIcon } from '#ui/icon.ts';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
 
 interface LearnerHeadProps {
   place: LearnerPlace;

@@ -1,12 +1,12 @@
 /** Everything about one learner. The printed page has their standing, attempts and texts. */
 import type { ReactNode } from 'react';
-import { findKata } from '../../../../../../../content/catalogue.ts';
-import { readKataTexts } from '../../../../../../../content/kata-files/read-kata.ts';
-import { now } from '../../../../../../../records/clock.ts';
-import type { LearnerPlace } from '../../../../../../_server/cohort/learner.ts';
-import type { LearnerSheet, SheetAttempt } from '../../../../../../_server/cohort/learner-sheet.ts';
-import { HiddenNote } from '../../../../../../_ui/history/hidden-note.tsx';
-import { PrintButton } from '../../../../../../_ui/print-button.tsx';
+import { findKata } from '#content/catalogue.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { now } from '#records/clock.ts';
+import type { LearnerPlace } from '#server/cohort/learner.ts';
+import type { LearnerSheet, SheetAttempt } from '#server/cohort/learner-sheet.ts';
+import { HiddenNote } from '#ui/history/hidden-note.tsx';
+import { PrintButton } from '#ui/print-button.tsx';
 import { AtWorkNow } from './at-work-now.tsx';
 import { AttemptsSection } from './attempts-section.tsx';
 import { ConversationsPanel } from './conversations-panel.tsx';

@@ -1,8 +1,8 @@
 /** Replaces the work of a learner who does not share it. */
 import { EyeOff } from 'lucide-react';
-import { visibleText } from '../../../../../../../content/words/visible-text.ts';
-import type { LearnerPlace } from '../../../../../../_server/cohort/learner.ts';
-import { smallIcon } from '../../../../../../_ui/icon.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { LearnerPlace } from '#server/cohort/learner.ts';
+import { smallIcon } from '#ui/icon.ts';
 
 export function NotShared({ place: { name, own, cohort } }: { place: LearnerPlace }) {
   return (

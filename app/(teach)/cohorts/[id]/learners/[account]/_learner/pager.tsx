@@ -2,11 +2,11 @@
 /** Moves to the previous or next learner in the cohort's list, with K and J or the named buttons. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useRouter } from 'next/navigation';
-import { visibleText } from '../../../../../../../content/words/visible-text.ts';
-import { buttonClass } from '../../../../../../_ui/button.tsx';
-import { smallIcon } from '../../../../../../_ui/icon.ts';
-import { Link } from '../../../../../../_ui/link.tsx';
-import { useKeys } from '../../../../../../_ui/shell/use-keys.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
+import { Link } from '#ui/link.tsx';
+import { useKeys } from '#ui/shell/use-keys.ts';
 
 export interface Neighbour {
   name: string;

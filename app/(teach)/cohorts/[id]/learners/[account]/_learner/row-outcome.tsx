@@ -1,9 +1,9 @@
 /** An attempt's outcome in a word or two. */
 import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
-import { counted } from '../../../../../../../contract/text/counted.ts';
-import { DiamondX } from '../../../../../../_ui/diamond-x.ts';
-import { AttemptOutcomeStatus } from '../../../../../../_ui/history/attempt-outcome.tsx';
-import { outcomes, Status, type StatusProps } from '../../../../../../_ui/status.tsx';
+import { counted } from '#contract/text/counted.ts';
+import { DiamondX } from '#ui/diamond-x.ts';
+import { AttemptOutcomeStatus } from '#ui/history/attempt-outcome.tsx';
+import { outcomes, Status, type StatusProps } from '#ui/status.tsx';
 import type { LineOutcome } from './sheet-lines.ts';
 
 type Review = Extract<LineOutcome, { kind: 'prose' }>['review'];

@@ -1,8 +1,8 @@
 /** Finds the previous and next learner, using the order and filter of the cohort's page. Server only. */
-import type { Actor } from '../../../../../../_server/account/session.ts';
-import { listLearnerNames } from '../../../../../../_server/cohort/learner-names.ts';
-import { selectOptionalTable } from '../../../../../../_server/cohort/select-board.ts';
-import { rowsOf, viewOf } from '../../../../_cohort/board-view.ts';
+import type { Actor } from '#server/account/session.ts';
+import { listLearnerNames } from '#server/cohort/learner-names.ts';
+import { selectOptionalTable } from '#server/cohort/select-board.ts';
+import { rowsOf, viewOf } from '#app/(teach)/cohorts/_cohort/board-view.ts';
 import { neighboursIn, type Neighbours } from './neighbours.ts';
 import type { SheetQuery } from './sheet-address.ts';
 

@@ -1,18 +1,18 @@
 /** Turns an attempt and its submissions into a table row. Pure. */
-import { arrivalWord } from '../../../../../../../content/attempt/arrival.ts';
-import type { IncidentTitles } from '../../../../../../../content/katas/outage-postmortem/own-incident.ts';
-import { isGivenUp } from '../../../../../../../content/standing/evidence.ts';
-import { findKata } from '../../../../../../../content/catalogue.ts';
-import type { WritingRecord } from '../../../../../../../content/standing/standing-record.ts';
-import { stagesHeld } from '../../../../../../../content/trouble/progress.ts';
-import { partOnly } from '../../../../../../../content/words/part.ts';
-import { inTime } from '../../../../../../../records/attempt/state.ts';
-import type { SheetAttempt, SheetSubmission } from '../../../../../../_server/cohort/learner-sheet.ts';
-import { modeNames } from '../../../../../../_ui/attempt/mode-words.ts';
-import { outcomeOf, type AttemptOutcome } from '../../../../../../_ui/history/attempt-outcome.tsx';
-import { spanText } from '../../../../../../_ui/history/time-words.ts';
-import { incidentInSentence } from '../../../../../../_ui/prose/incident-name.ts';
-import { outcomes } from '../../../../../../_ui/status.tsx';
+import { arrivalWord } from '#content/attempt/arrival.ts';
+import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
+import { isGivenUp } from '#content/standing/evidence.ts';
+import { findKata } from '#content/catalogue.ts';
+import type { WritingRecord } from '#content/standing/standing-record.ts';
+import { stagesHeld } from '#content/trouble/progress.ts';
+import { partOnly } from '#content/words/part.ts';
+import { inTime } from '#records/attempt/state.ts';
+import type { SheetAttempt, SheetSubmission } from '#server/cohort/learner-sheet.ts';
+import { modeNames } from '#ui/attempt/mode-words.ts';
+import { outcomeOf, type AttemptOutcome } from '#ui/history/attempt-outcome.tsx';
+import { spanText } from '#ui/history/time-words.ts';
+import { incidentInSentence } from '#ui/prose/incident-name.ts';
+import { outcomes } from '#ui/status.tsx';
 import type { LineAttempt } from './line-layout.ts';
 
 export interface LineMark {

@@ -1,16 +1,16 @@
 /** The ring, and the five requirements, each of which opens its evidence. */
-import { findKata } from '../../../../../../../content/catalogue.ts';
-import type { IncidentTitles } from '../../../../../../../content/katas/outage-postmortem/own-incident.ts';
-import type { Evidence, RequirementStanding, Standing } from '../../../../../../../content/standing/standing.ts';
-import { partOnly } from '../../../../../../../content/words/part.ts';
-import { visibleText } from '../../../../../../../content/words/visible-text.ts';
-import { clockText } from '../../../../../../_ui/attempt/countdown.ts';
-import { Link } from '../../../../../../_ui/link.tsx';
-import { Moment } from '../../../../../../_ui/moment.tsx';
-import { incidentName } from '../../../../../../_ui/prose/incident-name.ts';
-import { reasonWords } from '../../../../../../_ui/standing/counting-words.ts';
-import { RequirementGlyph, requirementWord } from '../../../../../../_ui/standing/requirement-state.tsx';
-import { StandingRing } from '../../../../../../_ui/standing/ring.tsx';
+import { findKata } from '#content/catalogue.ts';
+import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
+import type { Evidence, RequirementStanding, Standing } from '#content/standing/standing.ts';
+import { partOnly } from '#content/words/part.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { clockText } from '#ui/attempt/countdown.ts';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { incidentName } from '#ui/prose/incident-name.ts';
+import { reasonWords } from '#ui/standing/counting-words.ts';
+import { RequirementGlyph, requirementWord } from '#ui/standing/requirement-state.tsx';
+import { StandingRing } from '#ui/standing/ring.tsx';
 
 /** Evidence that does not count also appears in the list of attempts. */
 const shownMax = 6;

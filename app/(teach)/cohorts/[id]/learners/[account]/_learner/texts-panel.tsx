@@ -1,11 +1,11 @@
 /** What the learner wrote, and who reviewed it. */
-import type { IncidentTitles } from '../../../../../../../content/katas/outage-postmortem/own-incident.ts';
-import type { WritingRecord } from '../../../../../../../content/standing/standing-record.ts';
-import { visibleText } from '../../../../../../../content/words/visible-text.ts';
-import { Link } from '../../../../../../_ui/link.tsx';
-import { Moment } from '../../../../../../_ui/moment.tsx';
-import { writingName } from '../../../../../../_ui/prose/writing-names.ts';
-import { Status } from '../../../../../../_ui/status.tsx';
+import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
+import type { WritingRecord } from '#content/standing/standing-record.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { Link } from '#ui/link.tsx';
+import { Moment } from '#ui/moment.tsx';
+import { writingName } from '#ui/prose/writing-names.ts';
+import { Status } from '#ui/status.tsx';
 import { reviewStatus } from './row-outcome.tsx';
 
 /** Older texts are folded away. */

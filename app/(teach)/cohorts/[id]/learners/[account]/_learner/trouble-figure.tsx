@@ -1,10 +1,10 @@
 'use client';
 /** A counterexample up to the violation: the diagram, and beside it the message and its details. */
 import { useMemo, useState, type ReactNode } from 'react';
-import type { Counterexample } from '../../../../../../../contract/verdict.ts';
-import { SpaceTime } from '../../../../../../_ui/space-time/space-time.tsx';
-import { CitedSentence } from '../../../../../../_ui/verdict/cited-sentence.tsx';
-import { upToTheBreak } from '../../../../../../_ui/verdict/up-to.ts';
+import type { Counterexample } from '#contract/verdict.ts';
+import { SpaceTime } from '#ui/space-time/space-time.tsx';
+import { CitedSentence } from '#ui/verdict/cited-sentence.tsx';
+import { upToTheBreak } from '#ui/verdict/up-to.ts';
 
 interface TroubleFigureProps {
   /** Null if no rule was broken. */

@@ -1,13 +1,13 @@
 /** What the learner is stuck on: the rule, the shortest execution that breaks it, and the line of code at fault. */
-import { findKata } from '../../../../../../../content/catalogue.ts';
-import { stuckThresholds } from '../../../../../../../content/trouble/stuck.ts';
-import { ofKata } from '../../../../../../../content/words/lookup.ts';
-import { visibleText } from '../../../../../../../content/words/visible-text.ts';
-import { placePath } from '../../../../../../../contract/conversation.ts';
-import type { Trouble } from '../../../../../../_server/cohort/trouble.ts';
-import { buttonClass } from '../../../../../../_ui/button.tsx';
-import { Link } from '../../../../../../_ui/link.tsx';
-import { WithCode } from '../../../../../../_ui/prose/with-code.tsx';
+import { findKata } from '#content/catalogue.ts';
+import { stuckThresholds } from '#content/trouble/stuck.ts';
+import { ofKata } from '#content/words/lookup.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { placePath } from '#contract/conversation.ts';
+import type { Trouble } from '#server/cohort/trouble.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { Link } from '#ui/link.tsx';
+import { WithCode } from '#ui/prose/with-code.tsx';
 import { excerptOf, type ExcerptLine } from './excerpt.ts';
 import { TroubleFigure } from './trouble-figure.tsx';
 

@@ -1,10 +1,10 @@
 /** How far a learner is with the variants that they have tried, other than those that their cohort has set. */
-import { variants } from '../../../../../../../content/catalogue.ts';
-import { passesThatCount } from '../../../../../../../content/standing/evidence.ts';
-import type { SheetAttempt } from '../../../../../../_server/cohort/learner-sheet.ts';
-import { clockText } from '../../../../../../_ui/attempt/countdown.ts';
-import { Link } from '../../../../../../_ui/link.tsx';
-import { RequirementGlyph } from '../../../../../../_ui/standing/requirement-state.tsx';
+import { variants } from '#content/catalogue.ts';
+import { passesThatCount } from '#content/standing/evidence.ts';
+import type { SheetAttempt } from '#server/cohort/learner-sheet.ts';
+import { clockText } from '#ui/attempt/countdown.ts';
+import { Link } from '#ui/link.tsx';
+import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
 
 interface VariantsPanelProps {
   attempts: readonly SheetAttempt[];

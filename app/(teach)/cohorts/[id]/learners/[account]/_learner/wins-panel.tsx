@@ -1,7 +1,7 @@
 /** The levels of Break it that a learner has won, with their moves against par. */
-import { countWon, type KataScores } from '../../../../../../../content/standing/level-scores.ts';
-import { LedgerHead } from '../../../../../../_ui/ledger-head.tsx';
-import { BestMoves } from '../../../../../../_ui/standing/best-moves.tsx';
+import { countWon, type KataScores } from '#content/standing/level-scores.ts';
+import { LedgerHead } from '#ui/ledger-head.tsx';
+import { BestMoves } from '#ui/standing/best-moves.tsx';
 
 export function WinsPanel({ scores }: { scores: readonly KataScores[] }) {
   const begun = scores.filter(({ levels }) => countWon(levels) > 0);

@@ -4,14 +4,14 @@
  */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { medianOf } from '../../../../../../../content/trouble/broken-rules.ts';
-import { counted } from '../../../../../../../contract/text/counted.ts';
-import { listOwnMemberships } from '../../../../../../_server/cohort/own-memberships.ts';
-import { selectOptionalClearest } from '../../../../../../_server/cohort/rule.ts';
-import { requireTeacher } from '../../../../../../_server/review/teaching.ts';
-import { needsNoPass } from '../../../../../../_server/solution/policy.ts';
-import { notFoundTitle, titled } from '../../../../../../_ui/shell/titled.ts';
-import { TopBar } from '../../../../../../_ui/shell/top-bar.tsx';
+import { medianOf } from '#content/trouble/broken-rules.ts';
+import { counted } from '#contract/text/counted.ts';
+import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
+import { selectOptionalClearest } from '#server/cohort/rule.ts';
+import { requireTeacher } from '#server/review/teaching.ts';
+import { needsNoPass } from '#server/solution/policy.ts';
+import { notFoundTitle, titled } from '#ui/shell/titled.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Breakers } from './_rule/breakers.tsx';
 import { ClassLink } from './_rule/class-link.tsx';
 import { Example } from './_rule/example.tsx';

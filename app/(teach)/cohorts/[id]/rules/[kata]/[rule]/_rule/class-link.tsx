@@ -2,10 +2,10 @@
 /** Opens the class view, in full screen if the browser allows it. F does the same. */
 import { Maximize } from 'lucide-react';
 import { useRouter } from 'next/navigation';
-import { buttonClass } from '../../../../../../../_ui/button.tsx';
-import { smallIcon } from '../../../../../../../_ui/icon.ts';
-import { Link } from '../../../../../../../_ui/link.tsx';
-import { useKeys } from '../../../../../../../_ui/shell/use-keys.ts';
+import { buttonClass } from '#ui/button.tsx';
+import { smallIcon } from '#ui/icon.ts';
+import { Link } from '#ui/link.tsx';
+import { useKeys } from '#ui/shell/use-keys.ts';
 import { fillScreen } from './use-full-screen.ts';
 
 export function ClassLink({ href }: { href: string }) {

@@ -1,9 +1,9 @@
 'use client';
 /** An execution that breaks a rule, as its learner saw it, but without their name or code. */
 import { useState } from 'react';
-import type { Violation } from '../../../../../../../../contract/verdict.ts';
-import { CitedSentence } from '../../../../../../../_ui/verdict/cited-sentence.tsx';
-import { Execution, useTelling } from '../../../../../../../_ui/verdict/execution.tsx';
+import type { Violation } from '#contract/verdict.ts';
+import { CitedSentence } from '#ui/verdict/cited-sentence.tsx';
+import { Execution, useTelling } from '#ui/verdict/execution.tsx';
 
 /** `title` is the rule's. */
 export function Example({ kata, title, violation }: { kata: string; title: string; violation: Violation }) {

@@ -1,11 +1,11 @@
 'use client';
 /** Writes, changes and removes a cohort's note on a rule. */
 import { useState } from 'react';
-import { ruleNoteLengthMax, ruleNoteTextSchema } from '../../../../../../../../contract/announcements.ts';
-import { setRuleNote } from '../../../../../../../_server/announcement/actions.ts';
-import { Told } from '../../../../../../../_ui/told.tsx';
-import { AnnounceForm } from '../../../../../_announce/announce-form.tsx';
-import { useAnnouncing } from '../../../../../_announce/use-announcing.ts';
+import { ruleNoteLengthMax, ruleNoteTextSchema } from '#contract/announcements.ts';
+import { setRuleNote } from '#server/announcement/actions.ts';
+import { Told } from '#ui/told.tsx';
+import { AnnounceForm } from '#app/(teach)/cohorts/_announce/announce-form.tsx';
+import { useAnnouncing } from '#app/(teach)/cohorts/_announce/use-announcing.ts';
 
 /** `saved`: the note's text, or ''. */
 type NoteFormProps = Record<'cohort' | 'kata' | 'rule' | 'saved' | 'labelledBy', string>;

@@ -1,9 +1,9 @@
 /** A rule's title, explanation and source. `children` are its actions. */
 import type { ReactNode } from 'react';
-import { visibleText } from '../../../../../../../../content/words/visible-text.ts';
-import type { CohortRule } from '../../../../../../../_server/cohort/rule.ts';
-import { Link } from '../../../../../../../_ui/link.tsx';
-import { WithCode } from '../../../../../../../_ui/prose/with-code.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { CohortRule } from '#server/cohort/rule.ts';
+import { Link } from '#ui/link.tsx';
+import { WithCode } from '#ui/prose/with-code.tsx';
 
 interface RuleHeadProps extends CohortRule {
   /** Whether to link to the kata's solutions. */

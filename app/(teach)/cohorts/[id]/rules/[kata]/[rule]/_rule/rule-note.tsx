@@ -1,9 +1,9 @@
 /** The cohort's note on this rule, and the way to its notes on the kata's other rules. */
-import { listRuleNotes } from '../../../../../../../_server/announcement/queries.ts';
-import type { CohortRule } from '../../../../../../../_server/cohort/rule.ts';
-import { readRuleTitles } from '../../../../../../../_server/submission/rule-titles.ts';
-import { Link } from '../../../../../../../_ui/link.tsx';
-import { WithCode } from '../../../../../../../_ui/prose/with-code.tsx';
+import { listRuleNotes } from '#server/announcement/queries.ts';
+import type { CohortRule } from '#server/cohort/rule.ts';
+import { readRuleTitles } from '#server/submission/rule-titles.ts';
+import { Link } from '#ui/link.tsx';
+import { WithCode } from '#ui/prose/with-code.tsx';
 import { NoteForm } from './note-form.tsx';
 
 const heading = 'rule-note';

@@ -1,7 +1,7 @@
 /** The rule that the address names. A page and its title share one read. Server only. */
 import { cache } from 'react';
-import { type CohortRule, selectOptionalRule } from '../../../../../../../_server/cohort/rule.ts';
-import { requireTeacher } from '../../../../../../../_server/review/teaching.ts';
+import { type CohortRule, selectOptionalRule } from '#server/cohort/rule.ts';
+import { requireTeacher } from '#server/review/teaching.ts';
 
 export interface RulePageProps {
   params: Promise<{ id: string; kata: string; rule: string }>;

@@ -5,14 +5,14 @@
  */
 import { ChevronLeft, ChevronRight, Minus, Plus, SquareDashed } from 'lucide-react';
 import { useMemo, useState, type CSSProperties } from 'react';
-import type { RuleWords } from '../../../../../../../../content/kata-files/read-rules.ts';
-import { ofKata } from '../../../../../../../../content/words/lookup.ts';
-import type { Violation } from '../../../../../../../../contract/verdict.ts';
-import { Button } from '../../../../../../../_ui/button.tsx';
-import { icon } from '../../../../../../../_ui/icon.ts';
-import { WithCode } from '../../../../../../../_ui/prose/with-code.tsx';
-import { useKeys } from '../../../../../../../_ui/shell/use-keys.ts';
-import { upToTheBreak } from '../../../../../../../_ui/verdict/up-to.ts';
+import type { RuleWords } from '#content/kata-files/read-rules.ts';
+import { ofKata } from '#content/words/lookup.ts';
+import type { Violation } from '#contract/verdict.ts';
+import { Button } from '#ui/button.tsx';
+import { icon } from '#ui/icon.ts';
+import { WithCode } from '#ui/prose/with-code.tsx';
+import { useKeys } from '#ui/shell/use-keys.ts';
+import { upToTheBreak } from '#ui/verdict/up-to.ts';
 import { framesOf } from './frames.ts';
 import { StagePicture } from './stage-picture.tsx';
 import { StageWords } from './stage-words.tsx';
