@@ -29,7 +29,7 @@ const solutionFiles = '^content/solution-files/';
 /** Break it. A level's program is nearly a solution. */
 const levels = `(^content/levels/(?!counts)|${kata}levels/)`;
 const samples = `${kata}samples/`;
-const records = '^records/';
+const domain = '^domain/';
 const worker = '^worker/';
 const server = '^app/_server/';
 /** What the site's front process answers itself. */
@@ -68,7 +68,7 @@ export default {
     // Not even for a type: what a page needs of a kata is public, and lies beside the suite.
     never(
       'judge-secrets-stay-out-of-the-site',
-      { path: [server, ui, pages, records], pathNot: test },
+      { path: [server, ui, pages, domain], pathNot: test },
       { path: ['^grader/', `${kata}(suite|solutions|mutants)/`] },
     ),
     never('keys-stay-on-the-server', { path: [ui, pages, publicContent], pathNot: test }, { path: keys }),
@@ -121,17 +121,17 @@ export default {
     core('^content/kata-files/', solutionFiles),
     { from: { path: templates }, to: {} },
 
-    may(records, contract, prisma, publicContent, keys),
-    packages(records, 'zod', 'pg-boss', '@node-rs/argon2'),
-    packages('^records/publication/reading/', 'parse5', 'micromark[^/]*', 'postal-mime', 'iconv-lite'),
-    core(records),
+    may(domain, contract, prisma, publicContent, keys),
+    packages(domain, 'zod', 'pg-boss', '@node-rs/argon2'),
+    packages('^domain/publication/reading/', 'parse5', 'micromark[^/]*', 'postal-mime', 'iconv-lite'),
+    core(domain),
 
-    may(worker, contract, prisma, judge, publicContent, records),
+    may(worker, contract, prisma, judge, publicContent, domain),
     packages(worker, 'pg', 'pg-boss', 'p-retry', 'zod'),
     packages('^worker/mail/', 'nodemailer'),
     core(worker),
 
-    may(server, contract, prisma, publicContent, keys, records),
+    may(server, contract, prisma, publicContent, keys, domain),
     // Solutions and levels are read behind their policy.
     may('^app/_server/level/', levels),
     may('^app/_server/solution/', solutionFiles),
@@ -145,7 +145,7 @@ export default {
     packages('^app/_server/gradebook/', 'write-excel-file'),
     core(server),
     may(ui, contract, publicContent),
-    may(pages, contract, publicContent, records, server, ui),
+    may(pages, contract, publicContent, domain, server, ui),
     packages(`${ui}|${pages}`, 'react', 'react-dom', 'next', 'zod', 'diff', 'lucide-react', '@fontsource-variable'),
     packages(
       `${ui}|${pages}`,
@@ -161,13 +161,13 @@ export default {
     packages('^app/api/auth/', 'next-auth'),
 
     // Commands start the site and the worker as processes, and import neither.
-    may(ops, contract, prisma, '^grader/', publicContent, records, '^[^/]+[.]json$'),
+    may(ops, contract, prisma, '^grader/', publicContent, domain, '^[^/]+[.]json$'),
     // The one exception: the front is part of the site, and asks it which route is at an address.
     { from: { path: '^ops/web/' }, to: { path: `${hotRoutes}find-route[.]ts$` } },
     // A live run checks arguments, hashes and charges with the judge's own code.
     may('^ops/live/payments/', world),
     may(trials, keys, samples, levels, '^content/testing/'),
-    may(e2e, contract, prisma, publicContent, keys, samples, levels, records, ops, '/testing/'),
+    may(e2e, contract, prisma, publicContent, keys, samples, levels, domain, ops, '/testing/'),
     may(configs, ops, e2e),
     { from: { path: [prisma, ops, e2e, configs] }, to: { dependencyTypes: ['npm', 'npm-dev', 'core'] } },
 

@@ -10,7 +10,7 @@ export default {
     'worker/mail/main.ts',
     'ops/bench/fresh-process.ts',
     // Started or bundled by their paths.
-    'records/publication/reading/reader.ts',
+    'domain/publication/reading/reader.ts',
     'app/_server/roster/reading/reader.ts',
     'e2e/harness/steady-nonce.ts',
     'grader/sandbox/child/{child,watch-parent}.ts',
@@ -44,7 +44,7 @@ export default {
     'prisma/testing/{global-setup,template-database}.ts',
     'e2e/**/*.spec.ts',
   ],
-  project: ['{app,content,contract,e2e,grader,ops,prisma,records,worker}/**/*.{ts,tsx}', '*.{ts,mjs}'],
+  project: ['{app,content,contract,e2e,grader,ops,prisma,domain,worker}/**/*.{ts,tsx}', '*.{ts,mjs}'],
   ignore: [
     'grader/sandbox/hostile/**',
     'content/{katas,examples}/*/solutions/**',

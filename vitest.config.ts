@@ -35,7 +35,7 @@ const shared = {
 };
 
 const root = import.meta.dirname.replace(/\W/g, '\\$&');
-const folders = '(content|contract|grader|prisma|records)';
+const folders = '(content|contract|grader|prisma|domain)';
 /** Vitest must still load the tests, their set-up, learners' TypeScript, and the modules whose imports a test mocks. */
 const ownFiles = '(\\.test|fresh-start|prompt-example|solutions/.*|processes/(helper|watch-process))';
 /**

@@ -2,7 +2,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeBackup } from '#prisma/backup/write.ts';
-import { addToLedger, ledgerIn } from '#records/erasure/ledger.ts';
+import { addToLedger, ledgerIn } from '#domain/erasure/ledger.ts';
 import { signIn } from './harness/account.ts';
 import { bringUp } from './harness/bring-up.ts';
 import { failedAnHourAgo, makeCohort, removeCohorts, written } from './harness/cohort.ts';

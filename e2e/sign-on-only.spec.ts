@@ -1,7 +1,7 @@
 /** A further installation, with passwords off. app/_server/sign-on tests its rules at every depth. */
 import { expect } from '@playwright/test';
 import { isFull } from '#contract/testing/depth.ts';
-import { makePasswordLink } from '#records/account/password-link.ts';
+import { makePasswordLink } from '#domain/account/password-link.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { follow, press, signInThere, testWithProvider, whoIsIn } from './harness/sign-on.ts';
 

@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test';
 import { type Member, startProvider } from '#server/sign-on/testing/provider.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { makePasswordLink } from '#records/account/password-link.ts';
+import { makePasswordLink } from '#domain/account/password-link.ts';
 import { makeCohort } from './harness/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';
 import { follow, press, signInThere, testWithProvider, whoIsIn } from './harness/sign-on.ts';

@@ -17,7 +17,7 @@ import { judgingQueue } from '#contract/queue.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { runCommand } from '#contract/command/failure.ts';
-import { tell } from '#records/queue.ts';
+import { tell } from '#domain/queue.ts';
 import { ensureGenerated } from './products.ts';
 
 const { values } = parseArgs({ options: { json: { type: 'boolean', default: false } } });

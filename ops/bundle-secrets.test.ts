@@ -24,7 +24,7 @@ describe('canaries', () => {
       'content/katas/b/world/b.ts',
       'app/a',
       'contract/a',
-      'records/a',
+      'domain/a',
       'grader/sim/a',
       'grader/kit/a',
     ];

@@ -16,7 +16,7 @@ const secretPath =
   /^content\/((katas|families)\/[^/]+\/((suite|solutions|mutants|levels|keys|samples)\/.*|solutions|wild|[^/]+-key)|spotting\/.*)\.(ts|js|json|py|go)$/;
 /** A sentence that also appears here is no secret. Suites' tests quote the simulator and the kit, which worlds use. */
 const publicPath =
-  /^(app|contract|records|grader(?!.*(\.test\.|\/testing\/))|content(?!\/(examples|generated|testing)\/))\//;
+  /^(app|contract|domain|grader(?!.*(\.test\.|\/testing\/))|content(?!\/(examples|generated|testing)\/))\//;
 const leastLength = 24;
 
 /** Quoted strings, and the parts of templates between their expressions, of 24 characters or more. */
@@ -30,7 +30,7 @@ export function longStrings(source: string): string[] {
  * nothing.
  */
 export function canaries(root: string): string[] {
-  const files = ['app', 'content', 'contract', 'records', 'grader/sim', 'grader/kit'].flatMap((folder) =>
+  const files = ['app', 'content', 'contract', 'domain', 'grader/sim', 'grader/kit'].flatMap((folder) =>
     filesBelow(root, folder),
   );
   const told = files

@@ -9,11 +9,11 @@
  *     npm run operator -- add-language go           builds and proves Go, then lets this machine's workers judge it
  *     npm run operator -- remove-language go        undoes that
  */
-import { isEmailAddress, plainEmail } from '#records/account/email-address.ts';
-import { makeOperator } from '#records/account/operators.ts';
-import { makePasswordLink } from '#records/account/password-link.ts';
-import { restoreAccount } from '#records/account/restore-account.ts';
-import { roleWords } from '#records/account/role-words.ts';
+import { isEmailAddress, plainEmail } from '#domain/account/email-address.ts';
+import { makeOperator } from '#domain/account/operators.ts';
+import { makePasswordLink } from '#domain/account/password-link.ts';
+import { restoreAccount } from '#domain/account/restore-account.ts';
+import { roleWords } from '#domain/account/role-words.ts';
 import { commandLine } from '#contract/command/command-line.ts';
 import { mailEnvironment, readSmtpUrl } from '#contract/mail-settings.ts';
 import type { Account, PrismaClient } from '#prisma/generated/client.ts';
@@ -55,7 +55,7 @@ const changeEmailTo =
     if (email.length > 254 || !isEmailAddress(email))
       throw new OperatorError('the new email is not a valid address of at most 254 characters.');
     // Imported late: it needs the generated client.
-    const { changeEmail } = await import('#records/account/change-email.ts');
+    const { changeEmail } = await import('#domain/account/change-email.ts');
     if (!(await changeEmail(database, id, email, 'terminal')))
       throw new OperatorError(`another account, possibly a removed one, already uses ${email}.`);
     return `${name} now has the email ${email}.`;

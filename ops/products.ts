@@ -67,7 +67,7 @@ export const site = (distDir = process.env.NEXT_DIST_DIR ?? '.next'): Product =>
     'prisma/patience.ts',
     'prisma/schema.prisma',
     'public',
-    'records',
+    'domain',
   ].concat(['next.config.mjs', 'postcss.config.mjs', 'tsconfig.json', 'package-lock.json']),
   module: 'ops/build-site.ts',
   arguments: [],

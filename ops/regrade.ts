@@ -53,7 +53,7 @@ async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags,
   setPriority(constants.priority.PRIORITY_LOW);
   const [{ createJudge }, { readSeedKey }, { findGains }, { addPass }, { passesOf, reportText }] = await Promise.all([
     import('#grader/judge.ts'),
-    import('#records/seed-key.ts'),
+    import('#domain/seed-key.ts'),
     import('./regrade/regrade.ts'),
     import('./regrade/add-pass.ts'),
     import('./regrade/report.ts'),

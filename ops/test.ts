@@ -29,7 +29,7 @@ import { runStep, StepFailure } from './test-step.ts';
 
 const root = join(import.meta.dirname, '..');
 const reports = join(root, 'test-results');
-const folders = ['app', 'content', 'contract', 'e2e', 'grader', 'ops', 'prisma', 'records', 'worker'];
+const folders = ['app', 'content', 'contract', 'e2e', 'grader', 'ops', 'prisma', 'domain', 'worker'];
 const distDir = process.env.NEXT_DIST_DIR ?? '.next';
 const log = (line: string): void => console.log(line);
 const signal = stopSignal();

@@ -11,7 +11,7 @@ import { selectStanding } from '#server/standing/queries.ts';
 import { saved } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { shortcomingsOf } from '#content/katas/outage-postmortem/shortcomings.ts';
-import { now, withClock } from '#records/clock.ts';
+import { now, withClock } from '#domain/clock.ts';
 import { after, expireAt, startedAt, timed } from './testing/timed-attempts.ts';
 
 withServerDatabase();

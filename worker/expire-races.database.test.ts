@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import { grant } from '#server/attempt/grant.ts';
 import { selectOptionalAttempt } from '#server/attempt/queries.ts';

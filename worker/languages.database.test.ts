@@ -8,7 +8,7 @@ import type { Language } from '#contract/languages.ts';
 import type { JudgingJob } from '#contract/queue.ts';
 import { someoneWaits } from '#ops/regrade/judge-again.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { sendJob } from '#records/queue.ts';
+import { sendJob } from '#domain/queue.ts';
 import { createHeartbeat, withdrawAfterSeconds } from './heartbeat.ts';
 import { watchLanguages } from './languages.ts';
 import { takeTurn, type Whose } from './take-turn.ts';

@@ -34,7 +34,7 @@ import { watchLanguages } from './languages.ts';
 import { sendLost } from './lost-jobs.ts';
 import { createPresence } from './presence.ts';
 import { createRecords } from './records.ts';
-import { readSeedKey } from '#records/seed-key.ts';
+import { readSeedKey } from '#domain/seed-key.ts';
 import { takeOver } from './take-over.ts';
 import { startWorking } from './work-loop.ts';
 

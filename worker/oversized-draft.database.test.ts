@@ -4,7 +4,7 @@ import { end } from '#server/attempt/end.ts';
 import { selectOptionalAttempt } from '#server/attempt/queries.ts';
 import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { after, closed, expireAt, save, startedAt, submissionsOf, text, timed } from './testing/timed-attempts.ts';
 
 withServerDatabase();

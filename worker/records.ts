@@ -8,7 +8,7 @@ import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import { judgingQueue, pagesChannel, type JudgingJob, type PieceOfNews } from '#contract/queue.ts';
 import type { RunOutcome } from '#contract/run-report.ts';
 import type { Verdict } from '#contract/verdict.ts';
-import { tell } from '#records/queue.ts';
+import { tell } from '#domain/queue.ts';
 
 export interface JobInput extends JudgingJob {
   kata: string;

@@ -4,7 +4,7 @@ import { internalErrorReport } from '#contract/internal-error.ts';
 import { graceMs } from '#contract/attempt.ts';
 import { judgingQueue } from '#contract/queue.ts';
 import { budgetMs, givesWayMs } from '#contract/turns.ts';
-import { sendJob } from '#records/queue.ts';
+import { sendJob } from '#domain/queue.ts';
 import { createRecords } from './records.ts';
 import {
   boss,

@@ -3,7 +3,7 @@
  * action. Actions use this through form-action.ts or json-action.ts.
  */
 import type { z } from 'zod';
-import type { Decision } from '#records/decision.ts';
+import type { Decision } from '#domain/decision.ts';
 import type { Actor, Visitor } from './account/actor.ts';
 import { overLimit, type LimitName } from './limit/over-limit.ts';
 import { refused, signedOut, type Refused } from './refusal.ts';

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { z } from 'zod';
-import { denied } from '#records/decision.ts';
+import { denied } from '#domain/decision.ts';
 import { answerForm, type FormSteps } from './form-action.ts';
 
 const ada = { address: 'ada' };

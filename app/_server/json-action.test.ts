@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { z } from 'zod';
-import { allowed, denied } from '#records/decision.ts';
+import { allowed, denied } from '#domain/decision.ts';
 import { answerJson } from './json-action.ts';
 import { limits } from './limit/limits.ts';
 import { refused, signedOut } from './refusal.ts';

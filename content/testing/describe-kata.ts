@@ -1,5 +1,5 @@
 /** Prints as JSON what the product says about one kata. The recipe test runs this in its copy of the repository. */
-import { rubricOf } from '#records/writing/rubric-of.ts';
+import { rubricOf } from '#domain/writing/rubric-of.ts';
 import { conceptIds } from '../concepts/concept-ids.ts';
 import { katasDrilling } from '../concepts/concepts.ts';
 import { findExplanationTask } from '../prose/explanations.ts';

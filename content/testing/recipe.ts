@@ -5,7 +5,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSyn
 import { join, relative } from 'node:path';
 
 const root = join(import.meta.dirname, '../..');
-const sources = ['app', 'content', 'contract', 'grader', 'ops', 'prisma', 'records', 'worker'];
+const sources = ['app', 'content', 'contract', 'grader', 'ops', 'prisma', 'domain', 'worker'];
 const configs = ['package.json', 'prisma.config.ts', 'tsconfig.json', 'vitest.config.ts'];
 const ignored = ['node_modules', 'content/generated', 'prisma/generated'];
 

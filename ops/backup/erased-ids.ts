@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import type pg from 'pg';
 import { OperatorError } from '#contract/command/failure.ts';
 import { reasonOf } from '#prisma/backup/reason.ts';
-import { addToLedger, entriesOf, ledgerIn, readLedger } from '#records/erasure/ledger.ts';
+import { addToLedger, entriesOf, ledgerIn, readLedger } from '#domain/erasure/ledger.ts';
 import type { Settings } from '../settings.ts';
 
 type Folders = Pick<Settings, 'backupDir' | 'dataDir'>;

@@ -9,7 +9,7 @@ import { applyMigrations } from '#prisma/migrate.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { runModule, scratchDatabase, scratchFolder } from '#prisma/testing/scratch.ts';
 import { allRows, backupOfRelease, query } from '#prisma/testing/tables.ts';
-import { addToLedger, entriesOf, ledgerIn, readLedger } from '#records/erasure/ledger.ts';
+import { addToLedger, entriesOf, ledgerIn, readLedger } from '#domain/erasure/ledger.ts';
 import { openDatabase } from '../database.ts';
 import { readSettings } from '../settings.ts';
 import { ledgersOf } from './erased-ids.ts';

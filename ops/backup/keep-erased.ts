@@ -8,7 +8,7 @@ import { counted } from '#contract/text/counted.ts';
 import { reasonOf } from '#prisma/backup/reason.ts';
 import { withConnection } from '#prisma/connect.ts';
 import { withPatience } from '#prisma/patience.ts';
-import { addToLedger, readLedger } from '#records/erasure/ledger.ts';
+import { addToLedger, readLedger } from '#domain/erasure/ledger.ts';
 import type { Settings } from '../settings.ts';
 import { accountsAmong, ledgersOf, noteErased, readErased } from './erased-ids.ts';
 
@@ -92,7 +92,7 @@ async function settleErasures(keeping: Keeping, signal?: AbortSignal): Promise<s
 async function eraseAll({ databaseUrl, log }: Keeping, ids: string[], decided: () => Promise<string[]>): Promise<void> {
   // Imported late: they need the generated client.
   const { createPrisma } = await import('#prisma/client.ts');
-  const { eraseAgain } = await import('#records/erasure/erase.ts');
+  const { eraseAgain } = await import('#domain/erasure/erase.ts');
   const database = createPrisma(databaseUrl);
   try {
     let count = 0;

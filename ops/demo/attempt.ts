@@ -4,8 +4,8 @@
  */
 import { findKata } from '#content/catalogue.ts';
 import type { Mode } from '#contract/attempt.ts';
-import { storedMode } from '#records/attempt/mode.ts';
-import { deadlineOf } from '#records/attempt/state.ts';
+import { storedMode } from '#domain/attempt/mode.ts';
+import { deadlineOf } from '#domain/attempt/state.ts';
 import { minuteMs } from './calendar.ts';
 import type { Learner } from './learner.ts';
 import type { Program } from './programs.ts';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { selectOptionalBoard } from '#server/cohort/select-board.ts';
 import { joinCohort } from '#server/cohort/members.ts';
 import { installationIsNew } from '#server/account/queries.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import { claim } from '#server/level/testing/player.ts';
 import { submitted } from '#server/testing/attempt.ts';

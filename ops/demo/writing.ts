@@ -1,6 +1,6 @@
 /** Submitted texts and their fates: accepted, returned and resubmitted, or awaiting review. */
-import { parseText, type WritingKind, encodeWriting } from '#records/writing/texts.ts';
-import { rubricOf } from '#records/writing/rubric-of.ts';
+import { parseText, type WritingKind, encodeWriting } from '#domain/writing/texts.ts';
+import { rubricOf } from '#domain/writing/rubric-of.ts';
 import type { Prose } from '#contract/draft.ts';
 import { dayMs } from './calendar.ts';
 import type { Learner } from './learner.ts';

@@ -7,9 +7,9 @@ import {
   type Done,
   type Doubted,
   type Import,
-} from '#records/publication/keep-text.ts';
-import { openingOf, type Refused, summaryOf } from '#records/publication/reading/report.ts';
-import { selectOptionalText } from '#records/publication/stored-text.ts';
+} from '#domain/publication/keep-text.ts';
+import { openingOf, type Refused, summaryOf } from '#domain/publication/reading/report.ts';
+import { selectOptionalText } from '#domain/publication/stored-text.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { commandLine } from '#contract/command/command-line.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';

@@ -2,8 +2,8 @@
 import { createReadStream } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { readApart } from '#records/publication/reading/read-apart.ts';
-import { fileLimitBytes, type Report } from '#records/publication/reading/report.ts';
+import { readApart } from '#domain/publication/reading/read-apart.ts';
+import { fileLimitBytes, type Report } from '#domain/publication/reading/report.ts';
 import { OperatorError } from '#contract/command/failure.ts';
 
 const reasons: Partial<Record<string, string>> = {

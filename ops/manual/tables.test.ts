@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { keptPerMinute } from '#server/attempt/merging.ts';
 import { dailyBytes } from '#server/attempt/quota.ts';
-import { fileLimitBytes } from '#records/publication/reading/report.ts';
+import { fileLimitBytes } from '#domain/publication/reading/report.ts';
 import { catalogue } from '#content/catalogue.ts';
 import { standard } from '#content/standing/standard.ts';
 import { stuckRules } from '#content/trouble/stuck-words.ts';

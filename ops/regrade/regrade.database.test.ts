@@ -6,7 +6,7 @@ import { end } from '#server/attempt/end.ts';
 import { listAttempts } from '#server/attempt/history.ts';
 import { readPasses } from '#server/cohort/learner-rows.ts';
 import { readVersions } from '#server/cohort/rows-by-learner.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import { selectStanding } from '#server/standing/queries.ts';
 import { selectSurroundings } from '#server/submission/history.ts';

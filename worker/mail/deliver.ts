@@ -4,7 +4,7 @@
  */
 import type { Log } from '#contract/log/log.ts';
 import { type Mail, Prisma, type PrismaClient } from '#prisma/generated/client.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { compose } from './compose.ts';
 import type { Letters } from './letters.ts';
 import { type Failure, type Send, tryMs } from './smtp.ts';

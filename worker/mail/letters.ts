@@ -1,6 +1,6 @@
 /** The words of every mail, as plain text. None holds anything of a learner's work, which an attempt may be hiding. */
 import { withoutInvisibleMarks } from '#content/prose/invisible-marks.ts';
-import { confirmationDays } from '#records/mail/confirmation.ts';
+import { confirmationDays } from '#domain/mail/confirmation.ts';
 
 export interface Letter {
   /** The recipient's name, or '' to give none. */

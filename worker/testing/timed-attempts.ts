@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { PgBoss } from 'pg-boss';
 import { expect } from 'vitest';
 import { saveDraft } from '#server/draft/save.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import { start } from '#server/attempt/start.ts';
 import { handIn } from '#server/submission/hand-in.ts';

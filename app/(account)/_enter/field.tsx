@@ -3,7 +3,7 @@
 import { Eye, EyeOff } from 'lucide-react';
 import { type ComponentProps, type FormEvent, useId, useState } from 'react';
 import { fieldLengthMax } from '#contract/form-state.ts';
-import { isEmailAddress, plainEmail } from '#records/account/email-address.ts';
+import { isEmailAddress, plainEmail } from '#domain/account/email-address.ts';
 import { icon } from '#ui/icon.ts';
 
 interface FieldProps extends ComponentProps<'input'> {

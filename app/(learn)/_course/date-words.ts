@@ -1,6 +1,6 @@
 /** Words a cohort's date for a reader who may be in another time zone. Pure. */
 import type { DateAt } from '#server/assignment/next-date.ts';
-import { nearDayWords, timeOf, wallWords, weekdayOf } from '#records/cohort/wall-time.ts';
+import { nearDayWords, timeOf, wallWords, weekdayOf } from '#domain/cohort/wall-time.ts';
 import { placeOf } from '#server/assignment/zones.ts';
 
 export interface DateWords {

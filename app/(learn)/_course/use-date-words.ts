@@ -1,4 +1,4 @@
-import { ownWall } from '#records/cohort/wall-time.ts';
+import { ownWall } from '#domain/cohort/wall-time.ts';
 import type { DateAt } from '#server/assignment/next-date.ts';
 import { useAwake } from '#ui/use-awake.ts';
 import { dateWords, type DateWords } from './date-words.ts';

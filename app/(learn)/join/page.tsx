@@ -2,7 +2,7 @@
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
 import { requireActor } from '#server/account/session.ts';
-import { pathOfCode } from '#records/cohort/typed-code.ts';
+import { pathOfCode } from '#domain/cohort/typed-code.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { CodeField } from './_join/code-field.tsx';
 

@@ -2,7 +2,7 @@
 import { findKata } from '#content/catalogue.ts';
 import { languageRecords, type Language } from '#contract/languages.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { ChangeOf } from '#records/change/changes.ts';
+import type { ChangeOf } from '#domain/change/changes.ts';
 import { extraWords } from '#server/extra-time/extra-time.ts';
 import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
 

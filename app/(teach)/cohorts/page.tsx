@@ -1,7 +1,7 @@
 /** The cohorts that the user instructs. An operator sees them all. */
 import type { Metadata } from 'next';
 import { visibleText } from '#content/words/visible-text.ts';
-import { showJoinCode } from '#records/cohort/join-code.ts';
+import { showJoinCode } from '#domain/cohort/join-code.ts';
 import { mayMakeCohort } from '#server/cohort/policy.ts';
 import { listCohorts } from '#server/cohort/queries.ts';
 import { requireTeacher } from '#server/review/teaching.ts';

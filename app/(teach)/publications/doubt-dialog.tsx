@@ -1,6 +1,6 @@
 /** Shows what a doubtful file holds, and asks whether to store it. */
 import { useId } from 'react';
-import type { Doubted } from '#records/publication/keep-text.ts';
+import type { Doubted } from '#domain/publication/keep-text.ts';
 import { Button } from '#ui/button.tsx';
 import { Modal } from '#ui/shell/modal.tsx';
 

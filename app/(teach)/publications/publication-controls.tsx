@@ -4,7 +4,7 @@ import { useRouter } from 'next/navigation';
 import { useRef, useState, useTransition } from 'react';
 import { removePublication, undoPublication } from '#server/publication/actions.ts';
 import type { PublicationRow } from '#server/publication/queries.ts';
-import { refused } from '#records/publication/reading/report.ts';
+import { refused } from '#domain/publication/reading/report.ts';
 import type { Uploaded } from '#server/publication/upload.ts';
 import { Button } from '#ui/button.tsx';
 import { DoubtDialog } from './doubt-dialog.tsx';

@@ -1,5 +1,5 @@
 /** Uploads a saved report. */
-import { fileLimitBytes, fileTooLarge, refused } from '#records/publication/reading/report.ts';
+import { fileLimitBytes, fileTooLarge, refused } from '#domain/publication/reading/report.ts';
 import type { Uploaded } from '#server/publication/upload.ts';
 
 /** Rejects if the site does not answer. */

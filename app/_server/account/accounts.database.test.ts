@@ -10,9 +10,9 @@ import { createAccount, createFirstAccount } from './create-account.ts';
 import { endSessions, removeAndEndSessions } from './end-sessions.ts';
 import { listPeople } from './people.ts';
 import { installationIsNew, selectOptionalSetUpLink } from './queries.ts';
-import { restoreAccount } from '#records/account/restore-account.ts';
-import { setPassword } from '#records/account/set-password.ts';
-import { hashToken } from '#records/account/set-up-link.ts';
+import { restoreAccount } from '#domain/account/restore-account.ts';
+import { setPassword } from '#domain/account/set-password.ts';
+import { hashToken } from '#domain/account/set-up-link.ts';
 
 withServerDatabase();
 

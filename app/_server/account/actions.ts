@@ -13,7 +13,7 @@ import { ownWaysIn, refusalOfProof, type WaysIn } from './proof.ts';
 import { installationIsNew, selectOptionalSetUpLink } from './queries.ts';
 import { beginSession, ownFixedEnd, requireActor } from './session.ts';
 import { markSignedOut } from './shared-computer.ts';
-import { setPassword } from '#records/account/set-password.ts';
+import { setPassword } from '#domain/account/set-password.ts';
 import { anybody } from './visitor.ts';
 
 const newAccountSchema = z.object({ name: nameSchema, email: emailSchema, password: newPasswordSchema });

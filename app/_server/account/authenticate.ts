@@ -11,7 +11,7 @@ import { freeTries, slowDownMs } from '../limit/slow-down.ts';
 import { refused, type Refused } from '../refusal.ts';
 import { emailSchema, givenPasswordSchema } from './fields.ts';
 import type { KnownBrowser } from './known-browser.ts';
-import { verifyPassword } from '#records/account/password.ts';
+import { verifyPassword } from '#domain/account/password.ts';
 import { mayUsePassword } from '#contract/sign-on-settings.ts';
 
 const credentialsSchema = z.object({ email: emailSchema, password: givenPasswordSchema });

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { database } from '../database.ts';
 import { answerForm } from '../form-action.ts';
 import { overLimit } from '../limit/over-limit.ts';
-import { changeEmail } from '#records/account/change-email.ts';
+import { changeEmail } from '#domain/account/change-email.ts';
 import { changeName } from './details.ts';
 import { emailSchema, nameSchema, proofSchema } from './fields.ts';
 import type { FormState } from '#contract/form-state.ts';

@@ -5,7 +5,7 @@ import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import type { Actor } from './actor.ts';
 import { authenticate } from './authenticate.ts';
-import { changeEmail } from '#records/account/change-email.ts';
+import { changeEmail } from '#domain/account/change-email.ts';
 import { changeName } from './details.ts';
 import { changeEmailByForm } from './details-actions.ts';
 

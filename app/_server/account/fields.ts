@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { withoutInvisibleMarks } from '#content/prose/invisible-marks.ts';
-import { isEmailAddress, plainEmail } from '#records/account/email-address.ts';
+import { isEmailAddress, plainEmail } from '#domain/account/email-address.ts';
 
 const unprintable = /[\p{Cc}\p{Cs}\p{Co}\p{Cn}]/u;
 const stackedMarks = /\p{M}{5}/u;

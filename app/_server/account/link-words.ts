@@ -1,7 +1,7 @@
 /** What a user reads about password links. It depends on the settings alone, so it tells nothing about an account. */
 import { mailIsOn } from '#contract/mail-settings.ts';
 import { passwordsAreOff } from '#contract/sign-on-settings.ts';
-import type { ShutLink } from '#records/account/password-link.ts';
+import type { ShutLink } from '#domain/account/password-link.ts';
 
 /** Whether people other than operators can have a link mailed. */
 export const mailsLinks = (): boolean => mailIsOn() && !passwordsAreOff();

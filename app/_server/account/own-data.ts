@@ -1,6 +1,6 @@
 /** Exports a user's own account and work as one JSON file. */
 import { listHidings } from '../attempt/hiding.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { overLimit } from '../limit/over-limit.ts';
 import type { Actor } from './actor.ts';

@@ -5,7 +5,7 @@
 import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';
 import { limits } from '../limit/limits.ts';
-import { verifyPassword } from '#records/account/password.ts';
+import { verifyPassword } from '#domain/account/password.ts';
 import { overLimit } from '../limit/over-limit.ts';
 
 /** Returns null if `current` is the account's password, or else a refusal for the form. */

@@ -4,8 +4,8 @@
  */
 import { decodeText } from '#contract/text/codec.ts';
 import type { Draft } from '#prisma/generated/client.ts';
-import { modeOf } from '#records/attempt/mode.ts';
-import { nameOrErased } from '#records/erasure/erased-name.ts';
+import { modeOf } from '#domain/attempt/mode.ts';
+import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { database } from '../database.ts';
 
 type Rows = Promise<readonly object[]> | AsyncIterable<object>;

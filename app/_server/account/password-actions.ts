@@ -8,7 +8,7 @@ import { forgetTries } from './authenticate.ts';
 import { emailSchema, newPasswordSchema } from './fields.ts';
 import type { FormState } from '#contract/form-state.ts';
 import { requestWords, shutLinkWords } from './link-words.ts';
-import { usePasswordLink } from '#records/account/password-link.ts';
+import { usePasswordLink } from '#domain/account/password-link.ts';
 import { thisBrowser } from './remember-browser.ts';
 import { requestPassword } from './request-password.ts';
 import { anybody } from './visitor.ts';

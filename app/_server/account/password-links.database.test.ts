@@ -1,15 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { actorOfSession } from './actor.ts';
 import { authenticate, forgetTries } from './authenticate.ts';
 import { removeAndEndSessions } from './end-sessions.ts';
-import { makePasswordLink, selectPasswordLink, usePasswordLink } from '#records/account/password-link.ts';
+import { makePasswordLink, selectPasswordLink, usePasswordLink } from '#domain/account/password-link.ts';
 import { listPeople } from './people.ts';
 import { requestPassword } from './request-password.ts';
-import { setPassword } from '#records/account/set-password.ts';
+import { setPassword } from '#domain/account/set-password.ts';
 
 withServerDatabase();
 

@@ -2,16 +2,16 @@
 /** An operator's actions on accounts. Each form has one field, `accountId`. */
 import { z } from 'zod';
 import { database } from '../database.ts';
-import type { Decision } from '#records/decision.ts';
+import type { Decision } from '#domain/decision.ts';
 import { answerForm, type Outcome } from '../form-action.ts';
 import { refused } from '../refusal.ts';
 import type { Actor } from './actor.ts';
 import { removeAndEndSessions } from './end-sessions.ts';
 import type { FormState } from '#contract/form-state.ts';
-import { dismissOperator, makeOperator } from '#records/account/operators.ts';
-import { makePasswordLink } from '#records/account/password-link.ts';
+import { dismissOperator, makeOperator } from '#domain/account/operators.ts';
+import { makePasswordLink } from '#domain/account/password-link.ts';
 import { mayDismissOperator, mayMakePasswordLink, mayManageAccounts, mayRemoveAccount } from './policy.ts';
-import { restoreAccount } from '#records/account/restore-account.ts';
+import { restoreAccount } from '#domain/account/restore-account.ts';
 import { requireActor } from './session.ts';
 
 const schema = z.object({ accountId: z.uuid('Account not found.') });

@@ -1,5 +1,5 @@
 /** Who may do what with accounts. Every action and query calls these pure functions. */
-import { allowed, denied, type Decision } from '#records/decision.ts';
+import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { operatorsOnly } from '../refusal.ts';
 import type { Actor } from './actor.ts';
 import { mayUsePassword } from '#contract/sign-on-settings.ts';

@@ -4,7 +4,7 @@
  */
 import { cache } from 'react';
 import { mayUsePassword } from '#contract/sign-on-settings.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';
 import { signOnSettings } from '../settings.ts';

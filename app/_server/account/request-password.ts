@@ -1,8 +1,8 @@
 /** Records a request for a new password. The operator sees it on the People page, until a link has been mailed. */
 import { passwordsAreOff } from '#contract/sign-on-settings.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import { now } from '#records/clock.ts';
-import { queuePasswordLink } from '#records/mail/outbox.ts';
+import { now } from '#domain/clock.ts';
+import { queuePasswordLink } from '#domain/mail/outbox.ts';
 
 /**
  * Runs the same statements whether or not an account has this email. A repeated request updates the time, because an

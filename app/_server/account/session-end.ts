@@ -5,7 +5,7 @@
 import { graceMs } from '#contract/attempt.ts';
 import { passwordsAreOff } from '#contract/sign-on-settings.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { signOnSettings } from '../settings.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** Opens session tokens, and remembers them: decrypting one costs nearly as much as saving a draft. */
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { sessionSecret } from './session-cookie.ts';
 import { openToken, type Session } from './session-token.ts';
 

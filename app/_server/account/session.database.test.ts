@@ -11,7 +11,7 @@ import { someActor, withServerDatabase } from '../testing/database.ts';
 import { authOptions } from './auth-options.ts';
 import { endSessions, removeAndEndSessions } from './end-sessions.ts';
 import { currentActor } from './session.ts';
-import { setPassword } from '#records/account/set-password.ts';
+import { setPassword } from '#domain/account/set-password.ts';
 
 /**
  * A browser with one cookie, which it drops on expiry. `inPage` means that a page is rendering, when Next cannot set

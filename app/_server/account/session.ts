@@ -6,7 +6,7 @@ import { cookies, headers } from 'next/headers';
 import { notFound, redirect } from 'next/navigation';
 import { cache } from 'react';
 import { ownPathHeader } from '#contract/site-process.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { actorOfSession, type Actor } from './actor.ts';
 import { signInPath } from './own-path.ts';

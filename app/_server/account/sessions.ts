@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import Bowser from 'bowser';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { sessionLasts } from './session-end.ts';
 import { sessionMaxAgeSeconds, type Session } from './session-token.ts';
 

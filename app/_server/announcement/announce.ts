@@ -1,10 +1,10 @@
 /** Sets and removes a cohort's notice and its notes on rules. An empty text removes, and an unchanged one does nothing. */
 import type { Announcement } from '#contract/announcements.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import type { ChangeOf } from '#records/change/changes.ts';
-import { keepChange } from '#records/change/keep-change.ts';
-import { now } from '#records/clock.ts';
-import { tell } from '#records/queue.ts';
+import type { ChangeOf } from '#domain/change/changes.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { now } from '#domain/clock.ts';
+import { tell } from '#domain/queue.ts';
 import type { Actor } from '../account/actor.ts';
 import { type CohortDone, manage } from '../cohort/cohorts.ts';
 import { refused } from '../refusal.ts';

@@ -1,10 +1,10 @@
 import { inspect } from 'node:util';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { tokensMax } from '#contract/api/token.ts';
-import { makePasswordLink, usePasswordLink } from '#records/account/password-link.ts';
-import { restoreAccount } from '#records/account/restore-account.ts';
-import { setPassword } from '#records/account/set-password.ts';
-import { withClock } from '#records/clock.ts';
+import { makePasswordLink, usePasswordLink } from '#domain/account/password-link.ts';
+import { restoreAccount } from '#domain/account/restore-account.ts';
+import { setPassword } from '#domain/account/set-password.ts';
+import { withClock } from '#domain/clock.ts';
 import { endSessions, removeAndEndSessions } from '../account/end-sessions.ts';
 import { ownRecords } from '../account/own-records.ts';
 import { database } from '../database.ts';

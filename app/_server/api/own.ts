@@ -1,6 +1,6 @@
 /** The operations about a token's owner. */
 import { pageOf, unknownCursor } from '#contract/api/paging.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { asOffered } from '../account/offered-languages.ts';
 import { lockedUntil } from '../assignment/lock.ts';
 import { ownCoursesOf } from '../assignment/own-course.ts';

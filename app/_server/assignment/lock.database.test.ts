@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { start } from '../attempt/start.ts';
 import { startByForm } from '../attempt/start-form.ts';

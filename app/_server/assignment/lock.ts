@@ -1,7 +1,7 @@
 /** Whether a learner's cohorts let them start an attempt at a kata. An attempt that is open never asks. Pure. */
 import type { Kata } from '#content/kata.ts';
-import { wallWords } from '#records/cohort/wall-time.ts';
-import { allowed, denied, type Decision } from '#records/decision.ts';
+import { wallWords } from '#domain/cohort/wall-time.ts';
+import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { wallAt } from './moment-of.ts';
 import { earliest, hasOpened, type DateAt } from './next-date.ts';
 import type { OwnCourse } from './own-course.ts';

@@ -5,7 +5,7 @@ import { languages, type Language } from '#contract/languages.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { isOffered } from '../account/offered-languages.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
 import { nextClockChange, oddHourOf, wallAt, type ClockChange } from './moment-of.ts';

@@ -1,8 +1,8 @@
 /** Stores the differences between two plans, and logs each one. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Prisma } from '#prisma/generated/client.ts';
-import type { ChangeOf } from '#records/change/changes.ts';
-import { keepChange } from '#records/change/keep-change.ts';
+import type { ChangeOf } from '#domain/change/changes.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
 import { firstTermsOf, type KataTerms, type Plan } from './plan.ts';
 import { plannedKatas } from './plan-form.ts';
 import type { StoredPlan } from './select-plan.ts';

@@ -3,7 +3,7 @@ import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import type { Work } from '#contract/newest-draft.ts';
 import { graceMs, settleMs } from '#contract/attempt.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import {

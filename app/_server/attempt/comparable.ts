@@ -7,7 +7,7 @@ import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { listHidings, seenAttempts } from './hiding.ts';
 import { sightOfAttempt } from './history-sight.ts';
-import { modeOf } from '#records/attempt/mode.ts';
+import { modeOf } from '#domain/attempt/mode.ts';
 
 export type ComparableAttempt = {
   id: string;

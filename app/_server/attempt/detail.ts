@@ -7,12 +7,12 @@ import { languageSchema, type Language } from '#contract/languages.ts';
 import type { Work } from '#contract/newest-draft.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import type { Attempt, Draft } from '#prisma/generated/client.ts';
-import { now } from '#records/clock.ts';
-import { contentHash } from '#records/attempt/content-hash.ts';
-import { modeOf } from '#records/attempt/mode.ts';
-import { attemptState, type AttemptState } from '#records/attempt/state.ts';
-import { decodeProse } from '#records/attempt/stored-prose.ts';
-import { erasedName } from '#records/erasure/erased-name.ts';
+import { now } from '#domain/clock.ts';
+import { contentHash } from '#domain/attempt/content-hash.ts';
+import { modeOf } from '#domain/attempt/mode.ts';
+import { attemptState, type AttemptState } from '#domain/attempt/state.ts';
+import { decodeProse } from '#domain/attempt/stored-prose.ts';
+import { erasedName } from '#domain/erasure/erased-name.ts';
 import { database } from '../database.ts';
 import { selectWork } from './work.ts';
 

@@ -2,10 +2,10 @@
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
-import { allowed, type Decision } from '#records/decision.ts';
-import { tell } from '#records/queue.ts';
+import { allowed, type Decision } from '#domain/decision.ts';
+import { tell } from '#domain/queue.ts';
 import type { Actor } from '../account/actor.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../json-action.ts';
 import { refused, missing, type Refused } from '../refusal.ts';
@@ -13,9 +13,9 @@ import { enqueue } from '../submission/queue.ts';
 import { lockAttempt } from './current.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
 import { mayEndWithoutArgument, mayGiveUp, type Stake } from './policy.ts';
-import { handInRest, leavesCode } from '#records/attempt/hand-in-rest.ts';
-import { attemptState } from '#records/attempt/state.ts';
-import { decodeProse } from '#records/attempt/stored-prose.ts';
+import { handInRest, leavesCode } from '#domain/attempt/hand-in-rest.ts';
+import { attemptState } from '#domain/attempt/state.ts';
+import { decodeProse } from '#domain/attempt/stored-prose.ts';
 
 type Transaction = Prisma.TransactionClient;
 

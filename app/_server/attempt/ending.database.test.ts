@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { graceMs } from '#contract/attempt.ts';
 import type { Actor } from '../account/actor.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { handIn } from '../submission/hand-in.ts';
 import { selectOptionalSubmission } from '../submission/queries.ts';

@@ -7,7 +7,7 @@ import type { PieceOfNews } from '#contract/queue.ts';
 import { actorOf, type Actor } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { afterAnnouncement } from '../announcement/heard-cohorts.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { listUnread } from '../conversation/lists.ts';
 import { database } from '../database.ts';
@@ -15,7 +15,7 @@ import { answerNothing, answerWithStream } from '../event-stream/answer-with-str
 import { listHidings } from './hiding.ts';
 import { selectNewsRow, type NewsRow } from './news-row.ts';
 import { maySeeAttempt, maySeeOldWork } from './policy.ts';
-import { attemptState, takesWork } from '#records/attempt/state.ts';
+import { attemptState, takesWork } from '#domain/attempt/state.ts';
 import { isUuid } from '../uuid.ts';
 
 /** Null if the actor may not see such an attempt now. */

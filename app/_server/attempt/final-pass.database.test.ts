@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { addPass } from '#ops/regrade/add-pass.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { selectStanding } from '../standing/queries.ts';

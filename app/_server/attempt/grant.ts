@@ -1,16 +1,16 @@
 /** Grants extra minutes during an attempt. The deadline's job notices the extra time by itself. */
 import { z } from 'zod';
-import { tell } from '#records/queue.ts';
+import { tell } from '#domain/queue.ts';
 import type { Actor } from '../account/actor.ts';
-import { keepChange } from '#records/change/keep-change.ts';
-import { now } from '#records/clock.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../json-action.ts';
 import { refused, missing, type Refused } from '../refusal.ts';
 import { cohortBetween, instructsLearner } from '../review/standpoint.ts';
 import { lockAttempt } from './current.ts';
 import { mayGrant } from './policy.ts';
-import { deadlineOf } from '#records/attempt/state.ts';
+import { deadlineOf } from '#domain/attempt/state.ts';
 
 export const grantSchema = z.object({ attempt: z.uuid(), minutes: z.number().int().min(1).max(240) });
 export type GrantMinutes = z.infer<typeof grantSchema>;

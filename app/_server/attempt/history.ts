@@ -6,13 +6,13 @@ import { languageSchema, type Language } from '#contract/languages.ts';
 import type { ShownOutcome } from '#contract/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { draftDetail, type DraftDetail } from './detail.ts';
 import { listHidings, seenAttempts } from './hiding.ts';
 import { sightOfAttempt } from './history-sight.ts';
-import { modeOf } from '#records/attempt/mode.ts';
-import { attemptState, inTime, usedMs, type AttemptState } from '#records/attempt/state.ts';
+import { modeOf } from '#domain/attempt/mode.ts';
+import { attemptState, inTime, usedMs, type AttemptState } from '#domain/attempt/state.ts';
 
 export type AttemptRow = {
   id: string;

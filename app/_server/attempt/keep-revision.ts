@@ -5,11 +5,11 @@ import { pagesChannel, type PieceOfNews } from '#contract/queue.ts';
 import { sourceLimitBytes } from '#contract/request.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import type { Attempt, Draft, Prisma } from '#prisma/generated/client.ts';
-import { sizeOf, type NewDraft } from '#records/attempt/stored-draft.ts';
+import { sizeOf, type NewDraft } from '#domain/attempt/stored-draft.ts';
 import { keptPerMinute, mergedUnsavedMs, replaces, type Saved, type Surroundings } from './merging.ts';
-import { modeOf } from '#records/attempt/mode.ts';
-import { mayHaveArrivedAtOnce } from '#records/attempt/pasted-percent.ts';
-import { untouched } from '#records/attempt/untouched.ts';
+import { modeOf } from '#domain/attempt/mode.ts';
+import { mayHaveArrivedAtOnce } from '#domain/attempt/pasted-percent.ts';
+import { untouched } from '#domain/attempt/untouched.ts';
 
 type Transaction = Prisma.TransactionClient;
 type Times = Pick<Surroundings, 'lastSubmissionAt' | 'fullSince'>;

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { after, saved, started, startedAt, submitted } from '../testing/attempt.ts';
-import { handInRest } from '#records/attempt/hand-in-rest.ts';
+import { handInRest } from '#domain/attempt/hand-in-rest.ts';
 
 withServerDatabase();
 

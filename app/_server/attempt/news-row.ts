@@ -8,8 +8,8 @@ import type { Session } from '../account/session-token.ts';
 import { heardCohorts } from '../announcement/heard-cohorts.ts';
 import { hasUnread } from '../conversation/lists.ts';
 import { database } from '../database.ts';
-import type { AttemptTimes } from '#records/attempt/state.ts';
-import { erasedName } from '#records/erasure/erased-name.ts';
+import type { AttemptTimes } from '#domain/attempt/state.ts';
+import { erasedName } from '#domain/erasure/erased-name.ts';
 
 type Row = AttemptTimes &
   Pick<AttemptNews, 'minutesGranted'> & {

@@ -3,15 +3,15 @@ import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
-import { allowed, denied } from '#records/decision.ts';
+import { allowed, denied } from '#domain/decision.ts';
 import type { Actor } from '../account/actor.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { modeOf } from '#records/attempt/mode.ts';
+import { modeOf } from '#domain/attempt/mode.ts';
 import { answerJson } from '../json-action.ts';
 import { refused, missing, type Refused } from '../refusal.ts';
 import { mayOpenHint, mayWorkAt } from './policy.ts';
-import { takesWork } from '#records/attempt/state.ts';
+import { takesWork } from '#domain/attempt/state.ts';
 
 export const openHintSchema = z.object({
   attempt: z.uuid(),

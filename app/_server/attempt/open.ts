@@ -3,17 +3,17 @@ import type { Kata } from '#content/kata.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { closesAt, settleMs, type Mode } from '#contract/attempt.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
-import { tell } from '#records/queue.ts';
+import { tell } from '#domain/queue.ts';
 import { mayOpenAttempt } from '../assignment/lock.ts';
 import { ownCoursesOf } from '../assignment/own-course.ts';
 import { readMemberships } from '../cohort/own-memberships.ts';
 import { findExtraMinutes } from '../extra-time/find-extra-minutes.ts';
 import { refused, type Refused } from '../refusal.ts';
 import { enqueueDeadline } from '../submission/queue.ts';
-import { contentHash } from '#records/attempt/content-hash.ts';
+import { contentHash } from '#domain/attempt/content-hash.ts';
 import { lockNewest } from './current.ts';
-import { storedMode } from '#records/attempt/mode.ts';
-import { deadlineOf, takesWork } from '#records/attempt/state.ts';
+import { storedMode } from '#domain/attempt/mode.ts';
+import { deadlineOf, takesWork } from '#domain/attempt/state.ts';
 
 export interface Opening {
   accountId: string;

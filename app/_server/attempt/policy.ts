@@ -3,7 +3,7 @@ import type { Kata } from '#content/kata.ts';
 import { argumentLeastWords } from '#content/prose/argument.ts';
 import type { Mode } from '#contract/attempt.ts';
 import type { Actor } from '../account/actor.ts';
-import { allowed, denied, type Decision } from '#records/decision.ts';
+import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { missing } from '../refusal.ts';
 
 /** Only the attempt's learner may save, submit and open hints. */

@@ -12,7 +12,7 @@ import { readsWork } from '../incident/work-sight.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
 import { listHidings } from './hiding.ts';
 import { maySeeAttempt, maySeeKataTexts, maySeeOldWork } from './policy.ts';
-import { takesWork } from '#records/attempt/state.ts';
+import { takesWork } from '#domain/attempt/state.ts';
 import { selectWork } from './work.ts';
 
 export type { AttemptDetail } from './detail.ts';

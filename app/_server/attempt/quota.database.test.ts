@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import type { Actor } from '../account/actor.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { saveDraft } from '../draft/save.ts';
 import type { SaveOutcome } from '../draft/store.ts';

@@ -8,8 +8,8 @@ import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
-import { modeOf } from '#records/attempt/mode.ts';
-import { untouched } from '#records/attempt/untouched.ts';
+import { modeOf } from '#domain/attempt/mode.ts';
+import { untouched } from '#domain/attempt/untouched.ts';
 import { selectWork } from './work.ts';
 
 /** In lines. */

@@ -5,16 +5,16 @@ import type { End, Mode } from '#contract/attempt.ts';
 import type { Language } from '#contract/languages.ts';
 import type { ShownOutcome } from '#contract/shown-outcome.ts';
 import type { Actor } from '../account/actor.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { listWritings, type WritingRow } from '../review/queries.ts';
 import { listSubmissions, type SubmissionRow } from '../submission/queries.ts';
 import { sightOfAttempt } from './history-sight.ts';
-import { modeOf } from '#records/attempt/mode.ts';
-import { attemptState, inTime, usedMs, type AttemptState } from '#records/attempt/state.ts';
+import { modeOf } from '#domain/attempt/mode.ts';
+import { attemptState, inTime, usedMs, type AttemptState } from '#domain/attempt/state.ts';
 import { measureDrafts, type Measure } from './timeline-drafts.ts';
-import { decodeProse } from '#records/attempt/stored-prose.ts';
-import { nameOrErased } from '#records/erasure/erased-name.ts';
+import { decodeProse } from '#domain/attempt/stored-prose.ts';
+import { nameOrErased } from '#domain/erasure/erased-name.ts';
 
 export type TimelineEvent = { at: Date } & (
   | { kind: 'started' }

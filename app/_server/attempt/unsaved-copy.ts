@@ -9,7 +9,7 @@ import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../json-action.ts';
 import { sightOfAttempt } from './history-sight.ts';
-import { decodeProse } from '#records/attempt/stored-prose.ts';
+import { decodeProse } from '#domain/attempt/stored-prose.ts';
 
 const copySchema = z.object({
   attempt: z.uuid(),

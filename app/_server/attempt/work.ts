@@ -7,8 +7,8 @@ import type { Work } from '#contract/newest-draft.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
-import { decodeProse } from '#records/attempt/stored-prose.ts';
-import { untouched } from '#records/attempt/untouched.ts';
+import { decodeProse } from '#domain/attempt/stored-prose.ts';
+import { untouched } from '#domain/attempt/untouched.ts';
 
 /** Programs that read a draft's route may rely on a source in each of these. */
 const alwaysSent: readonly Language[] = ['typescript', 'javascript'];

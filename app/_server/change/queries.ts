@@ -6,7 +6,7 @@ import { mayManageAccounts } from '../account/policy.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
-import { changeDetails, type ChangeKind, type ChangeOf } from '#records/change/changes.ts';
+import { changeDetails, type ChangeKind, type ChangeOf } from '#domain/change/changes.ts';
 
 export type ChangeRow = ChangeOf & {
   id: string;

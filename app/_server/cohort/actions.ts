@@ -13,7 +13,7 @@ import { archiveCohort, makeCohort, renameCohort, replaceJoinCode, type CohortDo
 import { appointInstructor, dismissMember, joinCohort, leaveCohort, stepDown } from './members.ts';
 import { mayMakeCohort } from './policy.ts';
 import { timeZoneSchema } from '../assignment/time-zone.ts';
-import { typedCodeLimit } from '#records/cohort/typed-code.ts';
+import { typedCodeLimit } from '#domain/cohort/typed-code.ts';
 
 const cohort = z.uuid(missing.cohort);
 const yesOrNo = z.enum(['yes', 'no']);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Actor } from '../account/actor.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { handInExplanation } from '../review/hand-in-again.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

@@ -1,6 +1,6 @@
 /** What learners have agreed to show their instructors, and how they agree to more. */
 import type { Actor } from '../account/actor.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { refused } from '../refusal.ts';
 import { isOfCohort } from '../review/policy.ts';

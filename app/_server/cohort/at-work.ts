@@ -2,9 +2,9 @@
 import { cache } from 'react';
 import type { Mode } from '#contract/attempt.ts';
 import type { Actor } from '../account/actor.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { isAtWork } from '#records/attempt/state.ts';
+import { isAtWork } from '#domain/attempt/state.ts';
 import { selectOptionalCohort } from './queries.ts';
 
 export type AtWork = {

@@ -1,11 +1,11 @@
 /** Creates, renames and archives cohorts, and replaces their join codes. members.ts handles membership. */
 import type { Prisma } from '#prisma/generated/client.ts';
-import { tell } from '#records/queue.ts';
+import { tell } from '#domain/queue.ts';
 import type { Actor } from '../account/actor.ts';
-import { keepChange } from '#records/change/keep-change.ts';
-import { now } from '#records/clock.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { newJoinCode } from '#records/cohort/join-code.ts';
+import { newJoinCode } from '#domain/cohort/join-code.ts';
 import { refused, missing, type Refused } from '../refusal.ts';
 import { mayMakeCohort, mayManageCohort } from './policy.ts';
 import { roleIn } from './role-in.ts';

@@ -1,7 +1,7 @@
 /** A cohort's page measures what its instructors have set, and agrees with the learner's page. */
 import { beforeAll, expect, it } from 'vitest';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

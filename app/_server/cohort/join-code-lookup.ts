@@ -4,7 +4,7 @@
  */
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
-import { readJoinCode } from '#records/cohort/join-code.ts';
+import { readJoinCode } from '#domain/cohort/join-code.ts';
 import { overLimit } from '../limit/over-limit.ts';
 import type { Refused } from '../refusal.ts';
 import { mayJoin } from './policy.ts';

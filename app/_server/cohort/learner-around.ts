@@ -5,7 +5,7 @@
 import { rulesIn } from '#content/trouble/broken-rules.ts';
 import { progressIn } from '#content/trouble/progress.ts';
 import type { Try } from '#content/trouble/stuck.ts';
-import { nameOrErased } from '#records/erasure/erased-name.ts';
+import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { database } from '../database.ts';
 
 export interface Granted {

@@ -4,8 +4,8 @@ import { remembered } from '#content/course/remembered.ts';
 import { forCohort } from '#content/standing/cohort-count.ts';
 import type { AttemptRecord, ReviewState, StandingRecord } from '#content/standing/standing-record.ts';
 import type { OpenAttempt } from '#content/trouble/stuck.ts';
-import { isAtWork, usedMs } from '#records/attempt/state.ts';
-import { now } from '#records/clock.ts';
+import { isAtWork, usedMs } from '#domain/attempt/state.ts';
+import { now } from '#domain/clock.ts';
 import { dateOf } from './bulk-sql.ts';
 import {
   readActivity,

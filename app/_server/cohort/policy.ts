@@ -1,6 +1,6 @@
 /** Who may do what with cohorts. Pure functions. */
 import type { Actor } from '../account/actor.ts';
-import { allowed, denied, type Decision } from '#records/decision.ts';
+import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { missing } from '../refusal.ts';
 
 /** A user's role in a cohort. Null if they never joined or have left. */

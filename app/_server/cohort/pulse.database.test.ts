@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it, vi } from 'vitest';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { grant } from '../attempt/grant.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';

@@ -1,6 +1,6 @@
 /** A short fingerprint of everything that a cohort's page shows. The page changes only if the fingerprint does. */
 import type { Actor } from '../account/actor.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { isUuid } from '../uuid.ts';
 import { mayManageCohort } from './policy.ts';

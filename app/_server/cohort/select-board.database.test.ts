@@ -5,7 +5,7 @@ import { forCohort } from '#content/standing/cohort-count.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { Submission } from '#prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { listRecords } from '../standing/records.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

@@ -1,7 +1,7 @@
 /** Builds a cohort's dashboard from a fixed number of queries and then pure functions. */
 import type { Measured } from '#content/course/measure.ts';
 import { stuckWords } from '#content/trouble/stuck-words.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '../submission/rule-titles.ts';
 import { listAtWork } from './at-work.ts';

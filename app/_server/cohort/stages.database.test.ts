@@ -5,7 +5,7 @@ import { findRule } from '#content/kata-files/read-rules.ts';
 import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import type { StageResult } from '#contract/verdict.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { listAttempts } from '../attempt/history.ts';
 import { selectOptionalTimeline } from '../attempt/timeline.ts';
 import { database } from '../database.ts';

@@ -3,7 +3,7 @@ import { cache } from 'react';
 import type { Course } from '#content/course/course.ts';
 import { measure, type Activity, type Measured } from '#content/course/measure.ts';
 import { syllabusOf, type Syllabus } from '#content/course/syllabus.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { momentOf } from '../assignment/moment-of.ts';
 import { readCourse, type CohortCourse } from '../assignment/read-course.ts';
 

@@ -3,7 +3,7 @@ import Papa from 'papaparse';
 import { beforeAll, expect, test } from 'vitest';
 import { internalErrorVerdict } from '#contract/internal-error.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { selectOptionalExport } from '../export/select-export.ts';

@@ -1,6 +1,6 @@
 /** The conversations on a submission, as one reader gets them. */
 import type { Conversation, Discussion } from '#contract/conversation.ts';
-import { nameOrErased } from '#records/erasure/erased-name.ts';
+import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { selectStandpoint, type Standpoint } from './standpoint.ts';

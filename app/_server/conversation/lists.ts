@@ -1,7 +1,7 @@
 /** Conversations across a learner's submissions, each list in one statement. */
 import type { Place, UnreadComment } from '#contract/conversation.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { erasedName } from '#records/erasure/erased-name.ts';
+import { erasedName } from '#domain/erasure/erased-name.ts';
 import type { Actor } from '../account/actor.ts';
 import { isFromMemory } from '../announcement/audience.ts';
 import type { LearnerPlace } from '../cohort/learner.ts';

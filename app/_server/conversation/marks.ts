@@ -1,8 +1,8 @@
 /** What a reader does to a conversation without a word: ends its wait, or has seen it. */
 import { z } from 'zod';
 import type { Discussed } from '#contract/conversation.ts';
-import { keepChange } from '#records/change/keep-change.ts';
-import { allowed, denied } from '#records/decision.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { allowed, denied } from '#domain/decision.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../json-action.ts';

@@ -10,7 +10,7 @@ import {
 } from '#contract/conversation.ts';
 import { executionOf, traceOf } from '#contract/execution.ts';
 import type { Verdict } from '#contract/verdict.ts';
-import { allowed, type Decision, denied } from '#records/decision.ts';
+import { allowed, type Decision, denied } from '#domain/decision.ts';
 import type { Standpoint } from './standpoint.ts';
 
 export const missingSubmission = 'Submission not found.';

@@ -4,10 +4,10 @@ import { commentLengthMax, type Discussed, placeSchema } from '#contract/convers
 import { decodeText } from '#contract/text/codec.ts';
 import { plainText } from '#contract/text/plain-text.ts';
 import { verdictSchema } from '#contract/verdict.ts';
-import { keepChange } from '#records/change/keep-change.ts';
-import { now } from '#records/clock.ts';
-import { allowed, type Decision } from '#records/decision.ts';
-import { queueAnswerNotice } from '#records/mail/outbox.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { now } from '#domain/clock.ts';
+import { allowed, type Decision } from '#domain/decision.ts';
+import { queueAnswerNotice } from '#domain/mail/outbox.ts';
 import type { Actor } from '../account/actor.ts';
 import { answerJson } from '../json-action.ts';
 import { changeDiscussion, type Transaction } from './change.ts';

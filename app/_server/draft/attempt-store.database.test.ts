@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { handIn } from '../submission/hand-in.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';

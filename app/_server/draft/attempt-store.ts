@@ -2,8 +2,8 @@
 import { findKata } from '#content/catalogue.ts';
 import { draftSaveSchema } from '#contract/draft.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
-import { endOf } from '#records/attempt/mode.ts';
-import { takesWork } from '#records/attempt/state.ts';
+import { endOf } from '#domain/attempt/mode.ts';
+import { takesWork } from '#domain/attempt/state.ts';
 import { lockAttempt, lockNewest } from '../attempt/current.ts';
 import { keepRevision } from '../attempt/keep-revision.ts';
 import { openAttempt } from '../attempt/open.ts';

@@ -3,7 +3,7 @@
  * own statement checks.
  */
 import type { Attempt } from '#prisma/generated/client.ts';
-import { sizeOf } from '#records/attempt/stored-draft.ts';
+import { sizeOf } from '#domain/attempt/stored-draft.ts';
 import type { AttemptFacts, Revision } from '../attempt/keep-revision.ts';
 import { keptPerMinute } from '../attempt/merging.ts';
 import { database } from '../database.ts';

@@ -2,8 +2,8 @@
 import type { z } from 'zod';
 import type { draftSaveSchema } from '#contract/draft.ts';
 import { encodeText } from '#contract/text/codec.ts';
-import type { NewDraft, StoredDraft } from '#records/attempt/stored-draft.ts';
-import { encodeProse, sameBytes } from '#records/attempt/stored-prose.ts';
+import type { NewDraft, StoredDraft } from '#domain/attempt/stored-draft.ts';
+import { encodeProse, sameBytes } from '#domain/attempt/stored-prose.ts';
 
 export function newDraftOf(save: z.output<typeof draftSaveSchema>, savedAt: Date): NewDraft {
   const { tab, language, source, prose, unsavedMs } = save;

@@ -7,7 +7,7 @@ import { draftAnswerSchema } from '#contract/draft.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { attemptEvents } from '../attempt/events.ts';
 import { dailyBytes } from '../attempt/quota.ts';
 import { database, databaseUrl } from '../database.ts';

@@ -5,7 +5,7 @@
 import { draftLimitBytes, draftSaveSchema } from '#contract/draft.ts';
 import { pagesChannel } from '#contract/queue.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { sizeOf } from '#records/attempt/stored-draft.ts';
+import { sizeOf } from '#domain/attempt/stored-draft.ts';
 import { sessionHolds } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { draftNews, mergerOf, type AttemptFacts, type Revision } from '../attempt/keep-revision.ts';

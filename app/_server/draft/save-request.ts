@@ -1,6 +1,6 @@
 /** PUT /api/drafts/…: checks the request, saves the draft and picks the HTTP status. */
 import type { DraftAnswer } from '#contract/draft.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { actorOf } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { isSameOrigin } from '../same-origin.ts';

@@ -5,8 +5,8 @@
 import { arrivedInTime } from '#contract/attempt.ts';
 import { draftLimitBytes, draftTooLarge, type LeisureText } from '#contract/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { decodeDraft, sizeOf, type NewDraft } from '#records/attempt/stored-draft.ts';
-import { now } from '#records/clock.ts';
+import { decodeDraft, sizeOf, type NewDraft } from '#domain/attempt/stored-draft.ts';
+import { now } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { admitDraft } from '../attempt/quota.ts';
 import { database } from '../database.ts';

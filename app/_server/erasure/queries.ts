@@ -1,8 +1,8 @@
 /** What pages show of erasure. */
 import type { ErasureRequest } from '#prisma/generated/client.ts';
-import type { Decision } from '#records/decision.ts';
-import { mayErase } from '#records/erasure/may-erase.ts';
-import { type Preview, previewErasure } from '#records/erasure/preview.ts';
+import type { Decision } from '#domain/decision.ts';
+import { mayErase } from '#domain/erasure/may-erase.ts';
+import { type Preview, previewErasure } from '#domain/erasure/preview.ts';
 import type { Actor } from '../account/actor.ts';
 import { mayManageAccounts } from '../account/policy.ts';
 import { database } from '../database.ts';

@@ -1,9 +1,9 @@
 /** A request for erasure: its owner makes and withdraws it, and an operator may decline it. */
 import type { Prisma } from '#prisma/generated/client.ts';
-import { keepChange } from '#records/change/keep-change.ts';
-import { now } from '#records/clock.ts';
-import { allowed, type Decision, denied } from '#records/decision.ts';
-import { ledgerIn, readLedger } from '#records/erasure/ledger.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { now } from '#domain/clock.ts';
+import { allowed, type Decision, denied } from '#domain/decision.ts';
+import { ledgerIn, readLedger } from '#domain/erasure/ledger.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';

@@ -1,9 +1,9 @@
 /** A roster knows people by an address, which need not be their account's. */
 import { expect, test } from 'vitest';
-import { eraseAgain } from '#records/erasure/erase.ts';
-import { erasedName } from '#records/erasure/erased-name.ts';
-import { entriesOf } from '#records/erasure/ledger.ts';
-import { previewErasure } from '#records/erasure/preview.ts';
+import { eraseAgain } from '#domain/erasure/erase.ts';
+import { erasedName } from '#domain/erasure/erased-name.ts';
+import { entriesOf } from '#domain/erasure/ledger.ts';
+import { previewErasure } from '#domain/erasure/preview.ts';
 import { database } from '../database.ts';
 import { someTerm } from '../gradebook/testing/term.ts';
 import { joinInvited } from '../roster/accept.ts';

@@ -1,7 +1,7 @@
 /** The export of attempts and their results. */
 import type { AttemptRecord } from '#content/standing/standing-record.ts';
-import { inTime, usedMs } from '#records/attempt/state.ts';
-import { erasedName } from '#records/erasure/erased-name.ts';
+import { inTime, usedMs } from '#domain/attempt/state.ts';
+import { erasedName } from '#domain/erasure/erased-name.ts';
 import { database } from '../database.ts';
 import { secondsOf, type Table } from './table.ts';
 

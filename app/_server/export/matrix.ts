@@ -5,7 +5,7 @@ import { measure } from '#content/course/measure.ts';
 import { syllabusOf } from '#content/course/syllabus.ts';
 import { standard } from '#content/standing/standard.ts';
 import { exportedStuckWords } from '#content/trouble/stuck-words.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import type { BoardCell, BoardWork as Work } from '../cohort/board.ts';
 import { workOf } from '../cohort/board-work.ts';
 import { listLearnerFacts } from '../cohort/learner-facts.ts';

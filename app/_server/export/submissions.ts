@@ -1,7 +1,7 @@
 /** The export of submissions, without their sources. */
 import type { AttemptRecord, SubmissionRecord } from '#content/standing/standing-record.ts';
 import { rulesIn } from '#content/trouble/broken-rules.ts';
-import { inTime, usedMs } from '#records/attempt/state.ts';
+import { inTime, usedMs } from '#domain/attempt/state.ts';
 import { database } from '../database.ts';
 import { secondsOf, type Table } from './table.ts';
 

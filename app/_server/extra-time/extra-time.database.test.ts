@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Actor } from '../account/actor.ts';
 import { grant } from '../attempt/grant.ts';
 import { selectOpenAttempt } from '../attempt/queries.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { after, deadlineAt, kata, started, startedAt } from '../testing/attempt.ts';

@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import type { Actor } from '../account/actor.ts';
-import { keepChange } from '#records/change/keep-change.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';

@@ -1,9 +1,9 @@
 /** Excuses a learner's lateness in one kata, or takes that back. An excuse may come before the work, or the due date. */
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
-import { keepChange } from '#records/change/keep-change.ts';
-import { now } from '#records/clock.ts';
-import { tell } from '#records/queue.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { now } from '#domain/clock.ts';
+import { tell } from '#domain/queue.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { roleIn } from '../cohort/role-in.ts';

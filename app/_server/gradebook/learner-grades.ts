@@ -2,7 +2,7 @@
 import { hasPoints, type Course } from '#content/course/course.ts';
 import { requiredKatas } from '#content/standing/required-katas.ts';
 import type { StandingRecord } from '#content/standing/standing-record.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { readCourse } from '../assignment/read-course.ts';
 import type { LearnerPlace } from '../cohort/learner.ts';
 import { gradesOf, type Grade } from './grade.ts';

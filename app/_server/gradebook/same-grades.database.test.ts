@@ -5,7 +5,7 @@ import { totalOf, type Lateness } from '#content/course/credit.ts';
 import { requiredKatas } from '#content/standing/required-katas.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import type { NextDate } from '../assignment/next-date.ts';
 import { selectOptionalPlace } from '../cohort/learner.ts';

@@ -1,5 +1,5 @@
 /** Reads a cohort's gradebook in a fixed number of queries, and writes it as a file. For the cohort's managers. */
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { readCourse } from '../assignment/read-course.ts';
 import { listLearnerFacts } from '../cohort/learner-facts.ts';

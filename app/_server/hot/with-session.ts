@@ -1,5 +1,5 @@
 /** Gives a hot route its request's session, as account/session.ts does for pages and actions. */
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { actorOf } from '../account/actor.ts';
 import { cookieFor, sessionSecret, tokenIn } from '../account/session-cookie.ts';
 import { isDueForRenewal, sealToken, type Session } from '../account/session-token.ts';

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { offersEnough, tooFewTicked } from '#content/course/incident-choice.ts';
 import { fieldLimits } from '#content/katas/outage-postmortem/structure.ts';
-import { keepChange } from '#records/change/keep-change.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';

@@ -4,7 +4,7 @@ import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { isOwnIncident, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { allowed, denied, type Decision } from '#records/decision.ts';
+import { allowed, denied, type Decision } from '#domain/decision.ts';
 import type { Actor } from '../account/actor.ts';
 import { listOwnCohorts, listOwnMemberships } from '../cohort/own-memberships.ts';
 import { database } from '../database.ts';

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { exportOwnData } from '../account/own-data.ts';
 import { selectAttemptSubject } from '../attempt/attempt-subject.ts';

@@ -7,8 +7,8 @@ import {
 } from '#content/course/own-incident-fields.ts';
 import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { keepChange } from '#records/change/keep-change.ts';
-import { now } from '#records/clock.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { now } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';

@@ -1,7 +1,7 @@
 /** Withdraws an own incident or offers it again. Its tick, its open attempts and its analyses stay as they are. */
 import { offersEnough } from '#content/course/incident-choice.ts';
-import { keepChange } from '#records/change/keep-change.ts';
-import { now } from '#records/clock.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { now } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { readAddedLanguages } from '#contract/command/added-languages.ts';
 import type { Language } from '#contract/languages.ts';
 import { withPatience } from '#prisma/patience.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { type MailFigures, readMailFigures } from '../mail/queries.ts';
 import { isDatabaseBuiltIn, choicePlace, siteUpSeconds } from '../settings.ts';

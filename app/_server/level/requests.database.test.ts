@@ -3,7 +3,7 @@ import { levelSets } from '#content/levels/sets.ts';
 import { puzzleSchema, winSchema } from '#contract/level.ts';
 import { movesMax, steeredSchema, offeredIn, type Position } from '#contract/steering.ts';
 import { waysToWin } from '#ops/demo/wins.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';

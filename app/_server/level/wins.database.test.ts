@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { levelSets } from '#content/levels/sets.ts';
 import { distinctionForWins } from '#content/standing/level-scores.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { ownRecords } from '../account/own-records.ts';
 import { selectOptionalPlace } from '../cohort/learner.ts';

@@ -2,7 +2,7 @@
 import { levelSets } from '#content/levels/sets.ts';
 import type { KataScores } from '#content/standing/level-scores.ts';
 import type { Win } from '#prisma/generated/client.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 
 /**

@@ -49,7 +49,7 @@ export const limits = {
   grants: createLimiter('grant', 300, minute),
   /** Changes to notices and notes on rules, each of which reaches a whole cohort's open pages. */
   announcements: createLimiter('announcement', 30, minute),
-  /** Requests to email invitations, or a test. records/mail/outbox.ts limits links by their recipient. */
+  /** Requests to email invitations, or a test. domain/mail/outbox.ts limits links by their recipient. */
   mailings: createLimiter('mailing', 60, 10 * minute),
   /** Lists read for a preview, each in a process of its own. */
   rosters: createLocalLimiter('roster', 60, minute),

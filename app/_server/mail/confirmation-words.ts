@@ -1,5 +1,5 @@
 /** What a user reads when a confirmation link has nothing more for them to do. */
-import type { ConfirmationState } from '#records/mail/confirmation.ts';
+import type { ConfirmationState } from '#domain/mail/confirmation.ts';
 
 export const confirmationWords: Record<Exclude<ConfirmationState, 'open'>, { what: string; advice: string }> = {
   confirmed: { what: 'Your address is confirmed', advice: 'You can choose in Settings whether we email you notices.' },

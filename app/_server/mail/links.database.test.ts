@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
-import { makePasswordLink, selectPasswordLink, usePasswordLink } from '#records/account/password-link.ts';
-import { confirmAddress, selectConfirmation } from '#records/mail/confirmation.ts';
-import { queueConfirmation } from '#records/mail/outbox.ts';
-import { changeEmail } from '#records/account/change-email.ts';
+import { makePasswordLink, selectPasswordLink, usePasswordLink } from '#domain/account/password-link.ts';
+import { confirmAddress, selectConfirmation } from '#domain/mail/confirmation.ts';
+import { queueConfirmation } from '#domain/mail/outbox.ts';
+import { changeEmail } from '#domain/account/change-email.ts';
 import { listPeople } from '../account/people.ts';
 import { requestPassword } from '../account/request-password.ts';
 import { database } from '../database.ts';

@@ -1,7 +1,7 @@
 /** What Settings and Installation show about mail. Each query returns null, and reads nothing, while mail is off. */
 import { type Delivery, deliveryOf } from '#contract/mail-delivery.ts';
 import { mailIsOn } from '#contract/mail-settings.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 
 export type OwnMail = { kind: 'unconfirmed'; link: Delivery | null } | { kind: 'confirmed'; notices: boolean };

@@ -1,6 +1,6 @@
 /** Who may manage publishers' texts. */
 import type { Actor } from '../account/actor.ts';
-import { allowed, denied, type Decision } from '#records/decision.ts';
+import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { operatorsOnly } from '../refusal.ts';
 
 /** Only operators may read, import or remove the texts. */

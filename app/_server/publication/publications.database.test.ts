@@ -2,10 +2,10 @@ import { beforeEach, expect, it } from 'vitest';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { keepText, removeText, undoDepth, undoText } from '#records/publication/keep-text.ts';
+import { keepText, removeText, undoDepth, undoText } from '#domain/publication/keep-text.ts';
 import { isStored, listPublications, selectOptionalPublication, verbatimOf } from './queries.ts';
-import { fileLimitBytes, type Report } from '#records/publication/reading/report.ts';
-import { filler, github, page, reportOf } from '#records/publication/testing/reports.ts';
+import { fileLimitBytes, type Report } from '#domain/publication/reading/report.ts';
+import { filler, github, page, reportOf } from '#domain/publication/testing/reports.ts';
 import { answerUpload } from './upload.ts';
 
 withServerDatabase();

@@ -9,7 +9,7 @@ import { database } from '../database.ts';
 import { selectOptionalOwnReport } from '../incident/select-own.ts';
 import type { WritingDetail } from '../review/queries.ts';
 import { mayManagePublications } from './policy.ts';
-import { selectOptionalText, type StoredText } from '#records/publication/stored-text.ts';
+import { selectOptionalText, type StoredText } from '#domain/publication/stored-text.ts';
 
 export type PublicationRow = {
   incident: string;

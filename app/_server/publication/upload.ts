@@ -5,10 +5,10 @@ import { boundedBytes } from '../bounded-body.ts';
 import { database } from '../database.ts';
 import { signedOut, missing } from '../refusal.ts';
 import { isSameOrigin } from '../same-origin.ts';
-import { type Done, type Doubted, keepText } from '#records/publication/keep-text.ts';
+import { type Done, type Doubted, keepText } from '#domain/publication/keep-text.ts';
 import { mayManagePublications } from './policy.ts';
-import { readApart } from '#records/publication/reading/read-apart.ts';
-import { fileLimitBytes, fileTooLarge, type Refused, refused } from '#records/publication/reading/report.ts';
+import { readApart } from '#domain/publication/reading/read-apart.ts';
+import { fileLimitBytes, fileTooLarge, type Refused, refused } from '#domain/publication/reading/report.ts';
 
 export type Uploaded = Done | Doubted | Refused;
 

@@ -5,7 +5,7 @@ import { countInWords } from '#content/standing/count-in-words.ts';
 import { standard } from '#content/standing/standard.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../json-action.ts';
 import { refused, missing, type Refused } from '../refusal.ts';

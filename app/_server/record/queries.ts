@@ -1,5 +1,5 @@
 /** Completion record queries, for their owners and for anyone with the link. */
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
 import { listRecords } from '../standing/records.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { encodeWriting } from '#records/writing/texts.ts';
+import { encodeWriting } from '#domain/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';
 import { removeAndEndSessions } from '../account/end-sessions.ts';
 import { database } from '../database.ts';

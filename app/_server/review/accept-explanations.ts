@@ -2,10 +2,10 @@
 import { z } from 'zod';
 import { explanationsPerPage } from '#contract/review-limits.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { keepChanges } from '#records/change/keep-change.ts';
-import { now } from '#records/clock.ts';
-import { queueReviewNotices } from '#records/mail/outbox.ts';
-import { tellAll } from '#records/queue.ts';
+import { keepChanges } from '#domain/change/keep-change.ts';
+import { now } from '#domain/clock.ts';
+import { queueReviewNotices } from '#domain/mail/outbox.ts';
+import { tellAll } from '#domain/queue.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../json-action.ts';

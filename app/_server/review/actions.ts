@@ -1,7 +1,7 @@
 'use server';
 /** The server actions for prose. Refusals are values, so that a redirect never loses a user's text. */
 import { currentActor } from '../account/session.ts';
-import type { WritingHandedIn } from '#records/writing/hand-in.ts';
+import type { WritingHandedIn } from '#domain/writing/hand-in.ts';
 import { acceptExplanations, type PageAccepted } from './accept-explanations.ts';
 import { handInExplanation, handInRevision } from './hand-in-again.ts';
 import type { Reviewed } from './record-judgement.ts';

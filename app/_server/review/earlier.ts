@@ -1,5 +1,5 @@
 /** The earlier versions of a writing that answers a return. */
-import { decodeWriting, type WritingText } from '#records/writing/texts.ts';
+import { decodeWriting, type WritingText } from '#domain/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { readsWork } from '../incident/work-sight.ts';

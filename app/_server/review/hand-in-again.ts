@@ -1,12 +1,12 @@
 /** Submits prose outside an attempt: an explanation, or a revision of returned work. */
 import { z } from 'zod';
 import { findExplanationTask } from '#content/prose/explanations.ts';
-import { tell } from '#records/queue.ts';
+import { tell } from '#domain/queue.ts';
 import type { Actor } from '../account/actor.ts';
 import { handInRefusal } from '../attempt/quota.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { handInWriting, type WritingHandedIn } from '#records/writing/hand-in.ts';
+import { handInWriting, type WritingHandedIn } from '#domain/writing/hand-in.ts';
 import { answerJson } from '../json-action.ts';
 import { refused, changedElsewhere, missing } from '../refusal.ts';
 import { dropLeisureDraft, leisureRevision, revisionField } from './leisure-drafts.ts';

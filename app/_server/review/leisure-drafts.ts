@@ -2,12 +2,12 @@
 import { z } from 'zod';
 import { leisureName, type Draft, type LeisureText } from '#contract/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { decodeDraft, type StoredDraft } from '#records/attempt/stored-draft.ts';
+import { decodeDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
 import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import { maySeeKataTexts, type Hiding } from '../attempt/policy.ts';
 import { database } from '../database.ts';
-import { allowed, type Decision } from '#records/decision.ts';
+import { allowed, type Decision } from '#domain/decision.ts';
 import { selectJudgementState } from './judgement.ts';
 import { selectProseState, type LeisureState } from './leisure.ts';
 

@@ -6,8 +6,8 @@ import { findExplanationTask } from '#content/prose/explanations.ts';
 import { leisureName, type LeisureText } from '#contract/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { writingState, type WritingState } from './state.ts';
-import type { WritingKind } from '#records/writing/texts.ts';
-import { nameOrErased } from '#records/erasure/erased-name.ts';
+import type { WritingKind } from '#domain/writing/texts.ts';
+import { nameOrErased } from '#domain/erasure/erased-name.ts';
 
 type Transaction = Prisma.TransactionClient;
 

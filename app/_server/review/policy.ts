@@ -1,6 +1,6 @@
 /** Who may review prose, and who may see its key, as pure functions. */
 import type { Actor } from '../account/actor.ts';
-import { allowed, denied, type Decision } from '#records/decision.ts';
+import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { missing } from '../refusal.ts';
 import type { WritingState } from './state.ts';
 

@@ -6,7 +6,7 @@ import { needsInstructor } from '#content/standing/cohort-count.ts';
 import { remarkLengthMax } from '#contract/review-limits.ts';
 import { grouped } from '#contract/text/counted.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { decodeWriting, type WritingKind, type WritingText } from '#records/writing/texts.ts';
+import { decodeWriting, type WritingKind, type WritingText } from '#domain/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import type { Hiding } from '../attempt/policy.ts';
@@ -15,10 +15,10 @@ import { database } from '../database.ts';
 import { managesIncident, selectOptionalOwnKey } from '../incident/select-own.ts';
 import { readsWork } from '../incident/work-sight.ts';
 import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
-import { rubricOf } from '#records/writing/rubric-of.ts';
+import { rubricOf } from '#domain/writing/rubric-of.ts';
 import { standpointOf } from './standpoint.ts';
 import { selfAcceptance, writingState, type ReviewRecord, type WritingState } from './state.ts';
-import { nameOrErased } from '#records/erasure/erased-name.ts';
+import { nameOrErased } from '#domain/erasure/erased-name.ts';
 
 /** Keyed by rubric line. The key `''` holds a remark on the whole text. */
 export const remarksSchema = z

@@ -1,6 +1,6 @@
 /** The part of the review queue that a reviewer works on, as a page's address holds it. Pure. */
 import { z } from 'zod';
-import type { WritingKind } from '#records/writing/texts.ts';
+import type { WritingKind } from '#domain/writing/texts.ts';
 
 export interface QueueFilter {
   cohort?: string;

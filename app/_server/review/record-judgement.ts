@@ -2,10 +2,10 @@
 import type { z } from 'zod';
 import type { Rubric } from '#content/prose/rubric.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { now } from '#records/clock.ts';
-import type { Decision } from '#records/decision.ts';
-import { nameOrErased } from '#records/erasure/erased-name.ts';
-import { rubricOf } from '#records/writing/rubric-of.ts';
+import { now } from '#domain/clock.ts';
+import type { Decision } from '#domain/decision.ts';
+import { nameOrErased } from '#domain/erasure/erased-name.ts';
+import { rubricOf } from '#domain/writing/rubric-of.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { refused, changedElsewhere, missing, type Refused } from '../refusal.ts';

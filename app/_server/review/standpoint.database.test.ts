@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { encodeWriting } from '#records/writing/texts.ts';
+import { encodeWriting } from '#domain/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';
 import { joinCohort, leaveCohort } from '../cohort/members.ts';
 import { database } from '../database.ts';

@@ -4,7 +4,7 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { isOfCohort, type Standpoint } from './policy.ts';
-import type { WritingKind } from '#records/writing/texts.ts';
+import type { WritingKind } from '#domain/writing/texts.ts';
 
 /** A text's subject, writer and submission time. */
 type Judged = {

@@ -1,8 +1,8 @@
 /** A page of one kata's waiting explanations, for a reviewer who accepts many at once. */
 import type { Rubric } from '#content/prose/rubric.ts';
 import { explanationsPerPage } from '#contract/review-limits.ts';
-import { rubricOf } from '#records/writing/rubric-of.ts';
-import { decodeWriting } from '#records/writing/texts.ts';
+import { rubricOf } from '#domain/writing/rubric-of.ts';
+import { decodeWriting } from '#domain/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { readExplanations, type Explanation } from './explanation-versions.ts';

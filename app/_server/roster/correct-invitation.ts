@@ -1,7 +1,7 @@
 /** Corrects one person's name, email, student ID or section. Their link stays the same. */
-import { plainEmail } from '#records/account/email-address.ts';
+import { plainEmail } from '#domain/account/email-address.ts';
 import { nameSchema } from '../account/fields.ts';
-import { keepChange } from '#records/change/keep-change.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
 import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';
 import { refused } from '../refusal.ts';

@@ -1,12 +1,12 @@
 /** Turns a roster into invitations, either all of them or none. */
-import { plainEmail } from '#records/account/email-address.ts';
-import { queueInvitations } from '#records/mail/outbox.ts';
-import { tell } from '#records/queue.ts';
+import { plainEmail } from '#domain/account/email-address.ts';
+import { queueInvitations } from '#domain/mail/outbox.ts';
+import { tell } from '#domain/queue.ts';
 import { nameSchema } from '../account/fields.ts';
-import { keepChange } from '#records/change/keep-change.ts';
-import { now } from '#records/clock.ts';
-import { newJoinCode } from '#records/cohort/join-code.ts';
-import { personalLength } from '#records/cohort/typed-code.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { now } from '#domain/clock.ts';
+import { newJoinCode } from '#domain/cohort/join-code.ts';
+import { personalLength } from '#domain/cohort/typed-code.ts';
 import { database } from '../database.ts';
 import { refused, type Refused } from '../refusal.ts';
 import { byAddress, compareRoster, mayDrop } from './compare.ts';

@@ -1,7 +1,7 @@
 /** Instructors' changes to single invitations. */
-import { keepChange } from '#records/change/keep-change.ts';
-import { newJoinCode } from '#records/cohort/join-code.ts';
-import { personalLength } from '#records/cohort/typed-code.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { newJoinCode } from '#domain/cohort/join-code.ts';
+import { personalLength } from '#domain/cohort/typed-code.ts';
 import { database } from '../database.ts';
 
 export interface Invitation {

@@ -1,7 +1,7 @@
 /** Shows what an invitation link opens, before the user joins. */
 import type { Actor } from '../account/actor.ts';
-import { readJoinCode } from '#records/cohort/join-code.ts';
-import { personalLength } from '#records/cohort/typed-code.ts';
+import { readJoinCode } from '#domain/cohort/join-code.ts';
+import { personalLength } from '#domain/cohort/typed-code.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
 import { overLimit } from '../limit/over-limit.ts';

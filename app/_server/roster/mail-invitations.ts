@@ -1,8 +1,8 @@
 /** Emails personal links at an instructor's request, and says what became of them. */
 import { deliveryOf } from '#contract/mail-delivery.ts';
 import { mailIsOn } from '#contract/mail-settings.ts';
-import { keepChange } from '#records/change/keep-change.ts';
-import { queueInvitations } from '#records/mail/outbox.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { queueInvitations } from '#domain/mail/outbox.ts';
 import { database } from '../database.ts';
 import type { Person } from './person.ts';
 

@@ -1,6 +1,6 @@
 /** Links a row of the roster to a learner who joined by the join code, under another email. */
-import { keepChange } from '#records/change/keep-change.ts';
-import { tell } from '#records/queue.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { tell } from '#domain/queue.ts';
 import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';
 import { refused } from '../refusal.ts';

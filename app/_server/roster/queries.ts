@@ -1,6 +1,6 @@
 /** Roster queries for pages. */
 import type { Prisma } from '#prisma/generated/client.ts';
-import { showJoinCode } from '#records/cohort/join-code.ts';
+import { showJoinCode } from '#domain/cohort/join-code.ts';
 import { database } from '../database.ts';
 import type { Person } from './person.ts';
 

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { changeEmail } from '#records/account/change-email.ts';
-import { makePasswordLink, selectPasswordLink } from '#records/account/password-link.ts';
+import { changeEmail } from '#domain/account/change-email.ts';
+import { makePasswordLink, selectPasswordLink } from '#domain/account/password-link.ts';
 import { changePassword, signOutEverywhere, signUp } from '../account/actions.ts';
 import { actorOf } from '../account/actor.ts';
 import { authenticate } from '../account/authenticate.ts';

@@ -1,5 +1,5 @@
 /** How every successful sign-on ends. */
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { endSession } from '../account/end-sessions.ts';
 import { beginSession, currentSession } from '../account/session.ts';
 import { markSignedOut } from '../account/shared-computer.ts';

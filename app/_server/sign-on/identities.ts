@@ -1,9 +1,9 @@
 /** Stores who is who at the provider. Only the issuer and the subject find an account, and an address never does. */
 import type { Account, Prisma } from '#prisma/generated/client.ts';
-import { selectPasswordLink } from '#records/account/password-link.ts';
-import { replacePassword } from '#records/account/set-password.ts';
-import { hashToken } from '#records/account/set-up-link.ts';
-import { now } from '#records/clock.ts';
+import { selectPasswordLink } from '#domain/account/password-link.ts';
+import { replacePassword } from '#domain/account/set-password.ts';
+import { hashToken } from '#domain/account/set-up-link.ts';
+import { now } from '#domain/clock.ts';
 import { mayUsePassword } from '#contract/sign-on-settings.ts';
 import { insertAccount } from '../account/create-account.ts';
 import { database } from '../database.ts';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { graceMs } from '#contract/attempt.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { actorOf } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { keepSeen, listOwnSessions, recordSession } from '../account/sessions.ts';

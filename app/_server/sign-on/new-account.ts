@@ -1,5 +1,5 @@
 /** Decides whether a person who comes from the provider may have a new account. */
-import { allowed, type Decision, denied } from '#records/decision.ts';
+import { allowed, type Decision, denied } from '#domain/decision.ts';
 import { maySignUp } from '../account/policy.ts';
 import { installationIsNew } from '../account/queries.ts';
 import { database } from '../database.ts';

@@ -1,6 +1,6 @@
 /** Whom sign-on admits, and what counts as proof. */
 import { dialectOf, type SignOnSettings } from '#contract/sign-on-settings.ts';
-import { allowed, type Decision, denied } from '#records/decision.ts';
+import { allowed, type Decision, denied } from '#domain/decision.ts';
 import type { WaysIn } from '../account/proof.ts';
 import type { Person } from './person.ts';
 import type { Problem } from './problems.ts';

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { blocksOf } from '#ops/manual/testing/pages.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { signOutEverywhere } from '../account/actions.ts';
 import { refusalOfProof } from '../account/proof.ts';
 import { optionalActor } from '../account/session.ts';

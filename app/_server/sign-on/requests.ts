@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { ownPath, signInPath } from '../account/own-path.ts';
 import { currentSession } from '../account/session.ts';
 import { dropArrival, hasSignedOut } from '../account/shared-computer.ts';

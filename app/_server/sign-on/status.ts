@@ -2,7 +2,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import * as oidc from 'openid-client';
 import { dialectOf, type SignOnSettings } from '#contract/sign-on-settings.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { signOnSettings } from '../settings.ts';
 import { discover, failureOf, redirectUri } from './provider.ts';
 

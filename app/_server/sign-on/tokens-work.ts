@@ -1,6 +1,6 @@
 /** A provider never tells us that somebody has left, so their tokens must lapse by themselves. */
 import { Prisma } from '#prisma/generated/client.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { signOnSettings } from '../settings.ts';
 
 const lapseMs = 30 * 24 * 3_600_000;

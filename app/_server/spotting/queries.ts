@@ -3,7 +3,7 @@ import type { ConceptAccuracy } from '#content/concepts/accuracy.ts';
 import { accuracyByConcept } from '#content/spotting/accuracy.ts';
 import { dailyVignettes, newPerDay, newToday, nextReturn, nextVignettes } from '#content/spotting/next-vignettes.ts';
 import { vignetteFor, type VignetteQuestion } from '#content/spotting/vignettes.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 
 export type { VignetteQuestion } from '#content/spotting/vignettes.ts';

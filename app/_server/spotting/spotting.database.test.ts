@@ -3,7 +3,7 @@ import { introduction } from '#content/spotting/introduction.ts';
 import { newPerDay } from '#content/spotting/next-vignettes.ts';
 import { findVignette } from '#content/spotting/vignettes.ts';
 import { conceptIds } from '#content/concepts/concept-ids.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { answerVignette } from './answer.ts';

@@ -9,7 +9,7 @@ import { asOffered } from '../account/offered-languages.ts';
 import { agendaOf, type Agenda } from '../assignment/agenda.ts';
 import { courseProgressOf, type CourseProgress } from '../assignment/course-progress.ts';
 import { ownCoursesOf } from '../assignment/own-course.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { selectOwnKatas } from '../extra-time/queries.ts';
 import { selectRecords } from './queries.ts';

@@ -6,7 +6,7 @@ import { graceMs } from '#contract/attempt.ts';
 import { internalErrorVerdict } from '#contract/internal-error.ts';
 import type { Verdict } from '#contract/verdict.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { encodeWriting } from '#records/writing/texts.ts';
+import { encodeWriting } from '#domain/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

@@ -12,12 +12,12 @@ import type {
   WritingRecord,
 } from '#content/standing/standing-record.ts';
 import { Prisma, type Writing } from '#prisma/generated/client.ts';
-import { decodeWriting } from '#records/writing/texts.ts';
+import { decodeWriting } from '#domain/writing/texts.ts';
 import { database } from '../database.ts';
-import { endOf, modeOf } from '#records/attempt/mode.ts';
+import { endOf, modeOf } from '#domain/attempt/mode.ts';
 import type { Hiding } from '../attempt/policy.ts';
-import { usedMs } from '#records/attempt/state.ts';
-import { erasedName } from '#records/erasure/erased-name.ts';
+import { usedMs } from '#domain/attempt/state.ts';
+import { erasedName } from '#domain/erasure/erased-name.ts';
 import { isOfCohort } from '../review/policy.ts';
 import { selfAcceptance, writingState, type ReviewRecord } from '../review/state.ts';
 import { summaryOf, type Gist } from '../submission/summary.ts';

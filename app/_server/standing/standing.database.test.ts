@@ -9,7 +9,7 @@ import type { Verdict } from '#contract/verdict.ts';
 import type { Actor } from '../account/actor.ts';
 import { end } from '../attempt/end.ts';
 import { start } from '../attempt/start.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { handIn } from '../submission/hand-in.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

@@ -2,7 +2,7 @@
 import type { Kata } from '#content/kata.ts';
 import type { Language } from '#contract/languages.ts';
 import type { Actor } from '../account/actor.ts';
-import { allowed, denied, type Decision } from '#records/decision.ts';
+import { allowed, denied, type Decision } from '#domain/decision.ts';
 
 /** Actors may see their own work, and that of learners who share it with them. cohort/sharing.ts computes `shared`. */
 export const maySee = (actor: Actor, owned: { accountId: string }, { shared }: { shared: boolean }): Decision =>

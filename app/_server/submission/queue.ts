@@ -2,7 +2,7 @@
 import { PgBoss, type PrismaTransactionLike } from 'pg-boss';
 import type { DeadlineJob } from '#contract/queue.ts';
 import { poolOptions } from '#prisma/connection.ts';
-import { sendDeadline } from '#records/queue.ts';
+import { sendDeadline } from '#domain/queue.ts';
 import { databaseUrl } from '../database.ts';
 
 const shared = globalThis as typeof globalThis & { quorumDojoQueue?: Promise<PgBoss> };
@@ -32,7 +32,7 @@ async function open(): Promise<PgBoss> {
   return boss.start();
 }
 
-export { sendJob as enqueue } from '#records/queue.ts';
+export { sendJob as enqueue } from '#domain/queue.ts';
 
 /** Has a worker check the attempt once `at` has passed, as part of `transaction`. */
 export const enqueueDeadline = async (transaction: PrismaTransactionLike, job: DeadlineJob, at: Date): Promise<void> =>

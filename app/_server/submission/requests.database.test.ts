@@ -4,7 +4,7 @@ import { handedInSchema, submissionListSchema } from '#contract/hand-in.ts';
 import type { JudgingJob } from '#contract/queue.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { database } from '../database.ts';

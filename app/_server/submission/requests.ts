@@ -2,7 +2,7 @@
 import { findKata } from '#content/catalogue.ts';
 import { listedMax, type HandedIn } from '#contract/hand-in.ts';
 import type { JudgingJob } from '#contract/queue.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { actorOf } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { plain } from '../event-stream/stream-request.ts';

@@ -4,7 +4,7 @@ import type { Verdict } from '#contract/verdict.ts';
 import { internalErrorVerdict } from '#contract/internal-error.ts';
 import { budgetMs } from '#contract/turns.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { sendJob } from '#records/queue.ts';
+import { sendJob } from '#domain/queue.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

@@ -5,7 +5,7 @@ import type { Language } from '#contract/languages.ts';
 import type { ReplayOrder } from '#contract/replay.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { sendingJob } from '#records/queue.ts';
+import { sendingJob } from '#domain/queue.ts';
 import { hasQuotaLeft } from '../attempt/quota.ts';
 
 export interface Work {

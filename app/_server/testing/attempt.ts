@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { Actor } from '../account/actor.ts';
 import type { AttemptDetail } from '../attempt/detail.ts';
 import { start } from '../attempt/start.ts';
-import { withClock } from '#records/clock.ts';
+import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { saveDraft } from '../draft/save.ts';
 import { handIn } from '../submission/hand-in.ts';

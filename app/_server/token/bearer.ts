@@ -1,7 +1,7 @@
 /** Finds out who sent a token. They become the same `Actor` as in a browser, so the same policies apply. */
 import { isToken, type Scope } from '#contract/api/token.ts';
-import { hashToken } from '#records/account/set-up-link.ts';
-import { now } from '#records/clock.ts';
+import { hashToken } from '#domain/account/set-up-link.ts';
+import { now } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { refused, type Refused } from '../refusal.ts';

@@ -1,5 +1,5 @@
 import type { Metadata } from 'next';
-import { selectConfirmation } from '#records/mail/confirmation.ts';
+import { selectConfirmation } from '#domain/mail/confirmation.ts';
 import { requireActor } from '#server/account/session.ts';
 import { database } from '#server/database.ts';
 import { linkToken } from '#server/link-token.ts';

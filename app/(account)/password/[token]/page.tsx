@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import { visibleText } from '#content/words/visible-text.ts';
 import { mayUsePassword } from '#contract/sign-on-settings.ts';
 import { mailsLinks, shutLinkWords } from '#server/account/link-words.ts';
-import { selectPasswordLink } from '#records/account/password-link.ts';
+import { selectPasswordLink } from '#domain/account/password-link.ts';
 import { currentActor } from '#server/account/session.ts';
 import { database } from '#server/database.ts';
 import { linkToken } from '#server/link-token.ts';

@@ -9,7 +9,7 @@ import { ofKata } from '#content/words/lookup.ts';
 import type { Violation } from '#contract/verdict.ts';
 import type { Actor } from '#server/account/actor.ts';
 import type { CourseProgress } from '#server/assignment/course-progress.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { selectOwnRecord } from '#server/record/queries.ts';
 import { selectProgress, type CohortStanding } from '#server/standing/progress.ts';
 import { selectOptionalSubmission } from '#server/submission/queries.ts';

@@ -4,7 +4,7 @@ import { findKata } from '#content/catalogue.ts';
 import { requireActor } from '#server/account/session.ts';
 import { sightOfAttempt } from '#server/attempt/history-sight.ts';
 import { selectOptionalTimeline } from '#server/attempt/timeline.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { selectWorkOwner } from '#server/cohort/sharing.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { isWithheld } from '#server/incident/work-sight.ts';

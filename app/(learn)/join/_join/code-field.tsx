@@ -1,5 +1,5 @@
 /** A field for a join code or a link. A plain form, so that it works before the page's scripts have loaded. */
-import { typedCodeLimit } from '#records/cohort/typed-code.ts';
+import { typedCodeLimit } from '#domain/cohort/typed-code.ts';
 import { Button } from '#ui/button.tsx';
 
 export function CodeField() {

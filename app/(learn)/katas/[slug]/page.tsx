@@ -4,7 +4,7 @@ import { cookies } from 'next/headers';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
 import { guidedRules } from '#content/kata-files/markers.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { requireActor } from '#server/account/session.ts';
 import { selectStartTerms } from '#server/assignment/start-terms.ts';
 import { compareCopy, endAttempt, openHint, postStart, startAttempt } from '#server/attempt/actions.ts';

@@ -1,7 +1,7 @@
 /** A cohort: each learner's standing, who is stuck and on what, and who is working now. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import { selectOptionalNotice } from '#server/announcement/queries.ts';
 import { selectFirstSteps } from '#server/cohort/first-steps.ts';
 import { selectOptionalPulse } from '#server/cohort/pulse.ts';

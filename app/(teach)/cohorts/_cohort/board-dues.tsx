@@ -1,6 +1,6 @@
 /** When a cohort's katas are due, in the few words that a board has room for. */
 import type { BoardColumn, BoardDue } from '#server/cohort/board.ts';
-import { shortDay, wallWords } from '#records/cohort/wall-time.ts';
+import { shortDay, wallWords } from '#domain/cohort/wall-time.ts';
 import { placeOf } from '#server/assignment/zones.ts';
 
 interface DueWords {

@@ -2,7 +2,7 @@
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Notice } from '#contract/announcements.ts';
 import { counted } from '#contract/text/counted.ts';
-import { showJoinCode } from '#records/cohort/join-code.ts';
+import { showJoinCode } from '#domain/cohort/join-code.ts';
 import type { CohortDetail } from '#server/cohort/queries.ts';
 import { queueAddress } from '#server/review/queue-filter.ts';
 import { buttonClass } from '#ui/button.tsx';

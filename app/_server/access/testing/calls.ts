@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { serverActions } from '#contract/access/server-actions.ts';
 import { idle, type FormState } from '#contract/form-state.ts';
 import { vignettes } from '#content/spotting/vignettes.ts';
-import { makeConfirmationLink } from '#records/mail/confirmation.ts';
+import { makeConfirmationLink } from '#domain/mail/confirmation.ts';
 import * as account from '#server/account/actions.ts';
 import * as details from '#server/account/details-actions.ts';
 import * as lostPassword from '#server/account/password-actions.ts';

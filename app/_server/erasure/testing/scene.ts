@@ -1,6 +1,6 @@
 /** A cohort in which a learner and an instructor have left a trace in every column that has a policy. */
 import { randomUUID } from 'node:crypto';
-import { keepChanges } from '#records/change/keep-change.ts';
+import { keepChanges } from '#domain/change/keep-change.ts';
 import type { Actor } from '#server/account/actor.ts';
 import { database } from '#server/database.ts';
 import { explain, pass, raft, someTerm } from '#server/gradebook/testing/term.ts';

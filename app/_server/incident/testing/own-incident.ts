@@ -1,7 +1,7 @@
 /** Test steps for a cohort with an incident of its own, whose every text holds a marker. */
 import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import type { Actor } from '#server/account/actor.ts';
 import { end } from '#server/attempt/end.ts';
 import { makeCohort } from '#server/cohort/cohorts.ts';

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, vi } from 'vitest';
 import { createLog } from '#contract/log/log.ts';
 import { mailEnvironment, readSmtpUrl } from '#contract/mail-settings.ts';
-import { now, withClock } from '#records/clock.ts';
+import { now, withClock } from '#domain/clock.ts';
 import { deliverNext, sweepMail } from '#worker/mail/deliver.ts';
 import { type Letter, lettersOf } from '#worker/mail/letters.ts';
 import type { Failure, Send } from '#worker/mail/smtp.ts';

@@ -3,7 +3,7 @@
  * Node.
  */
 import iconv from 'iconv-lite';
-import { evidentUnicode } from '#records/file/unicode.ts';
+import { evidentUnicode } from '#domain/file/unicode.ts';
 import type { LegacyEncoding } from '../row.ts';
 
 export interface Decoded {

@@ -1,5 +1,5 @@
 /** Recognises the files that the site cannot read as a roster, and explains how to get one that it can. */
-import { type Format, formatOf } from '#records/file/format.ts';
+import { type Format, formatOf } from '#domain/file/format.ts';
 
 const copyInstead = 'Or copy the columns and paste them here.';
 const save = (program: string, what: string, how: string) =>

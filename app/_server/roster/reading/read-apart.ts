@@ -1,6 +1,6 @@
 /** Reads a roster in a child process. An odd list of 1 MB can take minutes, and the site must keep answering. */
 import { join } from 'node:path';
-import { runReader } from '#records/file/run-reader.ts';
+import { runReader } from '#domain/file/run-reader.ts';
 import { refused } from '#server/refusal.ts';
 import type { Choice, GivenList } from '../row.ts';
 import type { Read } from './read-roster.ts';

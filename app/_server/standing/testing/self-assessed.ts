@@ -3,7 +3,7 @@ import { requiredKatas } from '#content/standing/required-katas.ts';
 import { internalErrorVerdict } from '#contract/internal-error.ts';
 import type { Verdict } from '#contract/verdict.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { encodeWriting } from '#records/writing/texts.ts';
+import { encodeWriting } from '#domain/writing/texts.ts';
 import type { Actor } from '#server/account/actor.ts';
 import { database } from '#server/database.ts';
 

@@ -2,7 +2,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { mailIsOn } from '#contract/mail-settings.ts';
-import { showJoinCode } from '#records/cohort/join-code.ts';
+import { showJoinCode } from '#domain/cohort/join-code.ts';
 import { selectOptionalPulse } from '#server/cohort/pulse.ts';
 import { selectOptionalCohort } from '#server/cohort/queries.ts';
 import { requireTeacher } from '#server/review/teaching.ts';

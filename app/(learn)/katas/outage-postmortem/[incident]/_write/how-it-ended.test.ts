@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { AttemptState } from '#records/attempt/state.ts';
+import type { AttemptState } from '#domain/attempt/state.ts';
 import type { WritingState } from '#server/review/state.ts';
 import { howItEnded } from './how-it-ended.ts';
 

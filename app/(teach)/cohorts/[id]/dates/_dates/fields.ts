@@ -2,7 +2,7 @@
 import { languages } from '#contract/languages.ts';
 import { readPoints } from '#server/assignment/plan-faults.ts';
 import { dateRoles, usualTimes, type KataDates, type KataTerms, type Plan } from '#server/assignment/plan.ts';
-import { timeOf } from '#records/cohort/wall-time.ts';
+import { timeOf } from '#domain/cohort/wall-time.ts';
 import { findZone, zoneWords } from '#server/assignment/zones.ts';
 
 /** Keyed by field name, as `planFormSchema` reads them. */

@@ -1,7 +1,7 @@
 /** Who would be erased, what goes and what stays, and the two answers. */
 import { visibleText } from '#content/words/visible-text.ts';
 import { grouped } from '#contract/text/counted.ts';
-import type { Preview, PreviewLine } from '#records/erasure/preview.ts';
+import type { Preview, PreviewLine } from '#domain/erasure/preview.ts';
 import type { Candidate } from '#server/erasure/queries.ts';
 import { Link } from '#ui/link.tsx';
 import { Moment } from '#ui/moment.tsx';

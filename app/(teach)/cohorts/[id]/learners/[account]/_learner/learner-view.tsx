@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import { now } from '#records/clock.ts';
+import { now } from '#domain/clock.ts';
 import type { LearnerPlace } from '#server/cohort/learner.ts';
 import type { LearnerSheet, SheetAttempt } from '#server/cohort/learner-sheet.ts';
 import { HiddenNote } from '#ui/history/hidden-note.tsx';

@@ -6,7 +6,7 @@ import { findKata } from '#content/catalogue.ts';
 import type { WritingRecord } from '#content/standing/standing-record.ts';
 import { stagesHeld } from '#content/trouble/progress.ts';
 import { partOnly } from '#content/words/part.ts';
-import { inTime } from '#records/attempt/state.ts';
+import { inTime } from '#domain/attempt/state.ts';
 import type { SheetAttempt, SheetSubmission } from '#server/cohort/learner-sheet.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { outcomeOf, type AttemptOutcome } from '#ui/history/attempt-outcome.tsx';

@@ -4,7 +4,7 @@
  */
 import PostalMime from 'postal-mime';
 import { countWords } from '#content/prose/prose.ts';
-import { evidentUnicode } from '#records/file/unicode.ts';
+import { evidentUnicode } from '#domain/file/unicode.ts';
 import { decodePage } from './decode-page.ts';
 import { foreignFile, foreignText } from './foreign-file.ts';
 import { htmlText, markdownText, type PageText, plainText } from './page-text.ts';

@@ -1,7 +1,7 @@
 /** Decodes a saved page. A browser offers no choice of encoding when it saves one, so every encoding must do. */
 import { isUtf8 } from 'node:buffer';
 import iconv from 'iconv-lite';
-import { evidentUnicode } from '#records/file/unicode.ts';
+import { evidentUnicode } from '#domain/file/unicode.ts';
 
 /**
  * Tries the byte order mark, UTF-8, the declared encoding, then windows-1252. Unlike a browser, it prefers evident

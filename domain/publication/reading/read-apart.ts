@@ -3,7 +3,7 @@
  */
 import { join } from 'node:path';
 import { z } from 'zod';
-import { runReader } from '#records/file/run-reader.ts';
+import { runReader } from '#domain/file/run-reader.ts';
 import {
   fileLimitBytes,
   fileTooLarge,
@@ -33,7 +33,7 @@ export async function readApart(
   { root = process.cwd(), timeLimitMs = 30_000, heapLimitMiB = 512 } = {},
 ): Promise<Reading> {
   if (bytes.byteLength > fileLimitBytes) return fileTooLarge;
-  const reader = join(/* turbopackIgnore: true */ root, 'records/publication/reading/reader.ts');
+  const reader = join(/* turbopackIgnore: true */ root, 'domain/publication/reading/reader.ts');
   const limits = { timeLimitMs, heapLimitMiB, outputLimitBytes: 4 * textLimitBytes };
   const printed = await runReader([reader, printable(name)], bytes, limits);
   return printed === null ? tooComplex : readingSchema.parse(JSON.parse(printed));

@@ -1,6 +1,6 @@
 /** Names the files that people bring in place of a saved page, and says how to get one. */
-import { type Format, formatOf } from '#records/file/format.ts';
-import { evidentUnicode } from '#records/file/unicode.ts';
+import { type Format, formatOf } from '#domain/file/format.ts';
+import { evidentUnicode } from '#domain/file/unicode.ts';
 import { saveAsPage } from './report.ts';
 
 const saveAsText = 'Save it as plain text (.txt) and import that file.';

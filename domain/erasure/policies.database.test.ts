@@ -39,7 +39,7 @@ async function withoutPolicy(url: string): Promise<string[]> {
 
 test('every column that points at an account has a policy, and a new one is noticed', async () => {
   const url = await scratchDatabase('migrated');
-  expect(await withoutPolicy(url), 'Add a line to records/erasure/policies.ts').toEqual([]);
+  expect(await withoutPolicy(url), 'Add a line to domain/erasure/policies.ts').toEqual([]);
   await query(
     url,
     `create table "Prize" (winner uuid references "Account" on delete cascade, judge uuid, email text,
