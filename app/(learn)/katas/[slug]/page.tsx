@@ -17,16 +17,16 @@ import { selectExtraMinutes } from '#server/extra-time/queries.ts';
 import { needsNoPass } from '#server/solution/policy.ts';
 import { requestRun, submitSolution } from '#server/submission/actions.ts';
 import { RuleGuideProvider } from '#ui/prompt/rule-links.tsx';
-import { readAsked } from './asked.ts';
-import { layoutCookie, readLayout } from './pane-layout.ts';
-import { renderTexts } from './render-texts.tsx';
-import { attemptsMax } from './result.ts';
-import { selectOnward } from './select-onward.ts';
-import { selectShown } from './select-shown.ts';
-import { pageAttemptOf, workOf } from './page-attempt-of.ts';
-import { hasFreshVerdict, usualLanguage } from './start-defaults.ts';
-import { textsCookie } from './texts-cookie.ts';
-import { Workbench } from './workbench.tsx';
+import { readAsked } from './_workbench/props/asked.ts';
+import { layoutCookie, readLayout } from './_workbench/layout/pane-layout.ts';
+import { renderTexts } from './_workbench/props/render-texts.tsx';
+import { attemptsMax } from './_workbench/props/result.ts';
+import { selectOnward } from './_workbench/props/select-onward.ts';
+import { selectShown } from './_workbench/props/select-shown.ts';
+import { pageAttemptOf, workOf } from './_workbench/props/page-attempt-of.ts';
+import { hasFreshVerdict, usualLanguage } from './_workbench/props/start-defaults.ts';
+import { textsCookie } from './_workbench/props/texts-cookie.ts';
+import { Workbench } from './_workbench/workbench.tsx';
 
 interface WorkbenchPageProps {
   params: Promise<{ slug: string }>;

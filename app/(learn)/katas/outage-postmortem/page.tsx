@@ -13,7 +13,7 @@ import { listWritings } from '#server/review/queries.ts';
 import { Link } from '#ui/link.tsx';
 import { dayOf, incidentName } from '#ui/prose/incident-name.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
-import { Prompt } from '../[slug]/prompt.tsx';
+import { Prompt } from '../_prompt/prompt.tsx';
 import { howFar } from './_choose/how-far.ts';
 import { incidentGroups } from './_choose/incident-groups.ts';
 import { IncidentList } from './_choose/incident-list.tsx';

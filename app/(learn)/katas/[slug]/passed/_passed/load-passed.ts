@@ -14,7 +14,7 @@ import {
 } from '#server/solution/queries.ts';
 import { selectProgress, type Progress } from '#server/standing/progress.ts';
 import { selectOptionalSubmission } from '#server/submission/queries.ts';
-import { attemptsMax } from '../../result.ts';
+import { attemptsMax } from '../../_workbench/props/result.ts';
 
 /** The kata's solutions, and the reader's latest whole pass. An instructor may have none. */
 export interface Compared {

@@ -6,7 +6,7 @@ import { Link } from '#ui/link.tsx';
 import { WithCode } from '#ui/prose/with-code.tsx';
 import { StandingRing } from '#ui/standing/ring.tsx';
 import { summarisePassed } from '#ui/verdict/words.ts';
-import { argumentSentence, passedSentence } from '../../result.ts';
+import { argumentSentence, passedSentence } from '../../_workbench/props/result.ts';
 import { achievement } from './after-pass.ts';
 import type { Passed } from './load-passed.ts';
 

@@ -4,7 +4,7 @@ import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { buttonClass } from '#ui/button.tsx';
 import { smallIcon } from '#ui/icon.ts';
 import { dayOf } from '#ui/prose/incident-name.ts';
-import { Markdown } from '#app/(learn)/katas/[slug]/markdown.tsx';
+import { Markdown } from '#app/(learn)/katas/_prompt/markdown.tsx';
 
 const extents: Record<Incident['sources'][number]['read'], string> = {
   whole: 'in full',

@@ -4,7 +4,7 @@ import type { Actor } from '#server/account/session.ts';
 import { selectOpenAttempt } from '#server/attempt/queries.ts';
 import type { SubmissionDetail } from '#server/submission/queries.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
-import { pageAttemptOf } from '#app/(learn)/katas/[slug]/page-attempt-of.ts';
+import { pageAttemptOf } from '#app/(learn)/katas/[slug]/_workbench/props/page-attempt-of.ts';
 
 /** Null unless the reader wrote the submission, and is in a timed attempt at its kata. */
 export async function selectRunning(actor: Actor, submission: SubmissionDetail): Promise<PageAttempt | null> {

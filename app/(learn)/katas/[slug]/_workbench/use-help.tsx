@@ -3,11 +3,11 @@
 import { type MouseEvent, type ReactNode, useState } from 'react';
 import type { Place } from '#contract/conversation.ts';
 import { UnreadBar } from '#ui/conversation/unread-note.tsx';
-import { AskButton } from '../../submissions/_conversation/ask-button.tsx';
-import { BenchHelp } from './bench-help.tsx';
-import type { BenchCommands } from './use-bench-commands.ts';
-import type { BenchState } from './use-bench.ts';
-import type { WorkbenchProps } from './workbench-props.ts';
+import { AskButton } from '#app/(learn)/submissions/_conversation/ask-button.tsx';
+import { BenchHelp } from './help-dialog.tsx';
+import type { BenchCommands } from './use-commands.ts';
+import type { BenchState } from './use-workbench.ts';
+import type { WorkbenchProps } from './props/workbench-props.ts';
 
 /** It opens once the workbench shows that submission. Without a place, it opens at the line that the verdict blames. */
 interface Wanted {

@@ -11,9 +11,9 @@ import { Chosen, StartChoice } from '#ui/attempt/start-choice.tsx';
 import type { useStart } from '#ui/attempt/use-start.ts';
 import { fetchAhead, filesAhead } from '#ui/editor/fetch-ahead.ts';
 import { loadEditor } from '#ui/editor/load-editor.ts';
-import { personalBestMs } from './result.ts';
-import { firstMode } from './start-defaults.ts';
-import type { WorkbenchProps } from './workbench-props.ts';
+import { personalBestMs } from './props/result.ts';
+import { firstMode } from './props/start-defaults.ts';
+import type { WorkbenchProps } from './props/workbench-props.ts';
 
 interface StartPanelProps {
   page: WorkbenchProps;

@@ -4,8 +4,8 @@ import { Play } from 'lucide-react';
 import { endings } from '#ui/attempt/end-dialog.tsx';
 import { Button } from '#ui/button.tsx';
 import { smallIcon } from '#ui/icon.ts';
-import type { BenchCommands } from './use-bench-commands.ts';
-import type { BenchState } from './use-bench.ts';
+import type { BenchCommands } from './use-commands.ts';
+import type { BenchState } from './use-workbench.ts';
 import type { Ending } from './use-ending.ts';
 
 interface ButtonsProps {

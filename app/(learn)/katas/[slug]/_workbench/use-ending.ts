@@ -6,7 +6,7 @@ import type { Kata } from '#content/kata.ts';
 import type { Mode } from '#contract/attempt.ts';
 import type { EndAs } from '#ui/attempt/end-dialog.tsx';
 import { unsavedWords } from '#ui/draft/unsaved-words.ts';
-import type { BenchState } from './use-bench.ts';
+import type { BenchState } from './use-workbench.ts';
 
 /** The open dialog. `finish` opens only if something stands in the way of finishing. */
 type Asking = 'end' | 'give-up' | 'finish' | 'start' | null;

@@ -14,7 +14,7 @@ import type { Materials } from '#ui/editor/mount-editor.ts';
 import type { PromptParts } from '#ui/prompt/prompt-view.tsx';
 import type { Person } from '#ui/shell/account-menu.tsx';
 import type { Asked } from './asked.ts';
-import type { PaneLayout } from './pane-layout.ts';
+import type { PaneLayout } from '../layout/pane-layout.ts';
 import type { Onward } from './select-onward.ts';
 import type { ShownSubmission } from './select-shown.ts';
 

@@ -9,10 +9,10 @@ import { icon } from '#ui/icon.ts';
 import { Modal } from '#ui/shell/modal.tsx';
 import type { Followed } from '#ui/verdict/job.ts';
 import { LocalTime } from '#ui/verdict/local-time.tsx';
-import { CommentedSource, type Picked } from '../../submissions/_conversation/commented-source.tsx';
-import { blamedLine, sourceLines } from '../../submissions/_conversation/source-lines.ts';
-import { StepThreads } from '../../submissions/_conversation/step-threads.tsx';
-import { useDiscussion } from '../../submissions/_conversation/use-discussion.ts';
+import { CommentedSource, type Picked } from '#app/(learn)/submissions/_conversation/commented-source.tsx';
+import { blamedLine, sourceLines } from '#app/(learn)/submissions/_conversation/source-lines.ts';
+import { StepThreads } from '#app/(learn)/submissions/_conversation/step-threads.tsx';
+import { useDiscussion } from '#app/(learn)/submissions/_conversation/use-discussion.ts';
 
 interface BenchHelpProps {
   followed: Followed<SubmissionState>;

@@ -8,8 +8,8 @@ import ReactMarkdown from 'react-markdown';
 import remarkGfm from 'remark-gfm';
 import { argumentLeastWords, checkArgument } from '#content/prose/argument.ts';
 import { Check, CircleDashed } from 'lucide-react';
-import { untranslated } from '../prose/untranslated.tsx';
-import { Status } from '../status.tsx';
+import { untranslated } from '#ui/prose/untranslated.tsx';
+import { Status } from '#ui/status.tsx';
 
 interface ArgumentEditorProps {
   value: string;

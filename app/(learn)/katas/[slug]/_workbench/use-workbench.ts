@@ -8,12 +8,12 @@ import { useAttempt } from '#ui/attempt/use-attempt.ts';
 import { useDeadlineSaves } from '#ui/attempt/use-countdown.ts';
 import { useHintNotes } from '#ui/attempt/use-hint-notes.ts';
 import { lacksArgument } from './lacks-argument.ts';
-import { useRemarks } from './use-followed-submission.ts';
-import { useJobs } from './use-jobs.ts';
-import { useRunHere } from './use-run-here.ts';
-import { useSolution } from './use-solution.ts';
-import { useKeptTexts } from './use-texts.tsx';
-import type { WorkbenchProps } from './workbench-props.ts';
+import { useRemarks } from './jobs/use-followed-submission.ts';
+import { useJobs } from './jobs/use-jobs.ts';
+import { useRunHere } from './jobs/use-run-here.ts';
+import { useSolution } from './editor/use-solution.ts';
+import { useKeptTexts } from './texts/use-texts.tsx';
+import type { WorkbenchProps } from './props/workbench-props.ts';
 
 export function useBench(props: WorkbenchProps, arrivals: RefObject<number>) {
   const { account, kata, actions, asked, attempt: given } = props;

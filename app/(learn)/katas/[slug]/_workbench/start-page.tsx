@@ -14,11 +14,11 @@ import { Fold, PromptView } from '#ui/prompt/prompt-view.tsx';
 import { usePlaces } from '#ui/prompt/use-places.ts';
 import { WithCode } from '#ui/prose/with-code.tsx';
 import { NextStepNote } from '#ui/standing/next-step-note.tsx';
-import { LockedStart } from '../../_course/locked-start.tsx';
-import { endSentence, passedSentence } from './result.ts';
+import { LockedStart } from '#app/(learn)/_course/locked-start.tsx';
+import { endSentence, passedSentence } from './props/result.ts';
 import { StartPanel } from './start-panel.tsx';
-import type { BenchState } from './use-bench.ts';
-import type { RenderedTexts, WorkbenchProps } from './workbench-props.ts';
+import type { BenchState } from './use-workbench.ts';
+import type { RenderedTexts, WorkbenchProps } from './props/workbench-props.ts';
 
 interface StartPageProps {
   page: WorkbenchProps;

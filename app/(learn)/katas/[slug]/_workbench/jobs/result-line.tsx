@@ -10,9 +10,9 @@ import { buttonClass } from '#ui/button.tsx';
 import { Link } from '#ui/link.tsx';
 import { RequirementRing } from '#ui/standing/ring.tsx';
 import type { Followed } from '#ui/verdict/job.ts';
-import { passedSentence } from './result.ts';
-import type { Onward } from './select-onward.ts';
-import { argumentOf } from './use-solution.ts';
+import { passedSentence } from '../props/result.ts';
+import type { Onward } from '../props/select-onward.ts';
+import { argumentOf } from '../editor/use-solution.ts';
 
 interface ResultLineProps {
   /** The open attempt's row, if there is one. */

@@ -4,8 +4,8 @@ import { useEffect, useState } from 'react';
 import type { Language } from '#contract/languages.ts';
 import { useRefresh } from '#ui/use-refresh.ts';
 import { AwaitedLanguage } from './awaited-language.tsx';
-import { textsCookieText } from './texts-cookie.ts';
-import type { RenderedTexts, TextsByLanguage } from './workbench-props.ts';
+import { textsCookieText } from '../props/texts-cookie.ts';
+import type { RenderedTexts, TextsByLanguage } from '../props/workbench-props.ts';
 
 const someRendered = (texts: TextsByLanguage): RenderedTexts | null => Object.values(texts)[0]?.rendered ?? null;
 

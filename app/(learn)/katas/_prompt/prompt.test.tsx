@@ -6,7 +6,7 @@ import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { ProseText } from '#ui/prose/prose-text.tsx';
 import { Markdown } from './markdown.tsx';
 import { Prompt } from './prompt.tsx';
-import { renderTexts } from './render-texts.tsx';
+import { renderTexts } from '../[slug]/_workbench/props/render-texts.tsx';
 
 const prompt = `# Title
 

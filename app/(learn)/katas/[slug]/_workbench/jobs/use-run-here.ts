@@ -8,7 +8,7 @@ import type { RunState } from '#contract/progress.ts';
 import { savesData } from '#ui/editor/fetch-ahead.ts';
 import { openRuns, type Runs } from '#ui/runner/runs.ts';
 import type { JobRequest } from '#ui/verdict/send-job.ts';
-import type { Solution } from './use-solution.ts';
+import type { Solution } from '../editor/use-solution.ts';
 
 /** Null if the server must run it. */
 export type RunHere = (request: JobRequest) => Promise<RunState | null>;

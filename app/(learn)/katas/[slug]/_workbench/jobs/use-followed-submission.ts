@@ -5,8 +5,8 @@ import type { SubmissionState } from '#contract/progress.ts';
 import { compareLines } from '#ui/editor/line-difference.ts';
 import type { Followed } from '#ui/verdict/job.ts';
 import { explainEnding, headingOf, lineOf } from '#ui/verdict/words.ts';
-import type { ShownSubmission } from './select-shown.ts';
-import type { Solution } from './use-solution.ts';
+import type { ShownSubmission } from '../props/select-shown.ts';
+import type { Solution } from '../editor/use-solution.ts';
 
 /** Follows the URL: each server response says which submission to show. */
 export function useShownSubmission(

@@ -10,12 +10,12 @@ import { unsavedFor } from '#ui/draft/draft-sync.ts';
 import { compareLines } from '#ui/editor/line-difference.ts';
 import { firstExecution } from '#ui/viewer/execution.ts';
 import type { ExecutionCommands } from '#ui/viewer/step-through.tsx';
-import type { EditorTabs } from './editor-pane.tsx';
-import type { LinksOf } from './job-view.tsx';
-import type { PaneName } from './panes.tsx';
-import type { BenchState } from './use-bench.ts';
+import type { EditorTabs } from './editor/editor-pane.tsx';
+import type { LinksOf } from './jobs/job-view.tsx';
+import type { PaneName } from './layout/panes.tsx';
+import type { BenchState } from './use-workbench.ts';
 import { useViewing } from './use-viewing.ts';
-import type { VerdictTab } from './verdict-pane.tsx';
+import type { VerdictTab } from './jobs/verdict-pane.tsx';
 
 export function useBenchCommands(kata: string, bench: BenchState, front: Front<PaneName>) {
   const { solution, jobs, active } = bench;

@@ -13,7 +13,7 @@ import { RunView } from '#ui/verdict/run-view.tsx';
 import { VerdictView } from '#ui/verdict/verdict-view.tsx';
 import { useStepThroughKey } from '#ui/viewer/step-through.tsx';
 import { JobView, type LinksOf, type SubjectLinks } from './job-view.tsx';
-import type { Dock } from './pane-layout.ts';
+import type { Dock } from '../layout/pane-layout.ts';
 import { SubmissionsList } from './submissions-list.tsx';
 import { Tabs } from '#ui/desk/tabs.tsx';
 

@@ -8,8 +8,8 @@ import { focusMain } from '#ui/attempt/use-arrival-focus.ts';
 import type { ActiveAttempt } from '#ui/desk/attempt-bar.tsx';
 import { executionFound, executionPath } from '#ui/viewer/execution.ts';
 import { Viewer, type ViewerProps } from '#ui/viewer/viewer.tsx';
-import { useDiscussion } from '../../submissions/_conversation/use-discussion.ts';
-import { useStepComments } from '../../submissions/_conversation/use-step-comments.tsx';
+import { useDiscussion } from '#app/(learn)/submissions/_conversation/use-discussion.ts';
+import { useStepComments } from '#app/(learn)/submissions/_conversation/use-step-comments.tsx';
 import type { Viewed } from './use-viewing.ts';
 
 interface BenchViewerProps {

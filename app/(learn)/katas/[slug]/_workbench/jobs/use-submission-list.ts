@@ -6,7 +6,7 @@ import type { SubmissionState } from '#contract/progress.ts';
 import { useRefresh } from '#ui/use-refresh.ts';
 import type { Followed } from '#ui/verdict/job.ts';
 import { outdatesPage } from './after-verdict.ts';
-import type { WorkbenchProps } from './workbench-props.ts';
+import type { WorkbenchProps } from '../props/workbench-props.ts';
 
 type Rows = readonly SubmissionRow[];
 

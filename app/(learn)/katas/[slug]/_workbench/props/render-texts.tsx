@@ -3,8 +3,8 @@ import { textsIn, type KataTexts } from '#content/kata-files/read-kata.ts';
 import type { Kata } from '#content/kata.ts';
 import { languageRecords, type Language } from '#contract/languages.ts';
 import type { SeenTexts } from '#server/attempt/queries.ts';
-import { Markdown } from './markdown.tsx';
-import { promptParts } from './prompt.tsx';
+import { Markdown } from '#app/(learn)/katas/_prompt/markdown.tsx';
+import { promptParts } from '#app/(learn)/katas/_prompt/prompt.tsx';
 import type { FamilyTexts, RenderedTexts, TextsByLanguage } from './workbench-props.ts';
 
 interface Needs {

@@ -8,7 +8,7 @@ import { useJob } from '#ui/verdict/use-job.ts';
 import { useShownSubmission } from './use-followed-submission.ts';
 import type { RunHere } from './use-run-here.ts';
 import { useSubmissionList } from './use-submission-list.ts';
-import type { WorkbenchProps } from './workbench-props.ts';
+import type { WorkbenchProps } from '../props/workbench-props.ts';
 
 export function useJobs(page: WorkbenchProps, runHere: RunHere) {
   const submission = useJob({

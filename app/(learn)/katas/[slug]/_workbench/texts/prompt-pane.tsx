@@ -10,7 +10,7 @@ import { Tabs } from '#ui/desk/tabs.tsx';
 import { Link } from '#ui/link.tsx';
 import { PromptView } from '#ui/prompt/prompt-view.tsx';
 import { usePlaces } from '#ui/prompt/use-places.ts';
-import type { RenderedTexts } from './workbench-props.ts';
+import type { RenderedTexts } from '../props/workbench-props.ts';
 
 interface PromptPaneProps {
   /** Null while they are hidden, in which case the server doesn't send them. */

@@ -16,23 +16,23 @@ import { PrintedText } from '#ui/printed-text.tsx';
 import { OutcomeStatus } from '#ui/status.tsx';
 import { InAttempt } from '#ui/viewer/step-through.tsx';
 import { AttemptDialogs } from './attempt-dialogs.tsx';
-import { ActionBar, BarButtons } from './bench-buttons.tsx';
-import { BenchViewer } from './bench-viewer.tsx';
-import { EditorPane } from './editor-pane.tsx';
+import { ActionBar, BarButtons } from './buttons.tsx';
+import { BenchViewer } from './workbench-viewer.tsx';
+import { EditorPane } from './editor/editor-pane.tsx';
 import { languageChoice } from './language-choice.ts';
-import { Panes, useSidePane, type PaneName } from './panes.tsx';
-import { PromptPane } from './prompt-pane.tsx';
-import { ResultLine } from './result-line.tsx';
+import { Panes, useSidePane, type PaneName } from './layout/panes.tsx';
+import { PromptPane } from './texts/prompt-pane.tsx';
+import { ResultLine } from './jobs/result-line.tsx';
 import { StartPage } from './start-page.tsx';
 import { firstLanguage } from './start-panel.tsx';
-import { useBenchCommands, type BenchCommands } from './use-bench-commands.ts';
-import { useBench, type BenchState } from './use-bench.ts';
+import { useBenchCommands, type BenchCommands } from './use-commands.ts';
+import { useBench, type BenchState } from './use-workbench.ts';
 import { useEnding } from './use-ending.ts';
 import { useHelp } from './use-help.tsx';
-import { argumentOf } from './use-solution.ts';
-import { useTexts } from './use-texts.tsx';
-import { VerdictPane } from './verdict-pane.tsx';
-import type { WorkbenchProps } from './workbench-props.ts';
+import { argumentOf } from './editor/use-solution.ts';
+import { useTexts } from './texts/use-texts.tsx';
+import { VerdictPane } from './jobs/verdict-pane.tsx';
+import type { WorkbenchProps } from './props/workbench-props.ts';
 
 /** Remounts for each attempt, so that no state carries over to the next. */
 export function Workbench(props: WorkbenchProps) {
