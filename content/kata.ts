@@ -2,7 +2,7 @@
  * A kata's public record. Browsers receive it and `grade` loads it, so it holds plain data and no secrets. The suite,
  * solutions, mutants and rubrics live beside it, and it never imports them.
  */
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import type { ConceptId } from './concepts/concept-ids.ts';
 import type { BonusDistinction, KataRequirement } from './standing/requirement.ts';
 

@@ -10,7 +10,7 @@ import {
   type DeadlineJob,
   type JudgingJob,
   type PieceOfNews,
-} from '#contract/queue.ts';
+} from '#contract/job/queue.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 
 export type Sender = Pick<PgBoss, 'send'>;

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { movesMax } from '#contract/steering.ts';
+import { movesMax } from '#contract/game/steering.ts';
 import { signIn } from './harness/account.ts';
 import { makeCohort, removeCohorts } from './harness/cohort.ts';
 import { passCodingKatas } from './harness/completion.ts';

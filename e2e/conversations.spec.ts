@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { twoLeaders, twoLeadersCited } from '#content/katas/raft-election/words/testing/two-leaders.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { signIn } from './harness/account.ts';
 import { cohortName, makeCohort, removeCohorts } from './harness/cohort.ts';

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { paidTwice, paidTwiceCited } from '#content/katas/idempotent-payments/words/testing/paid-twice.ts';
 import { twoLeaders, twoLeadersCited } from '#content/katas/raft-election/words/testing/two-leaders.ts';
 import { findRule } from '#content/kata-files/read-rules.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { newestOf } from './harness/attempts.ts';
 import { brokenRule, failedVerdict, verdictShowing } from './harness/failed-verdict.ts';

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { readSheet } from 'read-excel-file/node';
-import { internalErrorVerdict } from '#contract/internal-error.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { makeCohort, removeCohorts, written } from './harness/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';

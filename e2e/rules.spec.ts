@@ -1,4 +1,4 @@
-import type { Violation } from '#contract/verdict.ts';
+import type { Violation } from '#contract/verdict/verdict.ts';
 import { makeCohort, removeCohorts } from './harness/cohort.ts';
 import { failedVerdict } from './harness/failed-verdict.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';

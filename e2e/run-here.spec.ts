@@ -1,5 +1,5 @@
 /** Which of the workbench's runs play in the browser, and which go to the server. */
-import type { RunReport } from '#contract/run-report.ts';
+import type { RunReport } from '#contract/verdict/run-report.ts';
 import { byDepth, isFull } from '#contract/testing/depth.ts';
 import { correct, inLocalEvent } from './harness/sources.ts';
 import { expect, test } from './harness/test.ts';

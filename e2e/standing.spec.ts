@@ -1,5 +1,5 @@
-import { internalErrorVerdict } from '#contract/internal-error.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { TestAccount } from './harness/account.ts';
 import { expectAccessible, takeScreenshots } from './harness/looks.ts';

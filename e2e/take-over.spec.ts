@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { mutantOf } from '#content/testing/mutants.ts';
-import type { Language } from '#contract/languages.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Language } from '#contract/language/languages.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { signIn } from './harness/account.ts';

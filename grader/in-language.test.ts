@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { RunReport } from '#contract/run-report.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { RunReport } from '#contract/verdict/run-report.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { inLanguage } from './in-language.ts';
 
 const vocabulary = { votedFor: 'voted_for', null: 'None', threw: 'raised', localEvent: 'local_event', array: 'list' };

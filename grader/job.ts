@@ -2,14 +2,14 @@
  * One job inside the judge: prepare the suite, admit the source, execute it, run the static checks, give the result.
  */
 import { createHash, createHmac, randomUUID } from 'node:crypto';
-import type { JudgedKata } from '#contract/judged-kata.ts';
-import type { Language } from '#contract/languages.ts';
-import { CannotReplay } from '#contract/replay.ts';
-import type { RunRequest } from '#contract/request.ts';
-import { runReportSchema, type RunReport } from '#contract/run-report.ts';
-import type { StaticRule } from '#contract/static-checks.ts';
+import type { JudgedKata } from '#contract/judge/judged-kata.ts';
+import type { Language } from '#contract/language/languages.ts';
+import { CannotReplay } from '#contract/verdict/replay.ts';
+import type { RunRequest } from '#contract/judge/request.ts';
+import { runReportSchema, type RunReport } from '#contract/verdict/run-report.ts';
+import type { StaticRule } from '#contract/judge/static-checks.ts';
 import { printable, wellFormedJson } from '#contract/text/sanitise.ts';
-import { verdictSchema, type Verdict } from '#contract/verdict.ts';
+import { verdictSchema, type Verdict } from '#contract/verdict/verdict.ts';
 import { bundleJudge, type JudgeScript } from './sandbox/bundle.ts';
 import type { Job } from './sandbox/processes/child-protocol.ts';
 import { endingOf, type Ending, type Provenance } from './sandbox/endings.ts';

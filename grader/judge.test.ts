@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
-import type { GradeRequest } from '#contract/request.ts';
-import { runReportSchema } from '#contract/run-report.ts';
-import { verdictSchema } from '#contract/verdict.ts';
+import type { GradeRequest } from '#contract/judge/request.ts';
+import { runReportSchema } from '#contract/verdict/run-report.ts';
+import { verdictSchema } from '#contract/verdict/verdict.ts';
 import { billed, createJudge } from './judge.ts';
 import { chooseStep } from './sandbox/confine/choose-step.ts';
 import { createParser } from './sandbox/javascript/parser.ts';

@@ -3,11 +3,11 @@
  * submission does. It combines admission, the hidden suite and the sandbox, and knows nothing of databases, queues or
  * pages.
  */
-import { type Inspection, inspectionSchema } from '#contract/inspection.ts';
-import { type JudgedKata, narrowedTo } from '#contract/judged-kata.ts';
-import type { GradeRequest, RunRequest } from '#contract/request.ts';
-import type { RunReport } from '#contract/run-report.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import { type Inspection, inspectionSchema } from '#contract/language/inspection.ts';
+import { type JudgedKata, narrowedTo } from '#contract/judge/judged-kata.ts';
+import type { GradeRequest, RunRequest } from '#contract/judge/request.ts';
+import type { RunReport } from '#contract/verdict/run-report.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { asReport, asVerdict, carryOut, type JobContext } from './job.ts';
 import { bundleJudge, hashModule, stopBundling } from './sandbox/bundle.ts';
 import { inLanguage } from './in-language.ts';

@@ -11,7 +11,7 @@ import { parseArgs } from 'node:util';
 import { z } from 'zod';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
-import { seedSchema } from '#contract/request.ts';
+import { seedSchema } from '#contract/judge/request.ts';
 import { createJudge, type Judge } from '#grader/judge.ts';
 import { fateOf, fatesText, type KataFates, type Tried } from './bench-mutate/fates.ts';
 import { choose, mutate } from './bench-mutate/mechanical-mutants.ts';

@@ -13,7 +13,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { PgBoss } from 'pg-boss';
-import { judgingQueue } from '#contract/queue.ts';
+import { judgingQueue } from '#contract/job/queue.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { runCommand } from '#contract/command/failure.ts';

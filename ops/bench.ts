@@ -21,7 +21,7 @@
 import { parseArgs } from 'node:util';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { isGuest } from '#content/testing/solutions.ts';
-import { languages } from '#contract/languages.ts';
+import { languages } from '#contract/language/languages.ts';
 import { measureAgainst } from './bench/against.ts';
 import { checkOut } from './bench/check-out.ts';
 import { measureExec } from './bench/exec.ts';

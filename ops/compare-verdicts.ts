@@ -6,8 +6,8 @@
 import { parseArgs } from 'node:util';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
-import { seedSchema } from '#contract/request.ts';
-import type { Language } from '#contract/languages.ts';
+import { seedSchema } from '#contract/judge/request.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { createJudge } from '#grader/judge.ts';
 import { checkOut, type EarlierJudge } from './bench/check-out.ts';
 import { measuredKatas } from './bench/katas.ts';

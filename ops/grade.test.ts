@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { mutantOf, mutantsOf } from '#content/testing/mutants.ts';
 import { byDepth, sample } from '#contract/testing/depth.ts';
 import { exitCodeOf } from './grade/exit-code.ts';
-import { verdictSchema } from '#contract/verdict.ts';
+import { verdictSchema } from '#contract/verdict/verdict.ts';
 
 const cli = fileURLToPath(new URL('./grade.ts', import.meta.url));
 const solutions = globSync(

@@ -15,7 +15,7 @@ import { makePasswordLink } from '#domain/account/password-link.ts';
 import { restoreAccount } from '#domain/account/restore-account.ts';
 import { roleWords } from '#domain/account/role-words.ts';
 import { commandLine } from '#contract/command/command-line.ts';
-import { mailEnvironment, readSmtpUrl } from '#contract/mail-settings.ts';
+import { mailEnvironment, readSmtpUrl } from '#contract/installation/mail-settings.ts';
 import type { Account, PrismaClient } from '#prisma/generated/client.ts';
 import { closeAddresses } from './close-addresses.ts';
 import { readNote } from './data-directory.ts';

@@ -1,6 +1,6 @@
 /** Header changes that the front makes before a route or a page sees a request. */
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
-import { ownPathHeader } from '#contract/site-process.ts';
+import { ownPathHeader } from '#contract/site/site-process.ts';
 import type { Settings } from './settings.ts';
 
 /**

@@ -3,7 +3,7 @@ import { globSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import type { BuildOptions } from 'esbuild';
-import { steeringFile, worldFile } from '#contract/runner.ts';
+import { steeringFile, worldFile } from '#contract/judge/runner.ts';
 import { builtInsOf } from '#grader/browser/built-ins.ts';
 
 const root = join(import.meta.dirname, '..');

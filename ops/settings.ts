@@ -4,15 +4,15 @@ import { availableParallelism } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';
 import { z } from 'zod';
 import { OperatorError } from '#contract/command/failure.ts';
-import { optionalLanguages } from '#contract/languages.ts';
+import { optionalLanguages } from '#contract/language/languages.ts';
 import { type LogLevel, logLevelOf } from '#contract/log/log-level.ts';
-import { mailEnvironment, readSmtpUrl } from '#contract/mail-settings.ts';
+import { mailEnvironment, readSmtpUrl } from '#contract/installation/mail-settings.ts';
 import {
   readSignOnSettings,
   signOnEnvironment,
   type SignOnSettings,
   signOnVariables,
-} from '#contract/sign-on-settings.ts';
+} from '#contract/installation/sign-on-settings.ts';
 
 export interface Settings {
   /** The address the site binds to. */

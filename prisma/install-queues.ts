@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { PgBoss } from 'pg-boss';
-import { queues } from '#contract/queue.ts';
+import { queues } from '#contract/job/queue.ts';
 import { withConnection } from './connect.ts';
 
 /**

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import pg from 'pg';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { queues } from '#contract/queue.ts';
+import { queues } from '#contract/job/queue.ts';
 import { readMigrations } from './migration-files.ts';
 import { differenceSql, withSchemaEngine } from './schema-engine.ts';
 import { withTestDatabase } from './testing/database.ts';

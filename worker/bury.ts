@@ -1,6 +1,6 @@
 /** Ends a job that failed on every try. The learner sees that it was our failure, and the operator gets an alert. */
-import { internalErrorReport, internalErrorVerdict } from '#contract/internal-error.ts';
-import type { JudgingJob } from '#contract/queue.ts';
+import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import type { JudgingJob } from '#contract/job/queue.ts';
 import { nameOf } from './judge-job.ts';
 import type { Records } from './records.ts';
 

@@ -7,8 +7,8 @@ import { selectOptionalAttempt } from '#server/attempt/queries.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
-import { graceMs } from '#contract/attempt.ts';
-import { deadlineQueue } from '#contract/queue.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
+import { deadlineQueue } from '#contract/job/queue.ts';
 import { expire, expireOverdue } from './expire.ts';
 import { startWorking } from './work-loop.ts';
 import {

@@ -7,8 +7,8 @@ import { selectOptionalSubmission } from '#server/submission/queries.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { graceMs } from '#contract/attempt.ts';
-import { judgingQueue } from '#contract/queue.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
+import { judgingQueue } from '#contract/job/queue.ts';
 import { expire } from './expire.ts';
 import {
   queue,

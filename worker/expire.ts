@@ -1,8 +1,8 @@
 /** Ends an attempt whose time is up. It submits the last draft that was saved in time, even if the browser is gone. */
 import { handInRest } from '#domain/attempt/hand-in-rest.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import { closesAt, settleMs } from '#contract/attempt.ts';
-import type { DeadlineJob } from '#contract/queue.ts';
+import { closesAt, settleMs } from '#contract/attempt/attempt.ts';
+import type { DeadlineJob } from '#contract/job/queue.ts';
 import { sendDeadline, type Sender, sendJob, tell } from '#domain/queue.ts';
 
 export type Expiry =

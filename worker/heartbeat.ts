@@ -5,7 +5,7 @@
  * Each beat also keeps the table of languages that the site offers. A language outlives its worker's row, so that a
  * restart changes no page. Only a running worker that lacks the language withdraws it.
  */
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { Wall } from '#grader/judge.ts';
 

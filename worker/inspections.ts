@@ -1,11 +1,11 @@
 /**
- * Inspects sources for editors (contract/inspecting.ts), oldest first. It begins one only while a slot is idle, and
+ * Inspects sources for editors (contract/language/inspecting.ts), oldest first. It begins one only while a slot is idle, and
  * takes no slot, so no submission or run ever waits for it.
  */
 import { findKata } from '#content/catalogue.ts';
-import { inspectionSchema } from '#contract/inspection.ts';
-import { languageSchema, type Language } from '#contract/languages.ts';
-import { pagesChannel, type PieceOfNews } from '#contract/queue.ts';
+import { inspectionSchema } from '#contract/language/inspection.ts';
+import { languageSchema, type Language } from '#contract/language/languages.ts';
+import { pagesChannel, type PieceOfNews } from '#contract/job/queue.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { billed, type Judge } from '#grader/judge.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';

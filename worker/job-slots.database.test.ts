@@ -1,8 +1,8 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
-import { internalErrorVerdict } from '#contract/internal-error.ts';
-import { judgingQueue } from '#contract/queue.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import { judgingQueue } from '#contract/job/queue.ts';
 import { startSlots, type SlotContext } from './job-slots.ts';
 import { createRecords } from './records.ts';
 import { boss, database, flood, learner, owners, send, take, withTestQueue, workerId } from './testing/queue.ts';

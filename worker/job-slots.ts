@@ -7,7 +7,7 @@
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { PgBoss } from 'pg-boss';
-import { judgingQueue } from '#contract/queue.ts';
+import { judgingQueue } from '#contract/job/queue.ts';
 import type { JobInput } from './records.ts';
 import { takeTurn, type Taking, type Turn, type Whose } from './take-turn.ts';
 

@@ -1,12 +1,12 @@
 /** Judges a job that this worker has taken, and writes the outcome. */
 import pRetry from 'p-retry';
-import { languageSchema } from '#contract/languages.ts';
-import type { GradeRequest } from '#contract/request.ts';
-import type { JudgingJob } from '#contract/queue.ts';
-import { replayOrderSchema } from '#contract/replay.ts';
-import { runOutcomeSchema } from '#contract/run-report.ts';
+import { languageSchema } from '#contract/language/languages.ts';
+import type { GradeRequest } from '#contract/judge/request.ts';
+import type { JudgingJob } from '#contract/job/queue.ts';
+import { replayOrderSchema } from '#contract/verdict/replay.ts';
+import { runOutcomeSchema } from '#contract/verdict/run-report.ts';
 import { wellFormedJson } from '#contract/text/sanitise.ts';
-import { verdictSchema } from '#contract/verdict.ts';
+import { verdictSchema } from '#contract/verdict/verdict.ts';
 import { billed, type Judge } from '#grader/judge.ts';
 import { backoff } from './backoff.ts';
 import { playAgain } from './play-again.ts';

@@ -1,6 +1,6 @@
 /** A worker has an optional language if the operator chose it and its toolchain is built. Both can change as it runs. */
 import { commandLine } from '#contract/command/command-line.ts';
-import { languageRecords, optionalLanguages, type Language } from '#contract/languages.ts';
+import { languageRecords, optionalLanguages, type Language } from '#contract/language/languages.ts';
 
 export interface LanguageWatch {
   chosen(): readonly Language[];

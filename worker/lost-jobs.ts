@@ -1,7 +1,7 @@
 /** The judging queue's safety net: it resends any waiting submission or run that has lost its job. */
 import { fromPrisma, type PgBoss } from 'pg-boss';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import { deadJudgingQueue, judgingQueue, type JudgingJob } from '#contract/queue.ts';
+import { deadJudgingQueue, judgingQueue, type JudgingJob } from '#contract/job/queue.ts';
 
 export interface Searching {
   database: PrismaClient;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { CannotReplay, type ReplayOrder } from '#contract/replay.ts';
-import type { GradeRequest } from '#contract/request.ts';
-import { runOutcomeSchema } from '#contract/run-report.ts';
+import { CannotReplay, type ReplayOrder } from '#contract/verdict/replay.ts';
+import type { GradeRequest } from '#contract/judge/request.ts';
+import { runOutcomeSchema } from '#contract/verdict/run-report.ts';
 import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { playAgain } from './play-again.ts';
 
 const request = { kata: 'logical-clocks', language: 'typescript', source: 'mended' } as const;

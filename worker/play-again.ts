@@ -1,8 +1,8 @@
 /** Plays a stored counterexample on new code. The judge answers with a verdict, which must never leave here as one. */
-import { CannotReplay, type Replay, type ReplayOrder } from '#contract/replay.ts';
-import type { RunRequest } from '#contract/request.ts';
-import type { ReplayFinding, RunOutcome } from '#contract/run-report.ts';
-import { harmFirst, rulesOf, type Verdict, violationsOf } from '#contract/verdict.ts';
+import { CannotReplay, type Replay, type ReplayOrder } from '#contract/verdict/replay.ts';
+import type { RunRequest } from '#contract/judge/request.ts';
+import type { ReplayFinding, RunOutcome } from '#contract/verdict/run-report.ts';
+import { harmFirst, rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import type { Judge } from '#grader/judge.ts';
 
 /** The order's part replaces the request's, because the schedule belongs to the suite that found it. */

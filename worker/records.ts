@@ -5,9 +5,9 @@
 import { findKata } from '#content/catalogue.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
-import { judgingQueue, pagesChannel, type JudgingJob, type PieceOfNews } from '#contract/queue.ts';
-import type { RunOutcome } from '#contract/run-report.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import { judgingQueue, pagesChannel, type JudgingJob, type PieceOfNews } from '#contract/job/queue.ts';
+import type { RunOutcome } from '#contract/verdict/run-report.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { tell } from '#domain/queue.ts';
 
 export interface JobInput extends JudgingJob {

@@ -1,6 +1,6 @@
 /** Requeues a dead worker's jobs at once, instead of waiting for pg-boss' heartbeat to time out. */
 import type { PgBoss } from 'pg-boss';
-import { judgingQueue, type JudgingJob } from '#contract/queue.ts';
+import { judgingQueue, type JudgingJob } from '#contract/job/queue.ts';
 import type { Presence } from './presence.ts';
 import type { Records } from './records.ts';
 

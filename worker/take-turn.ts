@@ -1,8 +1,8 @@
-/** Takes the job whose turn it is (contract/turns.ts) from the queue, in one statement. */
+/** Takes the job whose turn it is (contract/job/turns.ts) from the queue, in one statement. */
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
-import type { Language } from '#contract/languages.ts';
-import { judgingQueue } from '#contract/queue.ts';
-import { lackedWith, lineSql } from '#contract/turns.ts';
+import type { Language } from '#contract/language/languages.ts';
+import { judgingQueue } from '#contract/job/queue.ts';
+import { lackedWith, lineSql } from '#contract/job/turns.ts';
 import { inputOf, takingRow, type JobInput, type TakenRow } from './records.ts';
 
 export interface Taking {

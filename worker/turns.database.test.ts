@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { internalErrorReport } from '#contract/internal-error.ts';
-import { graceMs } from '#contract/attempt.ts';
-import { judgingQueue } from '#contract/queue.ts';
-import { budgetMs, givesWayMs } from '#contract/turns.ts';
+import { internalErrorReport } from '#contract/verdict/internal-error.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
+import { judgingQueue } from '#contract/job/queue.ts';
+import { budgetMs, givesWayMs } from '#contract/job/turns.ts';
 import { sendJob } from '#domain/queue.ts';
 import { createRecords } from './records.ts';
 import {

@@ -7,7 +7,7 @@ import {
   judgingJobSchema,
   type DeadlineJob,
   type JudgingJob,
-} from '#contract/queue.ts';
+} from '#contract/job/queue.ts';
 
 export interface WorkLoop {
   bury(job: JudgingJob): Promise<void>;

@@ -1,5 +1,5 @@
 /** Answers a server action that an HTML form posts to, with or without JavaScript. */
-import { fieldLengthMax, type FormField, type FormState } from '#contract/form-state.ts';
+import { fieldLengthMax, type FormField, type FormState } from '#contract/site/form-state.ts';
 import type { Actor, Visitor } from './account/actor.ts';
 import { runSteps, type Steps } from './action-steps.ts';
 import { refused, type Refused } from './refusal.ts';

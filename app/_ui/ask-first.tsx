@@ -2,7 +2,7 @@
 /** A button that explains the consequences in a dialog, and acts only after confirmation. */
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useActionState, useId, useState } from 'react';
-import { type FormState, idle } from '#contract/form-state.ts';
+import { type FormState, idle } from '#contract/site/form-state.ts';
 import { Button, buttonClass } from './button.tsx';
 import { Modal } from './shell/modal.tsx';
 

@@ -1,7 +1,7 @@
 /** A status is a glyph and a word; colour only repeats what both say. */
 import { Check, CircleCheck, CircleDashed, Hourglass, Info, Server, X, type LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { ShownOutcome } from '#contract/shown-outcome.ts';
+import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { DiamondX } from './diamond-x.ts';
 import { icon, smallIcon } from './icon.ts';
 

@@ -2,8 +2,8 @@
  * Decides which saved but unsubmitted work to submit when an attempt ends. Pure: the site calls it when a learner ends
  * the attempt, and a worker when time runs out.
  */
-import type { Prose } from '#contract/draft.ts';
-import type { Language } from '#contract/languages.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
+import type { Language } from '#contract/language/languages.ts';
 import type { Kata } from '../kata.ts';
 
 export interface SavedWork {

@@ -1,5 +1,5 @@
 /** What a cohort's instructors have set. It decides points and lateness, but never a learner's standing. Pure. */
-import { languages, type Language } from '#contract/languages.ts';
+import { languages, type Language } from '#contract/language/languages.ts';
 import { catalogue } from '../catalogue.ts';
 import type { StandingRecord } from '../standing/standing-record.ts';
 

@@ -2,7 +2,7 @@
  * When a learner had submitted everything that a kata asks for. Only the times of submissions enter, so a slow review
  * makes nobody late: a returned text keeps the date of its first version, even if another analysis replaces it. Pure.
  */
-import { arrivedInTime } from '#contract/attempt.ts';
+import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
 import { analysesOf, attemptsOf, explanationsOf, isWhole } from '../standing/evidence.ts';
 import type { KataRequirement } from '../standing/requirement.ts';

@@ -1,7 +1,7 @@
 /** The front door's example, as the judge played it. `npm run generate -- --front-door` writes example.json. */
 import { z } from 'zod';
-import { traceSchema } from '#contract/trace.ts';
-import { counterexampleSchema } from '#contract/verdict.ts';
+import { traceSchema } from '#contract/verdict/trace.ts';
+import { counterexampleSchema } from '#contract/verdict/verdict.ts';
 import judged from './example.json' with { type: 'json' };
 
 /** The few lines of a program that a visitor sees, and its execution. */

@@ -1,8 +1,8 @@
 /** Reads a kata's texts from its folder, but never a suite, solution or mutant. Server only. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Language, fileNameIn, languageRecords } from '#contract/languages.ts';
-import { translate } from '#contract/vocabulary.ts';
+import { type Language, fileNameIn, languageRecords } from '#contract/language/languages.ts';
+import { translate } from '#contract/language/vocabulary.ts';
 import { findKata } from '../catalogue.ts';
 import { readVocabulary } from './read-vocabulary.ts';
 

@@ -5,8 +5,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { Language } from '#contract/languages.ts';
-import { translate } from '#contract/vocabulary.ts';
+import type { Language } from '#contract/language/languages.ts';
+import { translate } from '#contract/language/vocabulary.ts';
 import { readVocabulary } from './read-vocabulary.ts';
 
 const ruleWords = z.object({

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { judgedKatas } from '../catalogue.ts';
 import { promptFaults } from '../testing/prompt-faults.ts';
 import { guestsOf } from '../testing/solutions.ts';

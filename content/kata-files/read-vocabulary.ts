@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { languageRecords, type Language } from '#contract/languages.ts';
-import type { Vocabulary, Wording } from '#contract/vocabulary.ts';
+import { languageRecords, type Language } from '#contract/language/languages.ts';
+import type { Vocabulary, Wording } from '#contract/language/vocabulary.ts';
 
 const entries = z.record(z.string().min(1), z.string()).default({});
 

@@ -1,7 +1,7 @@
 /** An attempt from memory starts with the kata's exported signatures, and nothing that the learner should remember. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { fileNameIn, type Language } from '#contract/languages.ts';
+import { fileNameIn, type Language } from '#contract/language/languages.ts';
 import { judgedKatas as katas } from '../catalogue.ts';
 import { readKataTexts } from './read-kata.ts';
 import { readTable } from './read-vocabulary.ts';

@@ -1,7 +1,7 @@
 /** Tells the judge where to find each kata's hidden suite. The judge has no catalogue of its own. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { GoKata, JudgedKata } from '#contract/judged-kata.ts';
+import type { GoKata, JudgedKata } from '#contract/judge/judged-kata.ts';
 import { judgedKatas } from '../catalogue.ts';
 import { pythonModuleOf } from '../kata.ts';
 import { readWording } from './read-vocabulary.ts';

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { expect, test } from 'vitest';
-import type { KataWorld } from '#contract/judge-session.ts';
+import type { KataWorld } from '#contract/judge/judge-session.ts';
 import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { catalogue } from '../catalogue.ts';

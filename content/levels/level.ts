@@ -1,5 +1,5 @@
 /** A level of Break it, as its author writes it. It is nearly a solution, so only the server reads it. */
-import type { Puzzle } from '#contract/level.ts';
+import type { Puzzle } from '#contract/game/level.ts';
 import type { Steer } from '#grader/kit/steering.ts';
 
 export interface Level extends Pick<Puzzle, 'goal' | 'setup'> {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { offeredIn } from '#contract/steering.ts';
-import { puzzleSchema } from '#contract/level.ts';
+import { offeredIn } from '#contract/game/steering.ts';
+import { puzzleSchema } from '#contract/game/level.ts';
 import { solutionsOf } from '../testing/solutions.ts';
 import { levelCounts } from './counts.ts';
 import { playLevel } from './play.ts';

@@ -1,7 +1,7 @@
 /** Plays a level on the server. Its program is ours and only the moves are the player's, so it needs no sandbox. */
 import { compileFunction } from 'node:vm';
-import type { Guest } from '#contract/judge-session.ts';
-import type { Steered } from '#contract/steering.ts';
+import type { Guest } from '#contract/judge/judge-session.ts';
+import type { Steered } from '#contract/game/steering.ts';
 import { steered } from '#grader/kit/steering.ts';
 import type { Level, LevelSet } from './level.ts';
 import { wrongProgram } from './texts.ts';

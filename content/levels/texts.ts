@@ -1,6 +1,6 @@
 /** A level's program, and what a player reads before and after a win. */
 import { structuredPatch } from 'diff';
-import type { Lesson, Puzzle } from '#contract/level.ts';
+import type { Lesson, Puzzle } from '#contract/game/level.ts';
 import type { Level, LevelSet } from './level.ts';
 
 export const wrongProgram = ({ program }: LevelSet, { edits }: Level): string =>

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { handlerLimit } from '../katas/idempotent-payments/kata.ts';
 import { formatSource, formatWidth } from './format-source.ts';
 import { countLines } from './line-count.ts';

@@ -2,7 +2,7 @@
  * Formats a solution in the starters' style, with the Prettier that the judge counts lines with. Runs in the editor's
  * worker.
  */
-import { fileNameIn, type Language } from '#contract/languages.ts';
+import { fileNameIn, type Language } from '#contract/language/languages.ts';
 import { countedWidth, countLines, findFunction, prettyPrint } from './line-count.ts';
 
 export type Formatted =

@@ -8,7 +8,7 @@ import * as babel from 'prettier/plugins/babel';
 import * as estree from 'prettier/plugins/estree';
 import * as typescript from 'prettier/plugins/typescript';
 import { format } from 'prettier/standalone';
-import { type Language, type LanguageRecord, languageRecords } from '#contract/languages.ts';
+import { type Language, type LanguageRecord, languageRecords } from '#contract/language/languages.ts';
 
 export type LineCount =
   | { kind: 'counted'; lines: number }

@@ -1,4 +1,4 @@
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { findKata } from '../catalogue.ts';
 import type { LineLimit } from '../kata.ts';
 

@@ -3,7 +3,7 @@ import { distinctionsOf, secondWayFor } from './distinctions.ts';
 import type { Kata } from '../kata.ts';
 import { staleClaimRecovered } from '../families/payments/suite/rules/takeovers.ts';
 import { partitionMajorityElects } from '../katas/raft-election/suite/rules/live.ts';
-import type { Mode } from '#contract/attempt.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import type { AttemptRecord, StandingRecord } from './standing-record.ts';
 import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/standing-records.ts';
 

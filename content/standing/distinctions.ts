@@ -1,5 +1,5 @@
 /** Distinctions go beyond the standard, under the same rule: only whole passes within a time limit count. Pure. */
-import { type Language, languageRecords } from '#contract/languages.ts';
+import { type Language, languageRecords } from '#contract/language/languages.ts';
 import { analysesOf, attemptsOf, passesThatCount } from './evidence.ts';
 import type { Kata } from '../kata.ts';
 import { kataFamily, variantsOf } from '../variants.ts';

@@ -1,7 +1,7 @@
 /**
  * Turns a learner's records into evidence: which records count towards a requirement, and why the others don't. Pure.
  */
-import { arrivedInTime } from '#contract/attempt.ts';
+import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
 import type { AttemptRecord, StandingRecord, SubmissionRecord, WritingRecord } from './standing-record.ts';
 import {

@@ -1,5 +1,5 @@
 /** Chooses the step that advances a standing most. Pure. */
-import type { Mode } from '#contract/attempt.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import { findExplanationTask } from '../prose/explanations.ts';
 import type { Kata } from '../kata.ts';
 import { countInWords } from './count-in-words.ts';

@@ -4,7 +4,7 @@
  * published weights, 90% retention and no random fuzz, so the same results always give the same day.
  */
 import { createEmptyCard, fsrs, Rating, type FSRS, type Grade } from 'ts-fsrs';
-import type { Mode } from '#contract/attempt.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 
 export type RepetitionRating = 'again' | 'hard' | 'good' | 'easy';
 

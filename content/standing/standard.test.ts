@@ -1,6 +1,6 @@
 /** Tests the completion standard as docs/learning.md states it. Each sentence heads the cases that check it. */
 import { describe, expect, it } from 'vitest';
-import { graceMs } from '#contract/attempt.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
 import { standard, standingOf } from './standard.ts';
 import type { StandingRecord } from './standing-record.ts';
 import {

@@ -1,8 +1,8 @@
 /** The inputs to a standing: a learner's submitted work and its outcomes, as plain values. */
-import type { End, Mode } from '#contract/attempt.ts';
-import type { Language } from '#contract/languages.ts';
-import type { ShownOutcome } from '#contract/shown-outcome.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { End, Mode } from '#contract/attempt/attempt.ts';
+import type { Language } from '#contract/language/languages.ts';
+import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 
 /** One attempt of a kata. */
 export interface AttemptRecord {

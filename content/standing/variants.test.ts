@@ -1,6 +1,6 @@
 /** Compares standings with and without the variants, over seeded histories. */
 import { expect, test } from 'vitest';
-import { modes } from '#contract/attempt.ts';
+import { modes } from '#contract/attempt/attempt.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/standing-records.ts';
 import { isVariant } from '../variants.ts';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findRule } from '../kata-files/read-rules.ts';
 import { readSolutions } from '../solution-files/read-solutions.ts';
-import { fileNameIn } from '#contract/languages.ts';
+import { fileNameIn } from '#contract/language/languages.ts';
 import { isFull } from '#contract/testing/depth.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { catalogue } from '../catalogue.ts';

@@ -1,10 +1,10 @@
 /** What the content contract expects the real judge to say about a kata's starters, solutions and mutants. */
 import { afterAll, expect } from 'vitest';
-import type { Language } from '#contract/languages.ts';
-import { isUnfinished } from '#contract/stages.ts';
+import type { Language } from '#contract/language/languages.ts';
+import { isUnfinished } from '#contract/verdict/stages.ts';
 import { byDepth, isFull } from '#contract/testing/depth.ts';
-import type { Trace } from '#contract/trace.ts';
-import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { createJudge } from '#grader/judge.ts';
 import { complaints, judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { readShortestKnown, timesTheShortest } from '#ops/bench/shortest-known.ts';

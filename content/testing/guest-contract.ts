@@ -3,7 +3,7 @@
  * judges only the twin and the first mutant.
  */
 import { describe, expect, test } from 'vitest';
-import { type Language, languageRecords } from '#contract/languages.ts';
+import { type Language, languageRecords } from '#contract/language/languages.ts';
 import { isFull } from '#contract/testing/depth.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';

@@ -5,9 +5,9 @@
 import type { Cited } from '#ui/story/scene.ts';
 import { stateReaderOf } from '#ui/story/state.ts';
 import { tellingOf } from '#ui/story/telling.ts';
-import type { Trace } from '#contract/trace.ts';
-import { type Verdict, violationsOf } from '#contract/verdict.ts';
-import { quoted, type Wording } from '#contract/vocabulary.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
+import { quoted, type Wording } from '#contract/language/vocabulary.ts';
 import { inLanguage } from '#grader/in-language.ts';
 import { ofKata, wordsOf } from '../words/lookup.ts';
 

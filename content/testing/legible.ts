@@ -5,8 +5,8 @@
 import { layoutSpaceTime } from '#ui/space-time/layout.ts';
 import { silentCauses, troubleReading } from '#ui/space-time/legibility.ts';
 import { upToTheBreak } from '#ui/verdict/up-to.ts';
-import type { Trace } from '#contract/trace.ts';
-import type { Violation } from '#contract/verdict.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import type { Violation } from '#contract/verdict/verdict.ts';
 import { type KataTrace, ofKata, wordsOf } from '../words/lookup.ts';
 
 const places = [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { wrongMarks } from './marks.ts';
 
 /** Each `^` in the sentence is a mark, for the next of `causes`. */

@@ -4,8 +4,8 @@
  */
 import { citedParts, type Citing } from '#ui/verdict/citations.ts';
 import { upToTheBreak } from '#ui/verdict/up-to.ts';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
-import type { Violation } from '#contract/verdict.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
+import type { Violation } from '#contract/verdict/verdict.ts';
 import { ofKata } from '../words/lookup.ts';
 
 /** Lists the wrong marks, in the whole counterexample and in what pages show of it. `kata` is the slug. */

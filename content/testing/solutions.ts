@@ -1,7 +1,7 @@
 /** Every solution in a kata's folder, including those that learners never see. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type EngineChoice, type Language, languageOfFile, languageRecords } from '#contract/languages.ts';
+import { type EngineChoice, type Language, languageOfFile, languageRecords } from '#contract/language/languages.ts';
 import type { Kata } from '../kata.ts';
 
 export interface Program {

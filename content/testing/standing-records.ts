@@ -1,5 +1,5 @@
 /** Builds records for tests of the standing: attempts, and the work submitted in them. */
-import type { Mode } from '#contract/attempt.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import { catalogue } from '../catalogue.ts';
 import type {
   AttemptRecord,

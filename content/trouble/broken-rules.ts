@@ -2,8 +2,8 @@
  * Finds the rules that a learner broke in a kata, and whether they still break them. Every page that counts broken
  * rules uses this definition.
  */
-import { notStartedId } from '#contract/stages.ts';
-import { violationsShown } from '#contract/violations-shown.ts';
+import { notStartedId } from '#contract/verdict/stages.ts';
+import { violationsShown } from '#contract/verdict/violations-shown.ts';
 import type { Try } from './stuck.ts';
 
 export interface RuleBroken<T extends Try> {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { TraceEvent } from '#contract/trace.ts';
-import type { Violation } from '#contract/verdict.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
+import type { Violation } from '#contract/verdict/verdict.ts';
 import { clearestOf } from './clearest.ts';
 
 const on = (node: number, at: number): TraceEvent => ({ node, at, kind: at === 0 ? 'start' : 'timer', state: {} });

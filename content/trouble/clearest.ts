@@ -1,5 +1,5 @@
 /** Chooses the counterexample that a class will follow most easily. The shortest often shows too little. Pure. */
-import type { Violation } from '#contract/verdict.ts';
+import type { Violation } from '#contract/verdict/verdict.ts';
 import { playedByJudge } from '../words/on-lane.ts';
 
 /** What each flaw costs, in events that a class would rather step through than put up with it. */

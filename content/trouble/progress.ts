@@ -1,6 +1,6 @@
 /** How far a submission got through its kata's stages. Pure. */
 import { z } from 'zod';
-import { stageResultSchema } from '#contract/verdict.ts';
+import { stageResultSchema } from '#contract/verdict/verdict.ts';
 
 export interface Progress {
   /** Whether nothing is wrong but stages that are not started. */

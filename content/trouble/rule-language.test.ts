@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { languageOfRule, type TryInLanguage } from './rule-language.ts';
 
 const broke = (language: Language, rule = 'a'): TryInLanguage => ({ outcome: 'failed', rules: [rule], language });

@@ -1,5 +1,5 @@
 /** Chooses the language whose names a page uses for a rule, if the page sums up many learners' work. Pure. */
-import { type Language, languageRecords, languages } from '#contract/languages.ts';
+import { type Language, languageRecords, languages } from '#contract/language/languages.ts';
 import type { Try } from './stuck.ts';
 
 export interface TryInLanguage extends Try {

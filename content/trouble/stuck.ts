@@ -3,7 +3,7 @@
  * the pages show them.
  */
 import { findKata } from '../catalogue.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Progress } from './progress.ts';
 
 const minuteMs = 60_000;

@@ -1,5 +1,5 @@
 /** What a kata's states and messages mean to the space-time diagram. generic.ts has the default for every member. */
-import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 
 export type LaneLook = 'plain' | 'dashed' | 'thick';
 /** The diagram draws a `grant` heavier, and a `refuse` with a hollow head. */

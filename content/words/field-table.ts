@@ -1,5 +1,5 @@
 /** The default table of a trace: one row per event, and one column per field that the submission reported. */
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { cellOf, deedInShort, fieldsOf, headOf, messageOf } from './fields.ts';
 import type { Scene } from './scene.ts';
 import type { TableCell, TableColumn, TraceTable } from './trace-table.ts';

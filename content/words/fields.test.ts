@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { cellOf, deedInShort, fieldsOf, headOf, isContradicted, messageOf } from './fields.ts';
 
 const event = (state: TraceEvent['state'], ledger?: TraceEvent['ledger']): TraceEvent => ({

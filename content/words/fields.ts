@@ -2,7 +2,7 @@
  * Reads a trace's state fields for a table: its columns and their cells. States are as the submission reported them, so
  * any JSON.
  */
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { visibleText } from './visible-text.ts';
 
 /** One observable field. `judge` is the judge's own value, if it differs. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { stateReaderOf } from '#ui/story/state.ts';
 import { tellingOf } from '#ui/story/telling.ts';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { wordsOf } from './lookup.ts';
 
 const message = { id: 0, from: 0, to: 1, body: [2, 0] };

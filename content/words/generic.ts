@@ -1,6 +1,6 @@
 /** The default for each of a kata's words: an event shows the fields of its state, and any that the judge disputes. */
-import { faults, isNodeFault } from '#contract/faults.ts';
-import type { TraceEvent } from '#contract/trace.ts';
+import { faults, isNodeFault } from '#contract/verdict/faults.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { fieldTable } from './field-table.ts';
 import { cellOf, fieldsOf, isContradicted } from './fields.ts';
 import type { Words } from './kata-words.ts';

@@ -5,7 +5,7 @@
  * Words run in the browser, on traces that a learner's code produced. They must not throw on any state or message, and
  * must pass a submission's text through `inLine` or `visibleText`.
  */
-import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { DiagramWords } from './diagram-words.ts';
 import type { TimeUnit } from './moment.ts';
 import type { Scene } from './scene.ts';

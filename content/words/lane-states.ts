@@ -1,6 +1,6 @@
 /** Each lane's latest event at a moment, and the one before it: the input for a table with a column per node. */
-import { findFault } from '#contract/faults.ts';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import { findFault } from '#contract/verdict/faults.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { eventsByLane, latestUpTo, playedByJudge } from './on-lane.ts';
 import type { Scene } from './scene.ts';
 

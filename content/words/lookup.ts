@@ -1,5 +1,5 @@
 /** Finds the words for a trace. Only this file reads the generated list of the katas' words. */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { words as listed } from '../generated/words.ts';
 import { genericWords } from './generic.ts';
 import type { KataWords, Words } from './kata-words.ts';

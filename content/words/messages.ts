@@ -1,5 +1,5 @@
 /** The messages that an event sends. */
-import type { TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 
 /**
  * Whether a send is never received. If a trace names a receiver only in the receive event, such a send has no message

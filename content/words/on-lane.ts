@@ -1,5 +1,5 @@
 /** Indexes a trace's events by lane, so that finding an earlier one needs no full search. */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 
 /** For each event, the index of the previous one on its lane; −1 for a lane's first. */
 export function previousOnLane({ events }: Trace): Int32Array {

@@ -1,5 +1,5 @@
 /** Combines the cuts of single links into partitions: which nodes could not reach one another, and when. */
-import type { Cut, Trace } from '#contract/trace.ts';
+import type { Cut, Trace } from '#contract/verdict/trace.ts';
 import type { Names } from './names.ts';
 
 /** A stretch of time in which the same links are cut. */

@@ -3,8 +3,8 @@
  * loss. If the judge noted no arrivals, a message counts as lost once it has been out for longer than any other, and
  * longer than `leastWait`.
  */
-import { conditionEndedBy, faults, isNodeFault } from '#contract/faults.ts';
-import type { Trace, TraceMessage } from '#contract/trace.ts';
+import { conditionEndedBy, faults, isNodeFault } from '#contract/verdict/faults.ts';
+import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
 import { messagesSent } from './messages.ts';
 import { playedByJudge } from './on-lane.ts';
 

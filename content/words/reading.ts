@@ -1,5 +1,5 @@
 /** Reads what a submission wrote. A state or message may hold any JSON, with any text in it. */
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { visibleText } from './visible-text.ts';
 
 /** An own member by name; undefined if the value is not an object or lacks it. */

@@ -1,5 +1,5 @@
 /** What an event's words may need to know about the rest of the trace. Built once per trace. */
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Names } from './names.ts';
 
 export interface Scene {

@@ -1,6 +1,6 @@
 /** Leases and sessions, for a reader who cannot see their bars. */
 import { counted } from '#contract/text/counted.ts';
-import type { Span } from '#contract/trace.ts';
+import type { Span } from '#contract/verdict/trace.ts';
 import { duration } from './moment.ts';
 import { capitalised, inLine } from './reading.ts';
 

@@ -1,7 +1,7 @@
 /**
  * The words for an execution's events and messages, at the lengths that the list, the diagram and a screen reader need.
  */
-import type { TraceMessage } from '#contract/trace.ts';
+import type { TraceMessage } from '#contract/verdict/trace.ts';
 import type { Breach } from './breach.ts';
 
 export interface EventWords {

@@ -1,7 +1,7 @@
 /** Writes the OpenAPI 3.1 file from the table of operations. */
 import { z } from 'zod';
-import { traceSchema } from '../trace.ts';
-import { counterexampleSchema, verdictSchema, violationSchema } from '../verdict.ts';
+import { traceSchema } from '../verdict/trace.ts';
+import { counterexampleSchema, verdictSchema, violationSchema } from '../verdict/verdict.ts';
 import { apiRoot, type ErrorCode, errorSchema, errorStatuses } from './errors.ts';
 import { type Operation, operations } from './operations.ts';
 import * as resources from './resources.ts';

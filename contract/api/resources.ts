@@ -1,6 +1,6 @@
 /** What the API says about people, katas and cohorts. Fields may be added, but each keeps its name and meaning. */
 import { z } from 'zod';
-import { languageSchema } from '../languages.ts';
+import { languageSchema } from '../language/languages.ts';
 import { pageSchema } from './paging.ts';
 import { scopes } from './token.ts';
 

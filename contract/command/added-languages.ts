@@ -4,7 +4,7 @@
  */
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { optionalLanguages, type Language } from '../languages.ts';
+import { optionalLanguages, type Language } from '../language/languages.ts';
 
 export interface ChoicePlace {
   dataDir: string;

@@ -1,5 +1,5 @@
 /** Small verdicts with a list of rules, for tests. */
-import type { RuleResult, Verdict, Violation } from '../verdict.ts';
+import type { RuleResult, Verdict, Violation } from '../verdict/verdict.ts';
 
 export const ruleThat = (outcome: RuleResult['outcome'], id: string, bonus = false): RuleResult => ({
   id,

@@ -3,7 +3,7 @@
  * The mail worker sends one to a confirmed address. The database holds only the token's SHA-256.
  */
 import { randomBytes } from 'node:crypto';
-import { mayUsePassword } from '#contract/sign-on-settings.ts';
+import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { keepChange } from '../change/keep-change.ts';
 import { now } from '../clock.ts';

@@ -2,7 +2,7 @@
  * Measures how much of a source arrived at once, from its attempt's records. Both the site and the worker call this.
  */
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import { sourceLimitBytes } from '#contract/request.ts';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { pastedPercentOf, type ArrivedText } from './pasted-percent.ts';

@@ -1,5 +1,5 @@
 /** Converts an attempt's mode and end between our names and Prisma's. */
-import type { End, Mode } from '#contract/attempt.ts';
+import type { End, Mode } from '#contract/attempt/attempt.ts';
 import type { AttemptEnd as StoredEnd, AttemptMode as StoredMode } from '#prisma/generated/client.ts';
 
 /** Prisma's enum members cannot contain a hyphen, so it says `from_memory`. */

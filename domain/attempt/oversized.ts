@@ -1,5 +1,5 @@
 /** A draft may hold more code than a submission, and the judge would only reject it. */
-import { sourceLimitBytes } from '#contract/request.ts';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { byteLength } from '#contract/text/codec.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 

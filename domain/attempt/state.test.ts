@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { graceMs } from '#contract/attempt.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
 import { attemptState, deadlineOf, inTime, takesWork, usedMs } from './state.ts';
 
 const startedAt = new Date('2026-03-01T10:00:00Z');

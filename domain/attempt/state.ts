@@ -1,5 +1,5 @@
 /** Derives an attempt's state from its row and the time alone. */
-import { arrivedInTime, type End } from '#contract/attempt.ts';
+import { arrivedInTime, type End } from '#contract/attempt/attempt.ts';
 import type { AttemptEnd as StoredEnd } from '#prisma/generated/client.ts';
 import { endOf } from './mode.ts';
 

@@ -1,6 +1,6 @@
 /** One revision of a draft as the database holds it, in an attempt or outside one. */
-import type { Draft } from '#contract/draft.ts';
-import { languageSchema } from '#contract/languages.ts';
+import type { Draft } from '#contract/attempt/draft.ts';
+import { languageSchema } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { decodeProse } from './stored-prose.ts';
 

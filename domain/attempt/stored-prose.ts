@@ -1,5 +1,5 @@
 /** A draft's prose as it is stored: JSON in UTF-8. */
-import { proseSchema, type Prose } from '#contract/draft.ts';
+import { proseSchema, type Prose } from '#contract/attempt/draft.ts';
 import { decodeText, encodeText } from '#contract/text/codec.ts';
 
 /** JSON escapes U+0000 and lone surrogates, so both survive. */

@@ -2,7 +2,7 @@
  * Queues mail, in the transaction of its cause. A row says only who is to hear of what: worker/mail writes the text and
  * creates any link. While mail is off nothing is queued, so turning it on sends nothing from the past.
  */
-import { mailIsOn } from '#contract/mail-settings.ts';
+import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { now } from '../clock.ts';
 

@@ -2,7 +2,7 @@
 import { fieldLimits } from '#content/katas/outage-postmortem/structure.ts';
 import { argumentLimit } from '#content/prose/argument.ts';
 import { cutToLimit } from '#content/prose/cut-to-limit.ts';
-import type { Prose } from '#contract/draft.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
 
 const limits = { answers: fieldLimits.answer, quotation: fieldLimits.quotation, argument: argumentLimit };
 

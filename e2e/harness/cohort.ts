@@ -1,7 +1,7 @@
 /** A cohort of one instructor and one learner, and texts that await review. */
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
-import { internalErrorVerdict } from '#contract/internal-error.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { TestAccount } from './account.ts';
 

@@ -1,7 +1,7 @@
 /** Stored work that meets the completion standard, so that tests need not earn it in the browser. */
 import { requiredKatas } from '#content/standing/required-katas.ts';
-import { internalErrorVerdict } from '#contract/internal-error.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import type { TestAccount } from './account.ts';
 

@@ -1,8 +1,8 @@
 /**
  * A stored verdict in which process 1 does not count its first event. The events of processes 0 and 2 are not causes.
  */
-import type { Trace, TraceEvent } from '#contract/trace.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 
 export const brokenRule = 'own-entry-counts-events';
 

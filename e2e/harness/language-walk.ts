@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { fileNameIn, languageOfFile, languageRecords } from '#contract/languages.ts';
+import { fileNameIn, languageOfFile, languageRecords } from '#contract/language/languages.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { TestAccount } from './account.ts';
 import { newestOf } from './attempts.ts';

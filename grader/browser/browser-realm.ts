@@ -2,7 +2,7 @@
  * The judge's realm in a worker. Here hardening only makes a program behave as it does on the server, and keeps one
  * run from changing the next. The walls are the browser's: see frame.html.
  */
-import type { Purpose } from '#contract/runner.ts';
+import type { Purpose } from '#contract/judge/runner.ts';
 import { absentHolder } from '../sandbox/absent-globals.ts';
 import type { Ask } from '../sandbox/child/conversation.ts';
 import { guestFile } from '../sandbox/guest-module.ts';

@@ -1,6 +1,6 @@
 /** The runner's two jobs: a run of the visible scenario, and a steered game. */
-import type { RunnerRequest } from '#contract/runner.ts';
-import type { Steered } from '#contract/steering.ts';
+import type { RunnerRequest } from '#contract/judge/runner.ts';
+import type { Steered } from '#contract/game/steering.ts';
 import { printable, wellFormedJson } from '#contract/text/sanitise.ts';
 import { converse } from '../sandbox/child/conversation.ts';
 import { describeThrownOut } from '../sandbox/child/thrown-out.ts';

@@ -1,6 +1,6 @@
 /** The runner's script. Its frame gives it a port, on which it answers the page's requests one at a time. */
 import './other-engines.ts';
-import type { RunnerRequest } from '#contract/runner.ts';
+import type { RunnerRequest } from '#contract/judge/runner.ts';
 import { type BrowserRealm, openBrowserRealm } from './browser-realm.ts';
 import { run, steer } from './play.ts';
 import { translate } from './translate.ts';

@@ -2,13 +2,13 @@
  * Judges a program on this machine, in any language, with no sandbox. Only the `grade` command may call this: it runs
  * a shell command.
  */
-import { type JudgedKata, narrowedTo } from '#contract/judged-kata.ts';
-import { CannotReplay } from '#contract/replay.ts';
-import type { GradeRequest } from '#contract/request.ts';
-import type { StaticRule } from '#contract/static-checks.ts';
+import { type JudgedKata, narrowedTo } from '#contract/judge/judged-kata.ts';
+import { CannotReplay } from '#contract/verdict/replay.ts';
+import type { GradeRequest } from '#contract/judge/request.ts';
+import type { StaticRule } from '#contract/judge/static-checks.ts';
 import { printable } from '#contract/text/sanitise.ts';
-import type { Verdict } from '#contract/verdict.ts';
-import type { Wording } from '#contract/vocabulary.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import type { Wording } from '#contract/language/vocabulary.ts';
 import { inLanguage } from '../in-language.ts';
 import { asVerdict, mergedHash, seedOf } from '../job.ts';
 import { bundleJudge, stopBundling } from '../sandbox/bundle.ts';

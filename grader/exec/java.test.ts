@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { isFull } from '#contract/testing/depth.ts';
-import { violationsOf } from '#contract/verdict.ts';
+import { violationsOf } from '#contract/verdict/verdict.ts';
 import { shellWord } from '#ops/grade/exec.ts';
 import { judge } from '../sandbox/testing/shared-judge.ts';
 import { kataFile } from './testing/commands.ts';

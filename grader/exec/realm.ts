@@ -3,7 +3,7 @@
  * the script needs no isolate.
  */
 import { constants, createContext, Script } from 'node:vm';
-import type { Transport } from '#contract/guest-protocol.ts';
+import type { Transport } from '#contract/judge/program-protocol.ts';
 import { goOn, type RealmCommand, type RealmReply, waiting } from '../sandbox/realm-protocol.ts';
 
 export function enterRealm(script: string): (command: RealmCommand, transport?: Transport) => RealmReply {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { except } from '#contract/testing/depth.ts';
-import { violationsOf } from '#contract/verdict.ts';
+import { violationsOf } from '#contract/verdict/verdict.ts';
 import { kataFile, wrapping } from './testing/commands.ts';
 import { grade, isAlive, scratchFile, withChild } from './testing/grading.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { foreignValue, type Frame, type Listener, type Transport } from '#contract/guest-protocol.ts';
+import { foreignValue, type Frame, type Listener, type Transport } from '#contract/judge/program-protocol.ts';
 import { inProcessGuest } from '../kit/testing/in-process-guest.ts';
 import { described } from '../sim/described.ts';
 import { defineFacade } from './facade.ts';

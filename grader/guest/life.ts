@@ -1,5 +1,5 @@
 /** One process of the learner's, from its start to its crash or the end of the execution. Handles the common calls. */
-import type { Channel, Frame, Transport, Value } from '#contract/guest-protocol.ts';
+import type { Channel, Frame, Transport, Value } from '#contract/judge/program-protocol.ts';
 
 /** What a facade gives a life. Arguments come from the program, so pass them to the suite as they are. */
 export interface Host {

@@ -3,7 +3,7 @@
  * best.
  */
 import type { Finding } from '../check/finding.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Outcome, Play } from './scenario.ts';
 
 /** An execution that broke a rule. */

@@ -1,11 +1,11 @@
 /** Turns what a session has found into its result: shrinks the counterexamples that it shows, and finds their lines. */
-import type { Guest, LocatedViolation, SessionResult, SessionStage, Tally } from '#contract/judge-session.ts';
-import type { Replay } from '#contract/replay.ts';
-import { notStartedId, notStartedSentence } from '#contract/stages.ts';
-import type { Trace } from '#contract/trace.ts';
-import type { RuleResult } from '#contract/verdict.ts';
-import { violationsShown } from '#contract/violations-shown.ts';
-import { violationWithoutExecution } from '#contract/without-execution.ts';
+import type { Guest, LocatedViolation, SessionResult, SessionStage, Tally } from '#contract/judge/judge-session.ts';
+import type { Replay } from '#contract/verdict/replay.ts';
+import { notStartedId, notStartedSentence } from '#contract/verdict/stages.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import type { RuleResult } from '#contract/verdict/verdict.ts';
+import { violationsShown } from '#contract/verdict/violations-shown.ts';
+import { violationWithoutExecution } from '#contract/verdict/without-execution.ts';
 import type { Steps } from '../check/steps.ts';
 import type { Broken } from './breaches.ts';
 import { crashOf, endOf, type Shrinking, type Told, violationOf } from './counterexample.ts';

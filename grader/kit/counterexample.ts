@@ -2,9 +2,9 @@
 import { type Failing, shrink } from '../check/shrink.ts';
 import type { Finding } from '../check/finding.ts';
 import type { Steps } from '../check/steps.ts';
-import type { Guest } from '#contract/judge-session.ts';
-import type { Trace } from '#contract/trace.ts';
-import type { Counterexample, Violation } from '#contract/verdict.ts';
+import type { Guest } from '#contract/judge/judge-session.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import type { Counterexample, Violation } from '#contract/verdict/verdict.ts';
 import { withoutIdleTimers } from './idle-timers.ts';
 import { tallyLog } from './log.ts';
 import { mayBeObserved, playedClosely, playOnce } from './playing.ts';

@@ -1,5 +1,5 @@
 /** The details that only an observed execution records for each event: when timers are due, and console output. */
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 
 /** UTF-16 units of console output in one event, and in one counterexample. */
 const eventUnitsMax = 2_000;

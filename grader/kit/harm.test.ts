@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { harmFirst } from '#contract/verdict.ts';
+import { harmFirst } from '#contract/verdict/verdict.ts';
 import { at, finding } from '../check/finding.ts';
 import { invariant } from './invariant.ts';
 import { scenario } from './scenario.ts';

@@ -1,5 +1,5 @@
 /** Removes noise from a trace: timers that fired and changed nothing, such as polling a clock every 10 ms. */
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 
 /** Indices of all events but idle timers. The last event always stays. */
 export function withoutIdleTimers({ events }: Trace): number[] {

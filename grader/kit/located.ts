@@ -3,7 +3,7 @@
  * execution pays for it.
  */
 import type { Steps } from '../check/steps.ts';
-import type { LocatedViolation } from '#contract/judge-session.ts';
+import type { LocatedViolation } from '#contract/judge/judge-session.ts';
 import { only, type Shrinking, type Told } from './counterexample.ts';
 import { withDetails } from './details.ts';
 import { mayBeObserved, playedClosely } from './playing.ts';

@@ -1,7 +1,7 @@
 /** Plays one schedule, normally or under observation. */
 import type { Steps } from '../check/steps.ts';
-import type { Guest, Sights } from '#contract/judge-session.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Guest, Sights } from '#contract/judge/judge-session.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { type Log, tallyLog } from './log.ts';
 import type { Outcome, Play } from './scenario.ts';
 import type { Subject } from './subject.ts';

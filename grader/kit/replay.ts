@@ -4,7 +4,7 @@
  * Its data names no scenario, and omits settings that shrinking never changes. Both come from its origin: the schedule
  * that it was shrunk from, which the session's seed and the counterexample's seed identify together.
  */
-import type { Replay } from '#contract/replay.ts';
+import type { Replay } from '#contract/verdict/replay.ts';
 import { described } from '../sim/described.ts';
 import type { Play, Scenario } from './scenario.ts';
 import { atMost, cannotReplay, Entry, uint32 } from './schedule-data.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { at, finding } from '../check/finding.ts';
-import { violationsShown } from '#contract/violations-shown.ts';
+import { violationsShown } from '#contract/verdict/violations-shown.ts';
 import { invariant, type Invariant } from './invariant.ts';
 import { type Plan, scenario } from './scenario.ts';
 import { Crash } from './subject.ts';

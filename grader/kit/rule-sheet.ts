@@ -1,5 +1,5 @@
 /** What a session learns about each rule: whether a schedule broke it, and whether any put it to the test. */
-import type { RuleResult } from '#contract/verdict.ts';
+import type { RuleResult } from '#contract/verdict/verdict.ts';
 import type { Outcome } from './scenario.ts';
 
 export type ListedRule = Omit<RuleResult, 'outcome'>;

@@ -3,8 +3,8 @@
  * hash.
  */
 import type { Steps } from '../check/steps.ts';
-import type { Guest } from '#contract/judge-session.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Guest } from '#contract/judge/judge-session.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { tallyLog } from './log.ts';
 import { playOnce } from './playing.ts';
 import type { Scenario } from './scenario.ts';

@@ -1,8 +1,8 @@
 import type { Finding } from '../check/finding.ts';
 import { isSteps, type Steps } from '../check/steps.ts';
 import type { Random } from '../sim/random.ts';
-import type { ScheduleEntry } from '#contract/verdict.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Invariant } from './invariant.ts';
 import { Crash, type Subject } from './subject.ts';
 import type { Log } from './log.ts';

@@ -3,7 +3,7 @@
  * for type and range. Suites run in an isolate, which has no zod.
  */
 import { grouped } from '#contract/text/counted.ts';
-import type { ScheduleEntry } from '#contract/verdict.ts';
+import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import { described } from '../sim/described.ts';
 
 /** The least and the greatest value allowed, both included. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { at, finding } from '../check/finding.ts';
 import { withoutChunks } from '../check/shrink.ts';
-import type { Guest } from '#contract/judge-session.ts';
+import type { Guest } from '#contract/judge/judge-session.ts';
 import { invariant } from './invariant.ts';
 import { scenario } from './scenario.ts';
 import { defineSuite } from './suite.ts';

@@ -3,9 +3,9 @@
  * seed and number of schedules, never on how many are explored at a time.
  */
 import { atOnce, type Steps } from '../check/steps.ts';
-import type { Explored, JudgeSession, SessionResult } from '#contract/judge-session.ts';
-import type { Trace } from '#contract/trace.ts';
-import { violationsShown } from '#contract/violations-shown.ts';
+import type { Explored, JudgeSession, SessionResult } from '#contract/judge/judge-session.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import { violationsShown } from '#contract/verdict/violations-shown.ts';
 import { type Broken, noteBreach } from './breaches.ts';
 import { type Concluding, conclusionOf, type Found } from './conclusion.ts';
 import { sessionLog } from './log.ts';

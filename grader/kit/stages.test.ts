@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { SessionResult } from '#contract/judge-session.ts';
+import type { SessionResult } from '#contract/judge/judge-session.ts';
 import { at, finding } from '../check/finding.ts';
 import { invariant } from './invariant.ts';
 import { scenario } from './scenario.ts';

@@ -1,5 +1,5 @@
 /** How each of a kata's stages fared. */
-import type { SessionStage } from '#contract/judge-session.ts';
+import type { SessionStage } from '#contract/judge/judge-session.ts';
 import type { Outcome, Play, Scenario } from './scenario.ts';
 import type { WorldStage } from './started.ts';
 

@@ -1,5 +1,5 @@
 /** Which of a kata's stages a learner has started. Both Run and the judge ask. */
-import type { Guest } from '#contract/judge-session.ts';
+import type { Guest } from '#contract/judge/judge-session.ts';
 import { isSteps, type Steps } from '../check/steps.ts';
 import { Crash, type Subject } from './subject.ts';
 

@@ -2,8 +2,8 @@
  * The only way for a suite to run guest code inside the isolate. Guest code runs only within `touch`. Everything it
  * throws, even from a getter that the judge reads, becomes a `Crash`: an outcome, never an error of ours.
  */
-import type { Guest, GuestRealm, Sights } from '#contract/judge-session.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Guest, GuestRealm, Sights } from '#contract/judge/judge-session.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 
 /** The submission ended the execution. Line and column refer to the generated module, as in `Guest.describe`. */
 export class Crash extends Error {

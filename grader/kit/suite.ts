@@ -1,4 +1,4 @@
-import type { Guest, JudgeSession, Suite } from '#contract/judge-session.ts';
+import type { Guest, JudgeSession, Suite } from '#contract/judge/judge-session.ts';
 import type { Steps } from '../check/steps.ts';
 import { openSession } from './session.ts';
 import type { Scenario } from './scenario.ts';

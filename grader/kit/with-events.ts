@@ -1,5 +1,5 @@
-import { omittedAmong } from '#contract/omitted.ts';
-import type { Span, Trace, TraceEvent } from '#contract/trace.ts';
+import { omittedAmong } from '#contract/verdict/omitted.ts';
+import type { Span, Trace, TraceEvent } from '#contract/verdict/trace.ts';
 
 /** The trace with only the given events, which must be in order, and the cuts and spans that overlap their time. */
 export function withEvents(trace: Trace, events: TraceEvent[]): Trace {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { withinBounds } from './within-bounds.ts';
 
 /** Node 0 is charged at event 10, and node 1 then tries again for ever. */

@@ -1,5 +1,5 @@
 /** Chooses the events to show if an execution has too many for a verdict, such as when a handler retries for ever. */
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 
 /** How many events to show from the end, where the rule was broken. */
 const lastShown = 1_000;

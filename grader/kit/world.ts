@@ -1,6 +1,6 @@
 /** Run, for the judge and for browsers. Browsers download all that this imports, so it knows nothing of sessions. */
-import type { ExportKind, Guest, KataWorld, RunResult } from '#contract/judge-session.ts';
-import { notStartedSentence } from '#contract/stages.ts';
+import type { ExportKind, Guest, KataWorld, RunResult } from '#contract/judge/judge-session.ts';
+import { notStartedSentence } from '#contract/verdict/stages.ts';
 import { atOnce, isSteps, type Steps } from '../check/steps.ts';
 import { unstartedOf, type WorldStage } from './started.ts';
 import { Crash, type Subject, subjectOf } from './subject.ts';

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { type Language, languages } from '#contract/languages.ts';
+import { type Language, languages } from '#contract/language/languages.ts';
 import { sharedParser } from './javascript/parser.ts';
 import { createEngines } from './engines.ts';
 import { defaultLimits } from './limits.ts';

@@ -1,7 +1,7 @@
 /** The engines, and which one takes a language. */
-import type { JudgedKata } from '#contract/judged-kata.ts';
-import { type EngineChoice, type Language, languageRecords } from '#contract/languages.ts';
-import { sourceLimitBytes } from '#contract/request.ts';
+import type { JudgedKata } from '#contract/judge/judged-kata.ts';
+import { type EngineChoice, type Language, languageRecords } from '#contract/language/languages.ts';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
 import type { Engine, Rejection } from './engine.ts';
 import { createGoEngine } from './go/engine.ts';
 import { createJavaScriptEngine } from './javascript/engine.ts';

@@ -12,7 +12,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { mutantOf } from '#content/testing/mutants.ts';
 import { except, isFull } from '#contract/testing/depth.ts';
-import { type Verdict, violationsOf } from '#contract/verdict.ts';
+import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { createJudge, type Judge } from '../judge.ts';
 import type { Limits } from './limits.ts';
 import { complaints, judge as usual } from './testing/shared-judge.ts';

@@ -4,9 +4,16 @@
  *
  * Types only, because a sandbox process cannot read contract/.
  */
-import type { Crash, CrashSite, LocatedRemark, Position, RunResult, SessionResult } from '#contract/judge-session.ts';
-import type { Refusal } from '#contract/guest-protocol.ts';
-import type { resources } from '#contract/verdict.ts';
+import type {
+  Crash,
+  CrashSite,
+  LocatedRemark,
+  Position,
+  RunResult,
+  SessionResult,
+} from '#contract/judge/judge-session.ts';
+import type { Refusal } from '#contract/judge/program-protocol.ts';
+import type { resources } from '#contract/verdict/verdict.ts';
 
 export type Outcome =
   /** The suite's own result, or a crash that the suite never saw, such as an unhandled rejection. */

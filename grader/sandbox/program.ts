@@ -1,5 +1,5 @@
 /** An admitted submission, as it travels to a sandbox process. Types only. */
-import type { Transport } from '#contract/guest-protocol.ts';
+import type { Transport } from '#contract/judge/program-protocol.ts';
 import type { Limits } from './limits.ts';
 
 export type Program =

@@ -1,5 +1,5 @@
 /** Explains a rejection that comes from choosing the wrong language. */
-import { type Language, languageRecords } from '#contract/languages.ts';
+import { type Language, languageRecords } from '#contract/language/languages.ts';
 
 /** A line that only one family of languages has. TypeScript stands for its family, as it also parses JavaScript. */
 const signatures: readonly (readonly [Language, RegExp])[] = [

@@ -1,4 +1,4 @@
-import { descriptionOf } from '#contract/guest-protocol.ts';
+import { descriptionOf } from '#contract/judge/program-protocol.ts';
 
 /** Describes a value in a few words, without running any of its code. */
 export function described(value: unknown): string {

@@ -1,7 +1,12 @@
 /** What the daily backups keep in BACKUP_DIR. */
 import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type BackupStatus, backupStatusFile, backupStatusSchema, isDailyBackup } from '#contract/backup-status.ts';
+import {
+  type BackupStatus,
+  backupStatusFile,
+  backupStatusSchema,
+  isDailyBackup,
+} from '#contract/installation/backup-status.ts';
 import { partialName } from '#prisma/backup/partial-files.ts';
 
 /** One name per day in UTC, so that neither restarts nor machines that share the folder make two. */

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { strayStatusFile } from '#contract/backup-status.ts';
+import { strayStatusFile } from '#contract/installation/backup-status.ts';
 import { reasonOf } from '#prisma/backup/reason.ts';
 import { writeBackup } from '#prisma/backup/write.ts';
 import { withConnection } from '#prisma/connect.ts';

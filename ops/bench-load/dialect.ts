@@ -23,8 +23,8 @@ export function readDialect(root: string): Dialect {
   return {
     actionIds: new Map(Object.entries(node).map(([id, { exportedName }]) => [exportedName, id])),
     jobs: read('contract/access/addresses.ts').includes(`'POST /api/submissions'`) ? 'routes' : 'actions',
-    readsDraft: read('contract/newest-draft.ts') !== '',
-    hasRunner: read('contract/runner.ts') !== '',
+    readsDraft: read('contract/attempt/newest-draft.ts') !== '',
+    hasRunner: read('contract/judge/runner.ts') !== '',
   };
 }
 

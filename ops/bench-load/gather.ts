@@ -1,6 +1,6 @@
 /** Gets people ready to use a site: their accounts, their programs, and the requests of their browsers. */
 import { chromium } from '@playwright/test';
-import { languageOfFile } from '#contract/languages.ts';
+import { languageOfFile } from '#contract/language/languages.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { approaches } from '../demo/approaches.ts';
 import { type Source, sourcesOf } from '../demo/programs.ts';

@@ -1,5 +1,5 @@
 /** What the judge made of mechanical mutants, as counts and as a list for a person to go through. Pure. */
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { MechanicalMutant } from './mechanical-mutants.ts';
 
 /** `same` and `different` both passed, with or without the solution's own trace. */

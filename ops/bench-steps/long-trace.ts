@@ -1,6 +1,6 @@
 /** A long execution that is hard on the viewer: five processes, a new state at every event, and nothing that folds. */
-import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { randomOf } from '#grader/sim/random.ts';
 
 const processes = 5;

@@ -3,7 +3,7 @@
  * all of them alike.
  */
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { createJudge, type Judge } from '#grader/judge.ts';
 import type { EarlierJudge } from './check-out.ts';
 import { type Figure, median } from './figures.ts';

@@ -2,7 +2,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { JudgedKata } from '#contract/judged-kata.ts';
+import type { JudgedKata } from '#contract/judge/judged-kata.ts';
 import type { Judge, JudgeOptions } from '#grader/judge.ts';
 import type * as Toolchain from '#grader/sandbox/go/toolchain/index.ts';
 

@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { verdictSchema } from '#contract/verdict.ts';
+import { verdictSchema } from '#contract/verdict/verdict.ts';
 import { kataFile, wrapping } from '#grader/exec/testing/commands.ts';
 import { javaNode } from '#grader/exec/testing/java-node.ts';
 import { shellWord } from '../grade/exec.ts';

@@ -2,7 +2,7 @@
  * How soon a session finds a violation, in schedules and CPU-bound time. It runs in this process, without a sandbox.
  */
 import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
-import type { SessionResult, Suite } from '#contract/judge-session.ts';
+import type { SessionResult, Suite } from '#contract/judge/judge-session.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 
 export interface FirstViolation {

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Suite } from '#contract/judge-session.ts';
+import type { Suite } from '#contract/judge/judge-session.ts';
 import { firstViolation } from './first-violation.ts';
 
 const [folder, file, seed, schedules] = process.argv.slice(2) as [string, string, string, string];

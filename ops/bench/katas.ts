@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { judgedKatas } from '#content/catalogue.ts';
 import { type Mutant, mutantsOf } from '#content/testing/mutants.ts';
 import { engineOf, guestsOf, type Program, solutionsOf } from '#content/testing/solutions.ts';
-import type { Suite } from '#contract/judge-session.ts';
-import type { Language } from '#contract/languages.ts';
+import type { Suite } from '#contract/judge/judge-session.ts';
+import type { Language } from '#contract/language/languages.ts';
 
 export type { Program };
 

@@ -5,7 +5,7 @@
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { engineOf, type Program } from '#content/testing/solutions.ts';
 import { findTwins, type Twins } from '#content/testing/twins.ts';
-import { languageRecords } from '#contract/languages.ts';
+import { languageRecords } from '#contract/language/languages.ts';
 import { createJudge, type Judge, type JudgeOptions } from '#grader/judge.ts';
 import { atMost, type Figure, figuresOf, median, type Row } from './figures.ts';
 import { timeGoBuild } from './go-build.ts';

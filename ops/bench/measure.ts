@@ -2,8 +2,8 @@
  * The measurements. Each takes what it needs and returns figures; ratios are of one run, as machines are shared and
  * noisy.
  */
-import { languageRecords } from '#contract/languages.ts';
-import { violationsOf } from '#contract/verdict.ts';
+import { languageRecords } from '#contract/language/languages.ts';
+import { violationsOf } from '#contract/verdict/verdict.ts';
 import type { Judge } from '#grader/judge.ts';
 import { type Figure, median, worst, atLeast, atMost, figuresOf, type Row } from './figures.ts';
 import { firstViolation } from './first-violation.ts';

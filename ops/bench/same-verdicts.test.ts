@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { compareVerdicts } from './same-verdicts.ts';
 
 const event = { at: 0, node: 0, kind: 'send', state: {}, message: { id: 0, from: 0, to: 1 } };

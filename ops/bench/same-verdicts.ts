@@ -2,7 +2,7 @@
  * Checks that a change to the judge changed no verdict: another commit's judge and today's get every solution and
  * mutant.
  */
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Judge } from '#grader/judge.ts';
 import { grade } from './grade.ts';
 import type { MeasuredKata, Program } from './katas.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { findKata, judgedKatas } from '#content/catalogue.ts';
-import type { Violation } from '#contract/verdict.ts';
+import type { Violation } from '#contract/verdict/verdict.ts';
 import { readShortestKnown, timesTheShortest } from './shortest-known.ts';
 
 const violation = (invariant: string, events: number): Violation => ({

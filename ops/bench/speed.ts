@@ -2,7 +2,7 @@
  * How long verdicts of correct solutions take, and how many events a second are simulated: in the sandbox, and in a
  * bare loop beside it.
  */
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Judge } from '#grader/judge.ts';
 import { bareEventsPerSecond } from './bare-loop.ts';
 import { type Figure, median, worst, atLeast, atMost, figuresOf, type Row } from './figures.ts';

@@ -3,7 +3,7 @@
  * minutes.
  */
 import { findKata } from '#content/catalogue.ts';
-import type { Mode } from '#contract/attempt.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import { storedMode } from '#domain/attempt/mode.ts';
 import { deadlineOf } from '#domain/attempt/state.ts';
 import { minuteMs } from './calendar.ts';

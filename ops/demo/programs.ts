@@ -4,8 +4,8 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { mutantOf, withoutHead } from '#content/testing/mutants.ts';
-import { type Language, languageOfFile } from '#contract/languages.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import { type Language, languageOfFile } from '#contract/language/languages.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { createJudge } from '#grader/judge.ts';
 import { approaches } from './approaches.ts';
 

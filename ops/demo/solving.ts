@@ -1,6 +1,6 @@
 /** How a kata goes: some tries that fail, then one that passes; sometimes the time runs out first. */
 import { findKata } from '#content/catalogue.ts';
-import type { Mode } from '#contract/attempt.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Random } from '#grader/sim/random.ts';
 import { minuteMs } from './calendar.ts';
 import type { Learner, Step } from './learner.ts';

@@ -2,7 +2,7 @@
  * A whole term of two cohorts, as rows. The same size on the same day gives the same term, except for the open
  * attempts.
  */
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { ownWall } from '#domain/cohort/wall-time.ts';
 import { randomOf, type Random } from '#grader/sim/random.ts';
 import { dayBefore, dayMs, startTimes, spread, type Timetable } from './calendar.ts';

@@ -2,7 +2,7 @@
 import type { Level, LevelSet } from '#content/levels/level.ts';
 import { playLevel } from '#content/levels/play.ts';
 import { levelSets } from '#content/levels/sets.ts';
-import { offeredIn } from '#contract/steering.ts';
+import { offeredIn } from '#contract/game/steering.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { minuteMs } from './calendar.ts';
 import type { Rows } from './rows.ts';

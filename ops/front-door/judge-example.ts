@@ -1,7 +1,7 @@
 /** Asks the judge to play the front door's example: one pinned schedule, on a wrong Raft node and on its fix. */
 import { readFileSync } from 'node:fs';
 import type { Example } from '#content/front-door/example.ts';
-import type { ScheduleEntry } from '#contract/verdict.ts';
+import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import type { Judge } from '#grader/judge.ts';
 
 const wrong = readFileSync(

@@ -2,7 +2,7 @@
 import { readAddedLanguages, writeAddedLanguages, type ChoicePlace } from '#contract/command/added-languages.ts';
 import { commandLine } from '#contract/command/command-line.ts';
 import { OperatorError } from '#contract/command/failure.ts';
-import { languageRecords, languages, optionalLanguages, type Language } from '#contract/languages.ts';
+import { languageRecords, languages, optionalLanguages, type Language } from '#contract/language/languages.ts';
 import { whyNoJudge } from '#grader/sandbox/why-no-judge.ts';
 import { openDataDirectory } from '../data-directory.ts';
 import { ensureGoFor } from './added-go.ts';

@@ -3,7 +3,7 @@ import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { mutantsOf } from '#content/testing/mutants.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
 import { OperatorError } from '#contract/command/failure.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { createJudge, type Judge } from '#grader/judge.ts';
 import { untilAborted } from '../stop-signal.ts';
 

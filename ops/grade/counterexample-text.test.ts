@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
-import type { Counterexample } from '#contract/verdict.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
+import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { markedSentence, tableOf } from './counterexample-text.ts';
 import { painter } from './paint.ts';
 

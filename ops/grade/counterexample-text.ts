@@ -3,8 +3,8 @@ import { member } from '#content/words/reading.ts';
 import { spanInWords } from '#content/words/spans.ts';
 import { sentenceIn, spelt, typeInLine } from '#content/words/spelling.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
-import type { Counterexample } from '#contract/verdict.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
+import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { type Paint, shown } from './paint.ts';
 import { storeEventText, storeMessageText, storeStateText } from './store-text.ts';
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { gradeRequestSchema } from '#contract/request.ts';
+import { gradeRequestSchema } from '#contract/judge/request.ts';
 import { byDepth, isFull } from '#contract/testing/depth.ts';
 import { kataFile, wrapping } from '#grader/exec/testing/commands.ts';
 import { isAlive, scratchFile, withChild } from '#grader/exec/testing/grading.ts';

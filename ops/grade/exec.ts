@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { readWording } from '#content/kata-files/read-vocabulary.ts';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { gradeProgram, type ProgramRequest, type ProgramResult } from '#grader/exec/grade-program.ts';
 import { defaultPatience } from '#grader/exec/protocol.ts';
 import type { Progress } from '#grader/exec/sittings.ts';

@@ -1,5 +1,5 @@
 /** The grade command's exit codes. */
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 
 /** The internal error's code comes from sysexits.h. */
 export const exitCodes = { passed: 0, notPassed: 1, usage: 2, internalError: 70 };

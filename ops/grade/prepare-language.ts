@@ -1,5 +1,5 @@
 /** Go needs a toolchain, which `grade` builds on first use from the machine's own Go. It downloads nothing. */
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { ensureGo } from '../go/ensure-go.ts';
 import { NoGo } from '../go/find-go.ts';
 import { UsageError } from './usage-error.ts';

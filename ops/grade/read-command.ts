@@ -2,8 +2,8 @@
 import { parseArgs } from 'node:util';
 import { findKata, judgedKatas } from '#content/catalogue.ts';
 import { commandLine } from '#contract/command/command-line.ts';
-import { findLanguageOfFile, languageRecords, languages } from '#contract/languages.ts';
-import { type GradeRequest, seedSchema } from '#contract/request.ts';
+import { findLanguageOfFile, languageRecords, languages } from '#contract/language/languages.ts';
+import { type GradeRequest, seedSchema } from '#contract/judge/request.ts';
 import { chooseReplay, parseSaved } from './read-replay.ts';
 import { readSource, whyUnreadable } from './read-source.ts';
 import { UsageError } from './usage-error.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { verdictText } from './verdict-text.ts';
 
 const textOf = (verdict: Verdict): string => verdictText(verdict, { colours: false });

@@ -1,5 +1,5 @@
 /** The rules' outcomes, for a terminal. Rules that held are only counted, and `--json` lists them. */
-import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict.ts';
+import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 
 type Outcome = RuleResult['outcome'];
 

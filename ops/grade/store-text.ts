@@ -19,7 +19,7 @@ import { keyInShort } from '#content/families/payments/words/orders.ts';
 import { store as dynamodb } from '#content/katas/payments-on-dynamodb/words/words.ts';
 import { store as redis } from '#content/katas/payments-on-redis/words/words.ts';
 import { enumerated } from '#content/words/reading.ts';
-import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 
 /** The package grades without the generated list of words, so this names the stores itself. */
 const storeOn = ({ lanes }: Trace, node: number) => [redis, dynamodb].find(({ lane }) => lane === lanes?.[node]);

@@ -1,8 +1,15 @@
 /** A verdict as a person reads it in a terminal. */
 import { partOnly } from '#content/words/part.ts';
-import { isUnfinished, notStartedSentence } from '#contract/stages.ts';
+import { isUnfinished, notStartedSentence } from '#contract/verdict/stages.ts';
 import { counted } from '#contract/text/counted.ts';
-import { harmFirst, rulesOf, type StageResult, type Verdict, type Violation, violationsOf } from '#contract/verdict.ts';
+import {
+  harmFirst,
+  rulesOf,
+  type StageResult,
+  type Verdict,
+  type Violation,
+  violationsOf,
+} from '#contract/verdict/verdict.ts';
 import { defaultLimits } from '#grader/sandbox/limits.ts';
 import { markedSentence, tableOf } from './counterexample-text.ts';
 import { type Paint, painter, shown } from './paint.ts';

@@ -1,7 +1,7 @@
 /** Turns the command line into a request: a solution, and a server on this machine to run it against. */
 import { parseArgs } from 'node:util';
 import { commandLine } from '#contract/command/command-line.ts';
-import { findLanguageOfFile, type Language, languageRecords, languages } from '#contract/languages.ts';
+import { findLanguageOfFile, type Language, languageRecords, languages } from '#contract/language/languages.ts';
 import { readSource, whyUnreadable } from '../grade/read-source.ts';
 import { UsageError } from '../grade/usage-error.ts';
 import { type Installed, type Machine, thisMachine } from './servers/installed.ts';

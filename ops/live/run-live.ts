@@ -1,5 +1,5 @@
 /** One live run: admit the source as the judge does, start the server, play a trial, and remove everything. */
-import type { ExportKind } from '#contract/judge-session.ts';
+import type { ExportKind } from '#contract/judge/judge-session.ts';
 import type { SourcePositions } from '#grader/sandbox/engine.ts';
 import { admit } from '#grader/sandbox/javascript/admit.ts';
 import { createParser } from '#grader/sandbox/javascript/parser.ts';

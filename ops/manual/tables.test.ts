@@ -7,7 +7,7 @@ import { catalogue } from '#content/catalogue.ts';
 import { standard } from '#content/standing/standard.ts';
 import { stuckRules } from '#content/trouble/stuck-words.ts';
 import { exitCodes } from '../grade/exit-code.ts';
-import { graceMs } from '#contract/attempt.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
 import {
   draftLimit,
   reportLimit,
@@ -16,10 +16,10 @@ import {
   usualLimit,
   workLimit,
 } from '#contract/access/body-limits.ts';
-import { draftLimitBytes } from '#contract/draft.ts';
-import { sourceLimitBytes } from '#contract/request.ts';
-import { budgetMs } from '#contract/turns.ts';
-import { rejectionReasons, resources, verdictSchema } from '#contract/verdict.ts';
+import { draftLimitBytes } from '#contract/attempt/draft.ts';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
+import { budgetMs } from '#contract/job/turns.ts';
+import { rejectionReasons, resources, verdictSchema } from '#contract/verdict/verdict.ts';
 import { absentGlobals } from '#grader/sandbox/absent-globals.ts';
 import { defaultLimits } from '#grader/sandbox/limits.ts';
 import { parserAllowance } from '#grader/sandbox/javascript/parser-process.ts';

@@ -1,7 +1,7 @@
 /** A whole regrade, from today's suites to the list of learners who gain a pass. */
 import { findKata } from '#content/catalogue.ts';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
-import { languageRecords } from '#contract/languages.ts';
+import { languageRecords } from '#contract/language/languages.ts';
 import { hasToolchain } from '#grader/has-toolchain.ts';
 import type { Judge } from '#grader/judge.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';

@@ -1,6 +1,6 @@
 /** The submissions that an older suite failed: those left to judge again, and those that today's suite passes. */
-import { graceMs } from '#contract/attempt.ts';
-import type { Language } from '#contract/languages.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 
 /**

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, expect, test } from 'vitest';
 import { errorBody } from '#contract/api/errors.ts';
-import { internalErrorVerdict } from '#contract/internal-error.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import { verdictText } from '../grade/verdict-text.ts';
 import { serve } from '../web/testing/serve.ts';

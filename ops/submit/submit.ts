@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { receiptSchema, submissionSchema } from '#contract/api/submissions.ts';
 import { printable } from '#contract/text/sanitise.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { exitCodeOf, exitCodes } from '../grade/exit-code.ts';
 import { shown } from '../grade/paint.ts';
 import { UsageError } from '../grade/usage-error.ts';

@@ -11,7 +11,7 @@ import { resolve } from 'node:path';
 import { collectDefaultMetrics, Registry } from 'prom-client';
 import { findRoute } from '#server/hot/find-route.ts';
 import { OperatorError } from '#contract/command/failure.ts';
-import { type Front, fromThisMachineHeader } from '#contract/site-process.ts';
+import { type Front, fromThisMachineHeader } from '#contract/site/site-process.ts';
 import { normaliseForwarding, pathOf, prepareForPage } from '../request-headers.ts';
 import { readSettings, type Settings } from '../settings.ts';
 import { answerFailure, answerHot } from './answer-hot.ts';

@@ -1,6 +1,6 @@
 /** Keeps the page processes running, and chooses one for each request. */
 import { Agent } from 'node:http';
-import { siteStartVariable } from '#contract/site-process.ts';
+import { siteStartVariable } from '#contract/site/site-process.ts';
 import { supervise } from '../supervise.ts';
 import { type Listening, removeSocket } from './page-socket.ts';
 

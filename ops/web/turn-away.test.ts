@@ -7,7 +7,7 @@ import { buffer, text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { addresses } from '#contract/access/addresses.ts';
 import { bodyLimits, bodyTooLarge, usualLimit, workLimit } from '#contract/access/body-limits.ts';
-import { draftLimitBytes } from '#contract/draft.ts';
+import { draftLimitBytes } from '#contract/attempt/draft.ts';
 import { turnAway } from './turn-away.ts';
 
 let reached = 0;

@@ -5,7 +5,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
 import { createLog } from '#contract/log/log.ts';
-import { readSmtpUrl } from '#contract/mail-settings.ts';
+import { readSmtpUrl } from '#contract/installation/mail-settings.ts';
 import { createPrisma } from '#prisma/client.ts';
 import { createCalmLog } from '../calm-log.ts';
 import { deliverNext, sweepMail } from './deliver.ts';

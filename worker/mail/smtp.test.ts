@@ -1,6 +1,6 @@
 import type { SMTPServerOptions } from 'smtp-server';
 import { expect, it, vi } from 'vitest';
-import { type MailSettings, readSmtpUrl } from '#contract/mail-settings.ts';
+import { type MailSettings, readSmtpUrl } from '#contract/installation/mail-settings.ts';
 import { asText, lettersOf } from './letters.ts';
 import { createSend } from './smtp.ts';
 import { reply, startMailServer } from './testing/mail-server.ts';

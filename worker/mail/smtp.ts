@@ -2,7 +2,7 @@
 import { createTransport } from 'nodemailer';
 import { withoutInvisibleMarks } from '#content/prose/invisible-marks.ts';
 import { withoutSecrets } from '#contract/log/log-text.ts';
-import type { MailSettings } from '#contract/mail-settings.ts';
+import type { MailSettings } from '#contract/installation/mail-settings.ts';
 import { withPatience } from '#prisma/patience.ts';
 import type { Letter } from './letters.ts';
 

@@ -6,7 +6,7 @@ import { createPrisma } from '#prisma/client.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
-import { judgingQueue, type JudgingJob } from '#contract/queue.ts';
+import { judgingQueue, type JudgingJob } from '#contract/job/queue.ts';
 import { takeTurn, type Whose } from '../take-turn.ts';
 
 export let database: PrismaClient;

@@ -9,8 +9,8 @@ import { start } from '#server/attempt/start.ts';
 import { handIn } from '#server/submission/hand-in.ts';
 import { someActor } from '#server/testing/database.ts';
 import type { Actor } from '#server/account/actor.ts';
-import { graceMs } from '#contract/attempt.ts';
-import { deadlineQueue } from '#contract/queue.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
+import { deadlineQueue } from '#contract/job/queue.ts';
 import { expire, type Expiring, type Expiry } from '../expire.ts';
 
 let opened: Promise<PgBoss> | undefined;

@@ -3,7 +3,7 @@
  * node 3 succeeds it. Each line below is one broadcast and its answers.
  */
 import type { KataTrace } from '#content/words/lookup.ts';
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 
 interface Broadcast {
   at: number;

@@ -2,7 +2,7 @@
 /** A labelled text field with its hint or error. */
 import { Eye, EyeOff } from 'lucide-react';
 import { type ComponentProps, type FormEvent, useId, useState } from 'react';
-import { fieldLengthMax } from '#contract/form-state.ts';
+import { fieldLengthMax } from '#contract/site/form-state.ts';
 import { isEmailAddress, plainEmail } from '#domain/account/email-address.ts';
 import { icon } from '#ui/icon.ts';
 

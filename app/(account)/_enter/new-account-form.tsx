@@ -1,7 +1,7 @@
 'use client';
 /** Creates an account and signs in. The first account needs the token from the printed link. */
 import { useActionState, useEffect, useRef, useState } from 'react';
-import { idle, type FormField, type FormState } from '#contract/form-state.ts';
+import { idle, type FormField, type FormState } from '#contract/site/form-state.ts';
 import { Button } from '#ui/button.tsx';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
 import { enterWith } from './enter-with.ts';

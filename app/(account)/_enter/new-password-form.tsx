@@ -1,7 +1,7 @@
 'use client';
 /** Sets a new password from a one-time link, signs in with it, and goes to the page that the user first wanted. */
 import { useActionState, useEffect, useRef, useState } from 'react';
-import { type FormState, idle } from '#contract/form-state.ts';
+import { type FormState, idle } from '#contract/site/form-state.ts';
 import { setPasswordByLink } from '#server/account/password-actions.ts';
 import { Button } from '#ui/button.tsx';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';

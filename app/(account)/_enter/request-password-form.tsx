@@ -1,7 +1,7 @@
 'use client';
 /** Asks for a password link. The answer is the same whether or not the account exists. */
 import { useActionState, useEffect, useRef } from 'react';
-import { idle } from '#contract/form-state.ts';
+import { idle } from '#contract/site/form-state.ts';
 import { requestPasswordByForm } from '#server/account/password-actions.ts';
 import { Button } from '#ui/button.tsx';
 import { EmailField } from './field.tsx';

@@ -2,7 +2,7 @@
 /** Lists who sees the user's work, by cohort, with buttons to share more or leave. */
 import { useRouter } from 'next/navigation';
 import { useActionState, useState } from 'react';
-import { idle, type FormState } from '#contract/form-state.ts';
+import { idle, type FormState } from '#contract/site/form-state.ts';
 import { answerSharingByForm } from '#server/cohort/actions.ts';
 import type { Place } from '#server/cohort/agreement.ts';
 import { Link } from '#ui/link.tsx';

@@ -2,7 +2,7 @@
 /** One account detail. "Change" replaces it with a form, and the focus returns when the form closes. */
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useActionState, useEffect, useRef, useState } from 'react';
-import { type FormField, type FormState, idle } from '#contract/form-state.ts';
+import { type FormField, type FormState, idle } from '#contract/site/form-state.ts';
 import { Button } from '#ui/button.tsx';
 import { Told } from '#ui/told.tsx';
 import { Refusal } from '../_enter/refusal.tsx';

@@ -2,7 +2,7 @@
 /** Asks for erasure, shows how the request stands, and withdraws it. */
 import { useActionState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { type FormState, idle } from '#contract/form-state.ts';
+import { type FormState, idle } from '#contract/site/form-state.ts';
 import { askForErasureByForm, withdrawErasureByForm } from '#server/erasure/actions.ts';
 import { Button } from '#ui/button.tsx';
 import { Moment } from '#ui/moment.tsx';

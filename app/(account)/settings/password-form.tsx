@@ -2,7 +2,7 @@
 /** A new password, given the current one or the provider's word. */
 import { useActionState, useEffect, useRef } from 'react';
 import { changePassword } from '#server/account/actions.ts';
-import { type FormField, idle } from '#contract/form-state.ts';
+import { type FormField, idle } from '#contract/site/form-state.ts';
 import { Button } from '#ui/button.tsx';
 import { Held } from '#ui/status.tsx';
 import { PasswordField } from '../_enter/field.tsx';

@@ -1,7 +1,7 @@
 'use client';
 /** Links the account to the provider, or unlinks it. */
 import { useActionState, useState } from 'react';
-import { type FormState, idle } from '#contract/form-state.ts';
+import { type FormState, idle } from '#contract/site/form-state.ts';
 import type { Decision } from '#domain/decision.ts';
 import { unlinkSignOn } from '#server/sign-on/actions.ts';
 import { signOnPath } from '#server/sign-on/paths.ts';

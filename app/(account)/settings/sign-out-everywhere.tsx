@@ -2,7 +2,7 @@
 /** Ends every session of the account, this one too, at once. */
 import { useActionState, useEffect } from 'react';
 import { signOutEverywhere } from '#server/account/actions.ts';
-import { idle } from '#contract/form-state.ts';
+import { idle } from '#contract/site/form-state.ts';
 import { Button } from '#ui/button.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
 

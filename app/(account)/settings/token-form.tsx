@@ -3,7 +3,7 @@
 import { ChevronDown } from 'lucide-react';
 import { useActionState, useEffect, useRef } from 'react';
 import { lifetimesDays, type Scope, scopes } from '#contract/api/token.ts';
-import { type FormField, type FormState, idle } from '#contract/form-state.ts';
+import { type FormField, type FormState, idle } from '#contract/site/form-state.ts';
 import { createTokenByForm } from '#server/token/actions.ts';
 import { Button } from '#ui/button.tsx';
 import { smallIcon } from '#ui/icon.ts';

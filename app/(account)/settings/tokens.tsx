@@ -1,7 +1,7 @@
 'use client';
 /** Lists the account's personal tokens, and shows a new one once. */
 import { useEffect, useRef, useState } from 'react';
-import type { FormState } from '#contract/form-state.ts';
+import type { FormState } from '#contract/site/form-state.ts';
 import { revokeTokenByForm } from '#server/token/actions.ts';
 import type { OwnToken } from '#server/token/tokens.ts';
 import { AskFirst } from '#ui/ask-first.tsx';

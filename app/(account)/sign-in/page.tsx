@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
-import { passwordsAreOff } from '#contract/sign-on-settings.ts';
+import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
 import { selectOptionalDemo } from '#server/account/demo.ts';
 import { ownPath, signInPath } from '#server/account/own-path.ts';
 import { installationIsNew } from '#server/account/queries.ts';

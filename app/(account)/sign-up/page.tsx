@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
-import { passwordsAreOff } from '#contract/sign-on-settings.ts';
+import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
 import { signUp } from '#server/account/actions.ts';
 import { ownPath } from '#server/account/own-path.ts';
 import { maySignUp } from '#server/account/policy.ts';

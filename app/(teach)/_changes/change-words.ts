@@ -1,6 +1,6 @@
 /** Describes a change in a few words. Other columns say who made it and whom it affects. */
 import { findKata } from '#content/catalogue.ts';
-import { languageRecords, type Language } from '#contract/languages.ts';
+import { languageRecords, type Language } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 import { extraWords } from '#server/extra-time/extra-time.ts';

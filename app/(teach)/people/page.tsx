@@ -1,5 +1,5 @@
 import type { Metadata } from 'next';
-import { mailIsOn } from '#contract/mail-settings.ts';
+import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { listPeople } from '#server/account/people.ts';
 import { requireOperator } from '#server/account/session.ts';
 import { listOpenErasures } from '#server/erasure/queries.ts';

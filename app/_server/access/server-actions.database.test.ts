@@ -1,7 +1,7 @@
 import { beforeAll, expect, it, vi } from 'vitest';
 import { roles, type Role, type Row } from '#contract/access/roles.ts';
 import { serverActions, type Effect } from '#contract/access/server-actions.ts';
-import { mailEnvironment, readSmtpUrl } from '#contract/mail-settings.ts';
+import { mailEnvironment, readSmtpUrl } from '#contract/installation/mail-settings.ts';
 import { runSteps } from '../action-steps.ts';
 import { database } from '../database.ts';
 import { withServerDatabase } from '../testing/database.ts';

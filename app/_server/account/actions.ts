@@ -7,7 +7,7 @@ import { signUpSetting } from '../settings.ts';
 import { createAccount, createFirstAccount } from './create-account.ts';
 import { endSessions } from './end-sessions.ts';
 import { emailSchema, nameSchema, newPasswordSchema, proofSchema } from './fields.ts';
-import type { FormState } from '#contract/form-state.ts';
+import type { FormState } from '#contract/site/form-state.ts';
 import { mayChoosePassword, maySignUp } from './policy.ts';
 import { ownWaysIn, refusalOfProof, type WaysIn } from './proof.ts';
 import { installationIsNew, selectOptionalSetUpLink } from './queries.ts';

@@ -12,7 +12,7 @@ import { refused, type Refused } from '../refusal.ts';
 import { emailSchema, givenPasswordSchema } from './fields.ts';
 import type { KnownBrowser } from './known-browser.ts';
 import { verifyPassword } from '#domain/account/password.ts';
-import { mayUsePassword } from '#contract/sign-on-settings.ts';
+import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
 
 const credentialsSchema = z.object({ email: emailSchema, password: givenPasswordSchema });
 

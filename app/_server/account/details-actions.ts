@@ -7,7 +7,7 @@ import { overLimit } from '../limit/over-limit.ts';
 import { changeEmail } from '#domain/account/change-email.ts';
 import { changeName } from './details.ts';
 import { emailSchema, nameSchema, proofSchema } from './fields.ts';
-import type { FormState } from '#contract/form-state.ts';
+import type { FormState } from '#contract/site/form-state.ts';
 import { ownWaysIn, refusalOfProof } from './proof.ts';
 import { requireActor } from './session.ts';
 

@@ -1,6 +1,6 @@
 /** What a user reads about password links. It depends on the settings alone, so it tells nothing about an account. */
-import { mailIsOn } from '#contract/mail-settings.ts';
-import { passwordsAreOff } from '#contract/sign-on-settings.ts';
+import { mailIsOn } from '#contract/installation/mail-settings.ts';
+import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
 import type { ShutLink } from '#domain/account/password-link.ts';
 
 /** Whether people other than operators can have a link mailed. */

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { beforeEach, expect, it } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
-import { internalErrorVerdict } from '#contract/internal-error.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { fieldsOf } from '#app/(teach)/cohorts/[id]/dates/_dates/fields.ts';
 import { languageChoice } from '#app/(learn)/katas/[slug]/_workbench/language-choice.ts';
 import { planFormSchema } from '../assignment/plan-form.ts';

@@ -1,6 +1,6 @@
 /** Which languages the site offers. An optional one needs an operator to add it to a worker. */
 import type { Kata } from '#content/kata.ts';
-import { languageRecords, type Language } from '#contract/languages.ts';
+import { languageRecords, type Language } from '#contract/language/languages.ts';
 import type { Actor } from './actor.ts';
 
 type Offered = Pick<Actor, 'addedLanguages'>;

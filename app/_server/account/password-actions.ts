@@ -6,7 +6,7 @@ import { answerForm } from '../form-action.ts';
 import { limits } from '../limit/limits.ts';
 import { forgetTries } from './authenticate.ts';
 import { emailSchema, newPasswordSchema } from './fields.ts';
-import type { FormState } from '#contract/form-state.ts';
+import type { FormState } from '#contract/site/form-state.ts';
 import { requestWords, shutLinkWords } from './link-words.ts';
 import { usePasswordLink } from '#domain/account/password-link.ts';
 import { thisBrowser } from './remember-browser.ts';

@@ -7,7 +7,7 @@ import { answerForm, type Outcome } from '../form-action.ts';
 import { refused } from '../refusal.ts';
 import type { Actor } from './actor.ts';
 import { removeAndEndSessions } from './end-sessions.ts';
-import type { FormState } from '#contract/form-state.ts';
+import type { FormState } from '#contract/site/form-state.ts';
 import { dismissOperator, makeOperator } from '#domain/account/operators.ts';
 import { makePasswordLink } from '#domain/account/password-link.ts';
 import { mayDismissOperator, mayMakePasswordLink, mayManageAccounts, mayRemoveAccount } from './policy.ts';

@@ -2,7 +2,7 @@
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { operatorsOnly } from '../refusal.ts';
 import type { Actor } from './actor.ts';
-import { mayUsePassword } from '#contract/sign-on-settings.ts';
+import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
 
 /** Only operators manage accounts. The policies below add rules about their own account. */
 export const mayManageAccounts = (actor: Actor): Decision => (actor.operator ? allowed : denied(operatorsOnly));

@@ -3,7 +3,7 @@
  * browser open cannot take over the account.
  */
 import { cache } from 'react';
-import { mayUsePassword } from '#contract/sign-on-settings.ts';
+import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import type { Outcome } from '../form-action.ts';

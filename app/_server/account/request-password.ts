@@ -1,5 +1,5 @@
 /** Records a request for a new password. The operator sees it on the People page, until a link has been mailed. */
-import { passwordsAreOff } from '#contract/sign-on-settings.ts';
+import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { now } from '#domain/clock.ts';
 import { queuePasswordLink } from '#domain/mail/outbox.ts';

@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { database } from '../database.ts';
 import { answerForm } from '../form-action.ts';
-import type { FormState } from '#contract/form-state.ts';
+import type { FormState } from '#contract/site/form-state.ts';
 import { refused } from '../refusal.ts';
 import { requireActor } from './session.ts';
 import { endOwnSession } from './sessions.ts';

@@ -2,8 +2,8 @@
  * A provider never tells us that it has disabled somebody, so their session has a fixed end, after which they must go
  * there again.
  */
-import { graceMs } from '#contract/attempt.ts';
-import { passwordsAreOff } from '#contract/sign-on-settings.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
+import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { now } from '#domain/clock.ts';
 import { signOnSettings } from '../settings.ts';

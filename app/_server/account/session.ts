@@ -5,7 +5,7 @@
 import { cookies, headers } from 'next/headers';
 import { notFound, redirect } from 'next/navigation';
 import { cache } from 'react';
-import { ownPathHeader } from '#contract/site-process.ts';
+import { ownPathHeader } from '#contract/site/site-process.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { actorOfSession, type Actor } from './actor.ts';

@@ -2,7 +2,7 @@
 /** What instructors write for a whole cohort. An empty `text` removes what was there. */
 import { z } from 'zod';
 import { findRule } from '#content/kata-files/read-rules.ts';
-import { noticeTextSchema, ruleNoteTextSchema } from '#contract/announcements.ts';
+import { noticeTextSchema, ruleNoteTextSchema } from '#contract/teaching/announcements.ts';
 import { currentActor } from '../account/session.ts';
 import type { CohortDone } from '../cohort/cohorts.ts';
 import { answerJson } from '../json-action.ts';

@@ -1,6 +1,6 @@
 import { afterAll, expect, it } from 'vitest';
-import { noticeLengthMax, noticeTextSchema, type HeardCohort } from '#contract/announcements.ts';
-import type { AttemptNews } from '#contract/attempt-events.ts';
+import { noticeLengthMax, noticeTextSchema, type HeardCohort } from '#contract/teaching/announcements.ts';
+import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import type { Actor } from '../account/actor.ts';

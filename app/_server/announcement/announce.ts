@@ -1,5 +1,5 @@
 /** Sets and removes a cohort's notice and its notes on rules. An empty text removes, and an unchanged one does nothing. */
-import type { Announcement } from '#contract/announcements.ts';
+import type { Announcement } from '#contract/teaching/announcements.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';

@@ -1,5 +1,5 @@
 /** What an attempt's stream says about its learner's cohorts, and how an announcement changes that. */
-import type { Announcement, HeardCohort, Notice } from '#contract/announcements.ts';
+import type { Announcement, HeardCohort, Notice } from '#contract/teaching/announcements.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { hasJoined, isFromMemory, ownCohorts } from './audience.ts';
 

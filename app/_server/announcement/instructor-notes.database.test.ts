@@ -1,7 +1,7 @@
 import { afterAll, expect, it } from 'vitest';
-import type { SubmissionState } from '#contract/progress.ts';
+import type { SubmissionState } from '#contract/job/progress.ts';
 import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
-import { type Verdict, violationsOf } from '#contract/verdict.ts';
+import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import type { Actor } from '../account/actor.ts';

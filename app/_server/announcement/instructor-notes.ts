@@ -2,8 +2,8 @@
  * The only way from a note on a rule to a learner. A note may give the answer away, so a learner gets it only with a
  * submission of their own that breaks the rule, and never while they work from memory.
  */
-import { breaksRules, type InstructorNote } from '#contract/announcements.ts';
-import type { SubmissionState } from '#contract/progress.ts';
+import { breaksRules, type InstructorNote } from '#contract/teaching/announcements.ts';
+import type { SubmissionState } from '#contract/job/progress.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { sessionHolds } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';

@@ -1,5 +1,5 @@
 /** What a cohort's instructors have written, for their own pages. */
-import type { Notice } from '#contract/announcements.ts';
+import type { Notice } from '#contract/teaching/announcements.ts';
 import type { ManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
 import { noticeOf } from './heard-cohorts.ts';

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import { sourceLimitBytes } from '#contract/request.ts';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { lockNewest } from '../attempt/current.ts';
 import { end } from '../attempt/end.ts';

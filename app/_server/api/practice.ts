@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { findKata, judgedKatas } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata.ts';
 import { type Practice, sourceTooLarge } from '#contract/api/submissions.ts';
-import { sourceLimitBytes } from '#contract/request.ts';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { byteLength, decodeText } from '#contract/text/codec.ts';
 import { Prisma, type Attempt } from '#prisma/generated/client.ts';
 import { measureArrival } from '#domain/attempt/measure-arrival.ts';

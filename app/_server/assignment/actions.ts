@@ -1,6 +1,6 @@
 'use server';
 /** The forms with which instructors plan a cohort's course. */
-import type { FormState } from '#contract/form-state.ts';
+import type { FormState } from '#contract/site/form-state.ts';
 import { requireActor } from '../account/session.ts';
 import { answerForm } from '../form-action.ts';
 import { planFormSchema } from './plan-form.ts';

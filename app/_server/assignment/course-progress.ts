@@ -4,7 +4,7 @@ import { hasPoints } from '#content/course/course.ts';
 import { creditsOf, duePartsOf, latenessOf, partsOf, totalOf, type Credit } from '#content/course/credit.ts';
 import type { Kata } from '#content/kata.ts';
 import type { StandingRecord } from '#content/standing/standing-record.ts';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { bestLanguages } from './earning-languages.ts';
 import { lockedUntil } from './lock.ts';
 import { nextDateOf, type DatedWork, type NextDate } from './next-date.ts';

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { catalogue } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata.ts';
-import { languages, languageSchema } from '#contract/languages.ts';
+import { languages, languageSchema } from '#contract/language/languages.ts';
 import { readPoints } from './plan-faults.ts';
 import { dateRoles, usualTimes, type KataDates, type KataTerms, type PartialPlan } from './plan.ts';
 import { timeZoneSchema } from './time-zone.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { languages } from '#contract/languages.ts';
+import { languages } from '#contract/language/languages.ts';
 import { firstTermsOf, mergePlans, type KataTerms, type Plan } from './plan.ts';
 
 const usual = firstTermsOf({ required: true });

@@ -4,7 +4,7 @@
  */
 import { usualTerms } from '#content/course/course.ts';
 import type { Kata } from '#content/kata.ts';
-import { languages, type Language } from '#contract/languages.ts';
+import { languages, type Language } from '#contract/language/languages.ts';
 
 export const dateRoles = ['opens', 'due'] as const;
 

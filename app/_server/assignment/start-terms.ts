@@ -1,6 +1,6 @@
 /** What a learner's courses mean for starting one kata. */
 import type { Kata } from '#content/kata.ts';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { asOffered } from '../account/offered-languages.ts';

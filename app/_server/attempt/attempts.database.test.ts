@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import type { Work } from '#contract/newest-draft.ts';
-import { graceMs, settleMs } from '#contract/attempt.ts';
+import type { Work } from '#contract/attempt/newest-draft.ts';
+import { graceMs, settleMs } from '#contract/attempt/attempt.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';

@@ -2,7 +2,7 @@
  * Lists what an attempt's work can be compared with: drafts and submissions from the learner's other attempts of the
  * kata.
  */
-import type { Mode } from '#contract/attempt.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { listHidings, seenAttempts } from './hiding.ts';

@@ -1,10 +1,10 @@
 /** An attempt as its page receives it. */
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import type { Mode } from '#contract/attempt.ts';
-import type { Prose } from '#contract/draft.ts';
-import { languageSchema, type Language } from '#contract/languages.ts';
-import type { Work } from '#contract/newest-draft.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
+import { languageSchema, type Language } from '#contract/language/languages.ts';
+import type { Work } from '#contract/attempt/newest-draft.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import type { Attempt, Draft } from '#prisma/generated/client.ts';
 import { now } from '#domain/clock.ts';

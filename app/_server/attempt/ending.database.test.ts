@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { graceMs } from '#contract/attempt.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';

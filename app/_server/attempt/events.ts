@@ -2,8 +2,8 @@
  * News for an attempt's open page, by stream or on request: granted time, the end, and drafts saved by other tabs. The
  * stream adds what the learner's instructors announce, and their unread comments.
  */
-import type { AttemptNews } from '#contract/attempt-events.ts';
-import type { PieceOfNews } from '#contract/queue.ts';
+import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
+import type { PieceOfNews } from '#contract/job/queue.ts';
 import { actorOf, type Actor } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { afterAnnouncement } from '../announcement/heard-cohorts.ts';

@@ -1,10 +1,10 @@
 /** A learner's attempts, and the revisions of each attempt's draft. Hides the same work as queries.ts. */
 import { findKata } from '#content/catalogue.ts';
 import { progressIn } from '#content/trouble/progress.ts';
-import type { Mode } from '#contract/attempt.ts';
-import { languageSchema, type Language } from '#contract/languages.ts';
-import type { ShownOutcome } from '#contract/shown-outcome.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
+import { languageSchema, type Language } from '#contract/language/languages.ts';
+import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';

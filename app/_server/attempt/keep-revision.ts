@@ -1,8 +1,8 @@
 /** Adds a revision to an attempt's history, beside the previous one or in its place. */
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import { pagesChannel, type PieceOfNews } from '#contract/queue.ts';
-import { sourceLimitBytes } from '#contract/request.ts';
+import { pagesChannel, type PieceOfNews } from '#contract/job/queue.ts';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import type { Attempt, Draft, Prisma } from '#prisma/generated/client.ts';
 import { sizeOf, type NewDraft } from '#domain/attempt/stored-draft.ts';

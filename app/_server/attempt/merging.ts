@@ -2,7 +2,7 @@
  * Decides which revisions of a draft to keep. Editors save at every pause in typing; only the kept revisions form the
  * attempt's timeline.
  */
-import { arrivedInTime } from '#contract/attempt.ts';
+import { arrivedInTime } from '#contract/attempt/attempt.ts';
 
 /** The facts about a revision that merging depends on. `bytes` is its size. */
 export interface Saved {

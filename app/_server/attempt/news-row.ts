@@ -1,7 +1,7 @@
 /** The data behind an attempt's news. Every open editor reads it at each heartbeat, so reads share one statement. */
 import DataLoader from 'dataloader';
-import type { HeardCohort } from '#contract/announcements.ts';
-import type { AttemptNews } from '#contract/attempt-events.ts';
+import type { HeardCohort } from '#contract/teaching/announcements.ts';
+import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { sessionHolds } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';

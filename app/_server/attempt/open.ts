@@ -1,7 +1,7 @@
 /** Opens an attempt, either on request or implicitly when work arrives outside one. */
 import type { Kata } from '#content/kata.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import { closesAt, settleMs, type Mode } from '#contract/attempt.ts';
+import { closesAt, settleMs, type Mode } from '#contract/attempt/attempt.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { tell } from '#domain/queue.ts';
 import { mayOpenAttempt } from '../assignment/lock.ts';

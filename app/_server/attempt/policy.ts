@@ -1,7 +1,7 @@
 /** Access rules for attempts, as pure functions. Every action and query checks them. */
 import type { Kata } from '#content/kata.ts';
 import { argumentLeastWords } from '#content/prose/argument.ts';
-import type { Mode } from '#contract/attempt.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { missing } from '../refusal.ts';

@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts, type KataTexts } from '#content/kata-files/read-kata.ts';
-import type { Work } from '#contract/newest-draft.ts';
+import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { readsWork } from '../incident/work-sight.ts';

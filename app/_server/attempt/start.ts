@@ -2,8 +2,8 @@
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata.ts';
-import { modes } from '#contract/attempt.ts';
-import { languageSchema } from '#contract/languages.ts';
+import { modes } from '#contract/attempt/attempt.ts';
+import { languageSchema } from '#contract/language/languages.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import type { Actor } from '../account/actor.ts';

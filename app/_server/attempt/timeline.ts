@@ -1,9 +1,9 @@
 /** The events of one attempt, in order. */
 import { findKata } from '#content/catalogue.ts';
 import { countWords } from '#content/prose/prose.ts';
-import type { End, Mode } from '#contract/attempt.ts';
-import type { Language } from '#contract/languages.ts';
-import type { ShownOutcome } from '#contract/shown-outcome.ts';
+import type { End, Mode } from '#contract/attempt/attempt.ts';
+import type { Language } from '#contract/language/languages.ts';
+import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';

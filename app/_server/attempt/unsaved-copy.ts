@@ -3,7 +3,7 @@
  * text for comparison.
  */
 import { z } from 'zod';
-import { draftLimitBytes, proseSchema, sameProse, type Prose } from '#contract/draft.ts';
+import { draftLimitBytes, proseSchema, sameProse, type Prose } from '#contract/attempt/draft.ts';
 import { encodeText, decodeText } from '#contract/text/codec.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';

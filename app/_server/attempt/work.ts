@@ -1,9 +1,9 @@
 /** The initial content of an editor that has no local copy. */
 import type { Kata } from '#content/kata.ts';
 import type { KataTexts } from '#content/kata-files/read-kata.ts';
-import type { Mode } from '#contract/attempt.ts';
-import type { Language } from '#contract/languages.ts';
-import type { Work } from '#contract/newest-draft.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
+import type { Language } from '#contract/language/languages.ts';
+import type { Work } from '#contract/attempt/newest-draft.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';

@@ -4,7 +4,7 @@ import { refresh } from 'next/cache';
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { emailSchema, nameSchema } from '../account/fields.ts';
-import type { FormState } from '#contract/form-state.ts';
+import type { FormState } from '#contract/site/form-state.ts';
 import { requireActor, type Actor } from '../account/session.ts';
 import { answerForm, type Outcome } from '../form-action.ts';
 import { missing } from '../refusal.ts';

@@ -1,6 +1,6 @@
 /** Lists a cohort's open attempts so that instructors can grant extra time. */
 import { cache } from 'react';
-import type { Mode } from '#contract/attempt.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';

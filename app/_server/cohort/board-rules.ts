@@ -3,7 +3,7 @@ import type { Tried } from '#content/course/measure.ts';
 import { remembered } from '#content/course/remembered.ts';
 import { brokenRulesOf, medianOf } from '#content/trouble/broken-rules.ts';
 import { commonestLanguage } from '#content/trouble/rule-language.ts';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import type { TitleOfRule } from '../submission/rule-titles.ts';
 import type { BrokenRule } from './board.ts';
 

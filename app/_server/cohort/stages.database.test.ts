@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
-import type { StageResult } from '#contract/verdict.ts';
+import type { StageResult } from '#contract/verdict/verdict.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withClock } from '#domain/clock.ts';
 import { listAttempts } from '../attempt/history.ts';

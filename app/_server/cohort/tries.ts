@@ -3,7 +3,7 @@ import type { Tried } from '#content/course/measure.ts';
 import { rulesIn } from '#content/trouble/broken-rules.ts';
 import { progressIn } from '#content/trouble/progress.ts';
 import type { TryInLanguage } from '#content/trouble/rule-language.ts';
-import { languageSchema } from '#contract/languages.ts';
+import { languageSchema } from '#contract/language/languages.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { dateOf, ms, uuids } from './bulk-sql.ts';

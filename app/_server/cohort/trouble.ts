@@ -2,7 +2,7 @@
 import type { Stuck } from '#content/trouble/stuck.ts';
 import type { SubmissionRecord } from '#content/standing/standing-record.ts';
 import { decodeText } from '#contract/text/codec.ts';
-import { verdictSchema, type Counterexample, type Verdict, type Violation } from '#contract/verdict.ts';
+import { verdictSchema, type Counterexample, type Verdict, type Violation } from '#contract/verdict/verdict.ts';
 import { database } from '../database.ts';
 import type { TitleOfRule } from '../submission/rule-titles.ts';
 

@@ -1,7 +1,7 @@
 /** Follows three learners' work on a variant to the board, the exports and their own dates. */
 import Papa from 'papaparse';
 import { beforeAll, expect, test } from 'vitest';
-import { internalErrorVerdict } from '#contract/internal-error.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withClock } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';

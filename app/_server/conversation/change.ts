@@ -1,5 +1,5 @@
 /** What all changes to a submission's conversations share. */
-import type { Discussed } from '#contract/conversation.ts';
+import type { Discussed } from '#contract/teaching/conversation.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { allowed, type Decision } from '#domain/decision.ts';
 import { tell } from '#domain/queue.ts';

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, expect, it } from 'vitest';
-import { commentsMax, conversationsMax, type Discussed, waitingMax } from '#contract/conversation.ts';
+import { commentsMax, conversationsMax, type Discussed, waitingMax } from '#contract/teaching/conversation.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import type { Actor } from '../account/actor.ts';

@@ -1,5 +1,5 @@
 /** The conversations on a submission, as one reader gets them. */
-import type { Conversation, Discussion } from '#contract/conversation.ts';
+import type { Conversation, Discussion } from '#contract/teaching/conversation.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';

@@ -1,5 +1,5 @@
 /** Keeps an open page's conversations up to date, for both sides. */
-import type { Discussion } from '#contract/conversation.ts';
+import type { Discussion } from '#contract/teaching/conversation.ts';
 import { actorOf } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { answerNothing, answerWithStream } from '../event-stream/answer-with-stream.ts';

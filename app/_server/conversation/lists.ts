@@ -1,5 +1,5 @@
 /** Conversations across a learner's submissions, each list in one statement. */
-import type { Place, UnreadComment } from '#contract/conversation.ts';
+import type { Place, UnreadComment } from '#contract/teaching/conversation.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import type { Actor } from '../account/actor.ts';

@@ -1,6 +1,6 @@
 /** What a reader does to a conversation without a word: ends its wait, or has seen it. */
 import { z } from 'zod';
-import type { Discussed } from '#contract/conversation.ts';
+import type { Discussed } from '#contract/teaching/conversation.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { allowed, denied } from '#domain/decision.ts';
 import type { Actor } from '../account/actor.ts';

@@ -1,6 +1,6 @@
 /** The requests for help that wait for a cohort's instructors. */
 import { visibleText } from '#content/words/visible-text.ts';
-import { placePath } from '#contract/conversation.ts';
+import { placePath } from '#contract/teaching/conversation.ts';
 import { wellFormed } from '#contract/text/sanitise.ts';
 import { database } from '../database.ts';
 import { placeOf, type StoredPlace } from './stored-place.ts';

@@ -7,9 +7,9 @@ import {
   type Side,
   unsharedWords,
   waitingMax,
-} from '#contract/conversation.ts';
-import { executionOf, traceOf } from '#contract/execution.ts';
-import type { Verdict } from '#contract/verdict.ts';
+} from '#contract/teaching/conversation.ts';
+import { executionOf, traceOf } from '#contract/verdict/execution.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { allowed, type Decision, denied } from '#domain/decision.ts';
 import type { Standpoint } from './standpoint.ts';
 

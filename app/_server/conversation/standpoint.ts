@@ -1,5 +1,5 @@
 /** Where a reader stands towards the conversations on a submission. Every read and every change starts here. */
-import type { Discussion, Side } from '#contract/conversation.ts';
+import type { Discussion, Side } from '#contract/teaching/conversation.ts';
 import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import { listOwnCohorts } from '../cohort/own-memberships.ts';

@@ -1,5 +1,5 @@
 /** A place as a conversation's row holds it. */
-import type { Place } from '#contract/conversation.ts';
+import type { Place } from '#contract/teaching/conversation.ts';
 
 export interface StoredPlace {
   line: number | null;

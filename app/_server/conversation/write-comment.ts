@@ -1,9 +1,9 @@
 /** Adds a comment at a place. A learner's makes the conversation wait, and an instructor's answers it. */
 import { z } from 'zod';
-import { commentLengthMax, type Discussed, placeSchema } from '#contract/conversation.ts';
+import { commentLengthMax, type Discussed, placeSchema } from '#contract/teaching/conversation.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { plainText } from '#contract/text/plain-text.ts';
-import { verdictSchema } from '#contract/verdict.ts';
+import { verdictSchema } from '#contract/verdict/verdict.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, type Decision } from '#domain/decision.ts';

@@ -1,6 +1,6 @@
 /** The parameters of the two routes under /api/drafts, and the drafts that they name. */
 import { z } from 'zod';
-import { leisureTextSchema, type LeisureText } from '#contract/draft.ts';
+import { leisureTextSchema, type LeisureText } from '#contract/attempt/draft.ts';
 import { missing } from '../refusal.ts';
 import { isUuid } from '../uuid.ts';
 import type { DraftTarget } from './save.ts';

@@ -1,6 +1,6 @@
 /** Stores an attempt's draft as a history of revisions, under a lock on the attempt's row. */
 import { findKata } from '#content/catalogue.ts';
-import { draftSaveSchema } from '#contract/draft.ts';
+import { draftSaveSchema } from '#contract/attempt/draft.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { endOf } from '#domain/attempt/mode.ts';
 import { takesWork } from '#domain/attempt/state.ts';

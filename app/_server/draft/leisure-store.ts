@@ -1,5 +1,5 @@
 /** Stores a leisure draft as one row per text, under a lock on the account's row. */
-import { leisureSaveSchema, type LeisureText } from '#contract/draft.ts';
+import { leisureSaveSchema, type LeisureText } from '#contract/attempt/draft.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import { findLeisureRow, maySeeLeisure, putLeisureRow, selectLeisureState } from '../review/leisure-drafts.ts';
 import { refused, type DraftStore } from './store.ts';

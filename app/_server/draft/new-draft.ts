@@ -1,6 +1,6 @@
 /** A save as the database would hold it. */
 import type { z } from 'zod';
-import type { draftSaveSchema } from '#contract/draft.ts';
+import type { draftSaveSchema } from '#contract/attempt/draft.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import type { NewDraft, StoredDraft } from '#domain/attempt/stored-draft.ts';
 import { encodeProse, sameBytes } from '#domain/attempt/stored-prose.ts';

@@ -1,6 +1,6 @@
 /** Asks editors to save less often while many learners write at once. Their browsers keep every change meanwhile. */
-import { arrivedInTime } from '#contract/attempt.ts';
-import { slowestPaceMs } from '#contract/draft.ts';
+import { arrivedInTime } from '#contract/attempt/attempt.ts';
+import { slowestPaceMs } from '#contract/attempt/draft.ts';
 
 /** What one site process aims for. These take about a tenth of a core, the database included. */
 const savesPerSecond = 40;

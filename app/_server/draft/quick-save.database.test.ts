@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import pg from 'pg';
 import { describe, expect, it } from 'vitest';
 import { byDepth } from '#contract/testing/depth.ts';
-import { draftAnswerSchema } from '#contract/draft.ts';
+import { draftAnswerSchema } from '#contract/attempt/draft.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { eventually } from '#prisma/testing/eventually.ts';

@@ -2,8 +2,8 @@
  * The usual save, in one statement: new text in an attempt, on top of its newest revision. It refuses nothing. In any
  * other case it writes nothing, and save.ts decides under a lock.
  */
-import { draftLimitBytes, draftSaveSchema } from '#contract/draft.ts';
-import { pagesChannel } from '#contract/queue.ts';
+import { draftLimitBytes, draftSaveSchema } from '#contract/attempt/draft.ts';
+import { pagesChannel } from '#contract/job/queue.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { sizeOf } from '#domain/attempt/stored-draft.ts';
 import { sessionHolds } from '../account/actor.ts';

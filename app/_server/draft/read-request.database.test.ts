@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { draftSchema } from '#contract/draft.ts';
-import { newestDraftSchema } from '#contract/newest-draft.ts';
+import { draftSchema } from '#contract/attempt/draft.ts';
+import { newestDraftSchema } from '#contract/attempt/newest-draft.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';

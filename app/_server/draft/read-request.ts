@@ -1,7 +1,7 @@
 /** GET /api/drafts/…: a draft with its text, for an editor that opens or follows another editor. */
 import { z } from 'zod';
-import type { Draft } from '#contract/draft.ts';
-import type { NewestDraft } from '#contract/newest-draft.ts';
+import type { Draft } from '#contract/attempt/draft.ts';
+import type { NewestDraft } from '#contract/attempt/newest-draft.ts';
 import { actorOf, type Actor } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';
 import { plain } from '../event-stream/stream-request.ts';

@@ -1,5 +1,5 @@
 /** PUT /api/drafts/…: checks the request, saves the draft and picks the HTTP status. */
-import type { DraftAnswer } from '#contract/draft.ts';
+import type { DraftAnswer } from '#contract/attempt/draft.ts';
 import { now } from '#domain/clock.ts';
 import { actorOf } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';

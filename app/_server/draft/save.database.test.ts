@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import pg from 'pg';
 import { describe, expect, it, vi } from 'vitest';
-import { draftAnswerSchema, type Draft } from '#contract/draft.ts';
+import { draftAnswerSchema, type Draft } from '#contract/attempt/draft.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import type { Actor } from '../account/actor.ts';

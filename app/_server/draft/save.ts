@@ -2,8 +2,8 @@
  * Saves a draft of any kind. Each revision has one winner, no save silently overwrites another, and a repeated save
  * counts once. quick-save.ts takes the usual case first.
  */
-import { arrivedInTime } from '#contract/attempt.ts';
-import { draftLimitBytes, draftTooLarge, type LeisureText } from '#contract/draft.ts';
+import { arrivedInTime } from '#contract/attempt/attempt.ts';
+import { draftLimitBytes, draftTooLarge, type LeisureText } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { decodeDraft, sizeOf, type NewDraft } from '#domain/attempt/stored-draft.ts';
 import { now } from '#domain/clock.ts';

@@ -1,6 +1,6 @@
 /** The interface between saving a draft and storing it. A store locks, reads and writes; save.ts decides. */
 import type { z } from 'zod';
-import type { DraftAnswer, draftSaveSchema } from '#contract/draft.ts';
+import type { DraftAnswer, draftSaveSchema } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { NewDraft, StoredDraft } from '#domain/attempt/stored-draft.ts';
 import type { Actor } from '../account/actor.ts';

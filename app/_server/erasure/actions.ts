@@ -2,7 +2,7 @@
 /** The forms of erasure: two in Settings, and two for operators. */
 import { refresh } from 'next/cache';
 import { z } from 'zod';
-import { fieldLengthMax, type FormState } from '#contract/form-state.ts';
+import { fieldLengthMax, type FormState } from '#contract/site/form-state.ts';
 import { plainText } from '#contract/text/plain-text.ts';
 import { plainEmail } from '#domain/account/email-address.ts';
 import { eraseAccount } from '#domain/erasure/erase.ts';

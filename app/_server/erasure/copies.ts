@@ -1,7 +1,7 @@
 /** Finds the backups and set-aside databases on this machine that hold certain accounts. */
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isDailyBackup } from '#contract/backup-status.ts';
+import { isDailyBackup } from '#contract/installation/backup-status.ts';
 import { readRowIds } from '#prisma/backup/row-ids.ts';
 import { withPatience } from '#prisma/patience.ts';
 import { backupDirectory, dataDirectory, isDatabaseBuiltIn } from '../settings.ts';

@@ -3,7 +3,7 @@
  * one does no harm.
  */
 import { encodeText } from '#contract/text/codec.ts';
-import type { PieceOfNews } from '#contract/queue.ts';
+import type { PieceOfNews } from '#contract/job/queue.ts';
 import type { Listener } from './news.ts';
 import { holdStream } from './open-streams.ts';
 

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeEach, expect, it, onTestFinished } from 'vitest';
-import { internalErrorVerdict } from '#contract/internal-error.ts';
-import type { JudgingJob } from '#contract/queue.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import type { JudgingJob } from '#contract/job/queue.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { createRecords } from '#worker/records.ts';
 import { takeTurn } from '#worker/take-turn.ts';

@@ -1,5 +1,5 @@
 /** The event stream of a job: a submission or a run. */
-import { judgingKinds, type JudgingJob } from '#contract/queue.ts';
+import { judgingKinds, type JudgingJob } from '#contract/job/queue.ts';
 import type { Session } from '../account/session-token.ts';
 import { placeOf } from '../submission/line.ts';
 import { selectJobState, type JobState } from '../submission/watched-job.ts';

@@ -2,7 +2,7 @@
  * Delivers news of changes made by workers and other site processes. Each process has one LISTEN connection, and fans
  * the news out in memory.
  */
-import { judgingChannel, newsSchema, pagesChannel, type PieceOfNews } from '#contract/queue.ts';
+import { judgingChannel, newsSchema, pagesChannel, type PieceOfNews } from '#contract/job/queue.ts';
 import { Connection } from '#prisma/connection.ts';
 
 /** Null means that news may have been missed, so the listener must read everything again. */

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import Papa from 'papaparse';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { standard } from '#content/standing/standard.ts';
-import { internalErrorVerdict } from '#contract/internal-error.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectOptionalBoard } from '../cohort/select-board.ts';

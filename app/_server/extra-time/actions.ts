@@ -1,6 +1,6 @@
 'use server';
 /** The form that sets a learner's extra time. */
-import type { FormState } from '#contract/form-state.ts';
+import type { FormState } from '#contract/site/form-state.ts';
 import { requireActor } from '../account/session.ts';
 import { answerForm } from '../form-action.ts';
 import { extraTimeSchema, setExtraTime } from './set-extra-time.ts';

@@ -1,7 +1,7 @@
 'use server';
 /** What instructors do before they hand in grades. The functions behind these check that they manage the cohort. */
 import { z } from 'zod';
-import type { FormState } from '#contract/form-state.ts';
+import type { FormState } from '#contract/site/form-state.ts';
 import { currentActor, requireActor, type Actor } from '../account/session.ts';
 import { answerForm } from '../form-action.ts';
 import { answerJson } from '../json-action.ts';

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { fromThisMachineHeader } from '#contract/site-process.ts';
+import { fromThisMachineHeader } from '#contract/site/site-process.ts';
 import { findRoute } from './find-route.ts';
 import { askRoute } from './testing/ask-route.ts';
 

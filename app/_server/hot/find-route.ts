@@ -1,5 +1,5 @@
 /** Finds the hot route at an address, by the rules that Next applies to a route file. The front imports only this. */
-import type { Front } from '#contract/site-process.ts';
+import type { Front } from '#contract/site/site-process.ts';
 import { type HotRoute, hotRoutes, type Params } from './routes.ts';
 
 export type Answer = (request: Request, front: Front) => Promise<Response>;

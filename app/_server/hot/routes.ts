@@ -2,7 +2,7 @@
  * The routes that the site's front process answers itself, so that they never wait for a page to render. Nothing that
  * they import may load Next. They are keyed as contract/access/addresses.ts is.
  */
-import type { Front } from '#contract/site-process.ts';
+import type { Front } from '#contract/site/site-process.ts';
 import type { Session } from '../account/session-token.ts';
 import { answerInstructorNotes } from '../announcement/instructor-notes.ts';
 import { attemptEvents, attemptNow } from '../attempt/events.ts';

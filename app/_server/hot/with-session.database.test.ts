@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { fromThisMachineHeader } from '#contract/site-process.ts';
+import { fromThisMachineHeader } from '#contract/site/site-process.ts';
 import { endSessions } from '../account/end-sessions.ts';
 import { sealToken, type Session } from '../account/session-token.ts';
 import { database } from '../database.ts';

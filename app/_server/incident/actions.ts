@@ -1,7 +1,7 @@
 'use server';
 /** The server actions with which instructors choose a cohort's incidents and add their own. */
 import { z } from 'zod';
-import type { FormState } from '#contract/form-state.ts';
+import type { FormState } from '#contract/site/form-state.ts';
 import { currentActor, requireActor } from '../account/session.ts';
 import { answerForm } from '../form-action.ts';
 import { missing } from '../refusal.ts';

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, afterEach, beforeEach, expect, test } from 'vitest';
-import type { Inspection } from '#contract/inspection.ts';
-import { inspectionsPerMinute, inspectionWaits } from '#contract/inspecting.ts';
-import { judgingChannel } from '#contract/queue.ts';
-import type { RunRequest } from '#contract/request.ts';
+import type { Inspection } from '#contract/language/inspection.ts';
+import { inspectionsPerMinute, inspectionWaits } from '#contract/language/inspecting.ts';
+import { judgingChannel } from '#contract/job/queue.ts';
+import type { RunRequest } from '#contract/judge/request.ts';
 import { putOnBill } from '#grader/sandbox/processes/processor-time.ts';
 import { Connection } from '#prisma/connection.ts';
 import { eventually } from '#prisma/testing/eventually.ts';

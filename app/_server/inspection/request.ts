@@ -2,8 +2,8 @@
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
-import { languageRecords, languageSchema } from '#contract/languages.ts';
-import { sourceLimitBytes } from '#contract/request.ts';
+import { languageRecords, languageSchema } from '#contract/language/languages.ts';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { byteLength } from '#contract/text/codec.ts';
 import type { Session } from '../account/session-token.ts';
 import { limits } from '../limit/limits.ts';

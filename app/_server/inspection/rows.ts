@@ -1,9 +1,9 @@
 /** The site's statements on a learner's `Inspection` row. worker/inspections.ts has the worker's. */
-import { inspectionWaits } from '#contract/inspecting.ts';
-import type { Language } from '#contract/languages.ts';
-import { judgingChannel } from '#contract/queue.ts';
+import { inspectionWaits } from '#contract/language/inspecting.ts';
+import type { Language } from '#contract/language/languages.ts';
+import { judgingChannel } from '#contract/job/queue.ts';
 import { encodeText } from '#contract/text/codec.ts';
-import { lackedByAll } from '#contract/turns.ts';
+import { lackedByAll } from '#contract/job/turns.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { sessionHolds } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';

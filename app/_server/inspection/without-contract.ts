@@ -2,7 +2,7 @@
  * What the compiler may say while the contract is hidden. Its messages quote the contract's names and signatures, and a
  * mark alone would confirm a guess, so only those pass that cannot concern it. Pure.
  */
-import type { Inspection } from '#contract/inspection.ts';
+import type { Inspection } from '#contract/language/inspection.ts';
 
 const ownMistakes = [
   /^syntax error\b/,

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { judgingQueue } from '#contract/queue.ts';
+import { judgingQueue } from '#contract/job/queue.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

@@ -6,7 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { availableParallelism, loadavg } from 'node:os';
 import { join } from 'node:path';
 import { readAddedLanguages } from '#contract/command/added-languages.ts';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { withPatience } from '#prisma/patience.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';

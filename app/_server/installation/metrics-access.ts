@@ -1,6 +1,6 @@
 /** Decides who may read /metrics: anyone with the token if one is set, and otherwise only this machine. */
 import { createHash, timingSafeEqual } from 'node:crypto';
-import { fromThisMachineHeader } from '#contract/site-process.ts';
+import { fromThisMachineHeader } from '#contract/site/site-process.ts';
 
 const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
 

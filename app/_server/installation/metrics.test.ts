@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { fromThisMachineHeader } from '#contract/site-process.ts';
+import { fromThisMachineHeader } from '#contract/site/site-process.ts';
 import { waitingFor, well } from '../testing/figures.ts';
 import { metricsAccess } from './metrics-access.ts';
 import { metricsOf } from './metrics.ts';

@@ -1,5 +1,5 @@
 /** The health check and the metrics. The front answers both, so that they get through when pages do not. */
-import type { Front } from '#contract/site-process.ts';
+import type { Front } from '#contract/site/site-process.ts';
 import { metricsToken } from '../settings.ts';
 import { readFigures } from './figures.ts';
 import { selectHealth } from './health.ts';

@@ -1,5 +1,5 @@
 /** How many verdicts the judge has given. */
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { database } from '../database.ts';
 
 export interface Verdicts {

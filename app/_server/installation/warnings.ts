@@ -1,5 +1,5 @@
 /** Derives the operator's warnings from the figures. Pure. The page supplies the wording. */
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import type { SignOnStatus } from '../sign-on/status.ts';
 import type { Disk } from './disk.ts';
 import type { Figures } from './figures.ts';

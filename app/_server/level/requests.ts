@@ -5,8 +5,8 @@
 import { z } from 'zod';
 import { playLevel } from '#content/levels/play.ts';
 import { lessonOf, puzzleOf } from '#content/levels/texts.ts';
-import type { Win } from '#contract/level.ts';
-import { movesMax, movesSchema, type Position } from '#contract/steering.ts';
+import type { Win } from '#contract/game/level.ts';
+import { movesMax, movesSchema, type Position } from '#contract/game/steering.ts';
 import type { Actor } from '../account/actor.ts';
 import { json } from '../json-answer.ts';
 import { overLimit, type LimitName } from '../limit/over-limit.ts';

@@ -1,6 +1,6 @@
 /** All of the site's rate limits. A class of two hundred behind one address must never hit the per-address limits. */
 import { createHash } from 'node:crypto';
-import { inspectionsPerMinute } from '#contract/inspecting.ts';
+import { inspectionsPerMinute } from '#contract/language/inspecting.ts';
 import type { Limit } from './counting.ts';
 import { createLimiter, createLocalLimiter } from './limiter.ts';
 import { countedTries } from './slow-down.ts';

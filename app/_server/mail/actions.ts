@@ -2,8 +2,8 @@
 /** The forms about one's own mail, and the operator's test. */
 import { refresh } from 'next/cache';
 import { z } from 'zod';
-import type { FormState } from '#contract/form-state.ts';
-import { mailIsOn } from '#contract/mail-settings.ts';
+import type { FormState } from '#contract/site/form-state.ts';
+import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied } from '#domain/decision.ts';
 import { confirmAddress } from '#domain/mail/confirmation.ts';

@@ -1,6 +1,6 @@
 /** What Settings and Installation show about mail. Each query returns null, and reads nothing, while mail is off. */
-import { type Delivery, deliveryOf } from '#contract/mail-delivery.ts';
-import { mailIsOn } from '#contract/mail-settings.ts';
+import { type Delivery, deliveryOf } from '#contract/installation/mail-delivery.ts';
+import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 

@@ -8,7 +8,7 @@ import type {
   Standing,
 } from '#content/standing/standing.ts';
 import type { WritingRecord } from '#content/standing/standing-record.ts';
-import { modes } from '#contract/attempt.ts';
+import { modes } from '#contract/attempt/attempt.ts';
 
 const mode = z.enum(modes);
 

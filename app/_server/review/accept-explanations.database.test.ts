@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { explanationsPerPage } from '#contract/review-limits.ts';
+import { explanationsPerPage } from '#contract/teaching/review-limits.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';

@@ -1,6 +1,6 @@
 /** Accepts a page of explanations in one transaction, with the same number of statements for one as for a full page. */
 import { z } from 'zod';
-import { explanationsPerPage } from '#contract/review-limits.ts';
+import { explanationsPerPage } from '#contract/teaching/review-limits.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { keepChanges } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';

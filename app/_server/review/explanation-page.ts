@@ -1,5 +1,5 @@
 /** The data for a kata's explanation page: earlier submissions, and the text that may be written now. */
-import type { Draft, LeisureText } from '#contract/draft.ts';
+import type { Draft, LeisureText } from '#contract/attempt/draft.ts';
 import type { Actor } from '../account/actor.ts';
 import { listHidings } from '../attempt/hiding.ts';
 import { maySeeKataTexts } from '../attempt/policy.ts';

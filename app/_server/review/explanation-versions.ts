@@ -1,5 +1,5 @@
 /** Reads a page of explanations with their other versions, in a fixed number of statements. */
-import { leisureName } from '#contract/draft.ts';
+import { leisureName } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { reviewAfter } from './judgement.ts';

@@ -1,7 +1,7 @@
 /** Unsent reviews and self-assessments. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { leisureName, type LeisureText, type Prose } from '#contract/draft.ts';
+import { leisureName, type LeisureText, type Prose } from '#contract/attempt/draft.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { removeAndEndSessions } from '../account/end-sessions.ts';

@@ -1,5 +1,5 @@
 /** An unsent review or self-assessment: which text it is, who writes it, and whether it can still be edited. */
-import { leisureName, type LeisureText } from '#contract/draft.ts';
+import { leisureName, type LeisureText } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';
 import { selectLatest, type LeisureState, type ProseText } from './leisure.ts';

@@ -1,7 +1,7 @@
 /** The rules that apply only to leisure drafts. draft/save.database.test.ts covers what all drafts share. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { draftSchema, leisureName, type LeisureText, type Prose } from '#contract/draft.ts';
+import { draftSchema, leisureName, type LeisureText, type Prose } from '#contract/attempt/draft.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';

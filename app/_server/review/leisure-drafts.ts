@@ -1,6 +1,6 @@
 /** Reads, writes and deletes leisure drafts. Each text has one row, which goes once the text is submitted. */
 import { z } from 'zod';
-import { leisureName, type Draft, type LeisureText } from '#contract/draft.ts';
+import { leisureName, type Draft, type LeisureText } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { decodeDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
 import type { Actor } from '../account/actor.ts';

@@ -3,7 +3,7 @@
  * whether it can still be edited.
  */
 import { findExplanationTask } from '#content/prose/explanations.ts';
-import { leisureName, type LeisureText } from '#contract/draft.ts';
+import { leisureName, type LeisureText } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { writingState, type WritingState } from './state.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { marksSchema, type Marks, type Rubric } from '#content/prose/rubric.ts';
 import { needsInstructor } from '#content/standing/cohort-count.ts';
-import { remarkLengthMax } from '#contract/review-limits.ts';
+import { remarkLengthMax } from '#contract/teaching/review-limits.ts';
 import { grouped } from '#contract/text/counted.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { decodeWriting, type WritingKind, type WritingText } from '#domain/writing/texts.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { remarkLengthMax, savedRemarksMax } from '#contract/review-limits.ts';
+import { remarkLengthMax, savedRemarksMax } from '#contract/teaching/review-limits.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { dropRemark, keepRemark, listSavedRemarks } from './saved-remarks.ts';

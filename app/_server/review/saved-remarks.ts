@@ -1,6 +1,6 @@
 /** The remarks that a reviewer keeps for further reviews. Nobody else sees them, so they are not in the change log. */
 import { z } from 'zod';
-import { remarkLengthMax, savedRemarksMax } from '#contract/review-limits.ts';
+import { remarkLengthMax, savedRemarksMax } from '#contract/teaching/review-limits.ts';
 import { plainText } from '#contract/text/plain-text.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { now } from '#domain/clock.ts';

@@ -1,6 +1,6 @@
 /** A page of one kata's waiting explanations, for a reviewer who accepts many at once. */
 import type { Rubric } from '#content/prose/rubric.ts';
-import { explanationsPerPage } from '#contract/review-limits.ts';
+import { explanationsPerPage } from '#contract/teaching/review-limits.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import { decodeWriting } from '#domain/writing/texts.ts';
 import type { Actor } from '../account/actor.ts';

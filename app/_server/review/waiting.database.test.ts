@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
-import { internalErrorVerdict } from '#contract/internal-error.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

@@ -1,7 +1,7 @@
 'use server';
 /** The server actions for a cohort's People page. */
 import { z } from 'zod';
-import type { FormState } from '#contract/form-state.ts';
+import type { FormState } from '#contract/site/form-state.ts';
 import { counted } from '#contract/text/counted.ts';
 import { currentActor, requireActor, type Actor } from '../account/session.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';

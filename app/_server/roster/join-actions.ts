@@ -3,7 +3,7 @@
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { emailSchema, nameSchema, newPasswordSchema } from '../account/fields.ts';
-import type { FormState } from '#contract/form-state.ts';
+import type { FormState } from '#contract/site/form-state.ts';
 import { mayChoosePassword } from '../account/policy.ts';
 import { requireActor } from '../account/session.ts';
 import { anybody } from '../account/visitor.ts';

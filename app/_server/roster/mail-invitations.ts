@@ -1,6 +1,6 @@
 /** Emails personal links at an instructor's request, and says what became of them. */
-import { deliveryOf } from '#contract/mail-delivery.ts';
-import { mailIsOn } from '#contract/mail-settings.ts';
+import { deliveryOf } from '#contract/installation/mail-delivery.ts';
+import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { queueInvitations } from '#domain/mail/outbox.ts';
 import { database } from '../database.ts';

@@ -1,5 +1,5 @@
 /** Shared with the browser, so it must not import server code. */
-import type { Delivery } from '#contract/mail-delivery.ts';
+import type { Delivery } from '#contract/installation/mail-delivery.ts';
 
 /** Someone known to a cohort, either from a roster or as a member. */
 export interface Person {

@@ -3,7 +3,7 @@
 import { refresh } from 'next/cache';
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
-import type { FormState } from '#contract/form-state.ts';
+import type { FormState } from '#contract/site/form-state.ts';
 import { authenticate } from '../account/authenticate.ts';
 import { givenPasswordSchema } from '../account/fields.ts';
 import { refusalOfOwnPassword } from '../account/own-password.ts';

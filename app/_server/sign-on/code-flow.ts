@@ -1,6 +1,6 @@
 /** OpenID Connect's code flow, with state, nonce and PKCE. Both halves throw what `failureOf` sorts. */
 import * as oidc from 'openid-client';
-import { dialectOf, type SignOnSettings } from '#contract/sign-on-settings.ts';
+import { dialectOf, type SignOnSettings } from '#contract/installation/sign-on-settings.ts';
 import { type Person, personOf } from './person.ts';
 import { freshParameters } from './policy.ts';
 import { discover, redirectUri } from './provider.ts';

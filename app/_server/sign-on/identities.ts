@@ -4,7 +4,7 @@ import { selectPasswordLink } from '#domain/account/password-link.ts';
 import { replacePassword } from '#domain/account/set-password.ts';
 import { hashToken } from '#domain/account/set-up-link.ts';
 import { now } from '#domain/clock.ts';
-import { mayUsePassword } from '#contract/sign-on-settings.ts';
+import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
 import { insertAccount } from '../account/create-account.ts';
 import { database } from '../database.ts';
 import { refused, type Refused } from '../refusal.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { graceMs } from '#contract/attempt.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withClock } from '#domain/clock.ts';
 import { actorOf } from '../account/actor.ts';

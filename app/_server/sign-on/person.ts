@@ -1,6 +1,6 @@
 /** Reads what a provider says about a person. Only the subject is needed: any other claim may be absent or odd. */
 import { z } from 'zod';
-import { dialectOf } from '#contract/sign-on-settings.ts';
+import { dialectOf } from '#contract/installation/sign-on-settings.ts';
 import { emailSchema, nameSchema } from '../account/fields.ts';
 
 export const personSchema = z.object({

@@ -1,5 +1,5 @@
 /** Whom sign-on admits, and what counts as proof. */
-import { dialectOf, type SignOnSettings } from '#contract/sign-on-settings.ts';
+import { dialectOf, type SignOnSettings } from '#contract/installation/sign-on-settings.ts';
 import { allowed, type Decision, denied } from '#domain/decision.ts';
 import type { WaysIn } from '../account/proof.ts';
 import type { Person } from './person.ts';

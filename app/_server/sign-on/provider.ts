@@ -1,6 +1,6 @@
 /** Reaches the provider, and says why that failed. */
 import * as oidc from 'openid-client';
-import type { SignOnSettings } from '#contract/sign-on-settings.ts';
+import type { SignOnSettings } from '#contract/installation/sign-on-settings.ts';
 import { boundedBytes } from '../bounded-body.ts';
 import { publicUrl } from '../settings.ts';
 

@@ -1,7 +1,7 @@
 /** Whether sign-on works, for the Installation page. */
 import { setTimeout as wait } from 'node:timers/promises';
 import * as oidc from 'openid-client';
-import { dialectOf, type SignOnSettings } from '#contract/sign-on-settings.ts';
+import { dialectOf, type SignOnSettings } from '#contract/installation/sign-on-settings.ts';
 import { now } from '#domain/clock.ts';
 import { signOnSettings } from '../settings.ts';
 import { discover, failureOf, redirectUri } from './provider.ts';

@@ -3,9 +3,9 @@
  * clock are faked.
  */
 import { expect, it } from 'vitest';
-import { graceMs, type Mode } from '#contract/attempt.ts';
-import { internalErrorVerdict } from '#contract/internal-error.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import { graceMs, type Mode } from '#contract/attempt/attempt.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Actor } from '../account/actor.ts';
 import { end } from '../attempt/end.ts';
 import { start } from '../attempt/start.ts';

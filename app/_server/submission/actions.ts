@@ -1,6 +1,6 @@
 'use server';
 /** The same as requests.ts, for programs that call server actions. Refusals are values, never redirects. */
-import type { HandedIn } from '#contract/hand-in.ts';
+import type { HandedIn } from '#contract/job/submit.ts';
 import { currentActor } from '../account/session.ts';
 import { handIn, type HandIn } from './hand-in.ts';
 

@@ -2,12 +2,12 @@
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata.ts';
-import type { HandedIn } from '#contract/hand-in.ts';
-import { languageRecords, languageSchema } from '#contract/languages.ts';
-import type { JudgingJob } from '#contract/queue.ts';
-import { unsavedMsSchema } from '#contract/draft.ts';
-import { replayChoiceSchema } from '#contract/replay.ts';
-import { sourceLimitBytes } from '#contract/request.ts';
+import type { HandedIn } from '#contract/job/submit.ts';
+import { languageRecords, languageSchema } from '#contract/language/languages.ts';
+import type { JudgingJob } from '#contract/job/queue.ts';
+import { unsavedMsSchema } from '#contract/attempt/draft.ts';
+import { replayChoiceSchema } from '#contract/verdict/replay.ts';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import { Prisma, type Attempt } from '#prisma/generated/client.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';

@@ -1,6 +1,6 @@
 /** The context of one submission in its learner's history. */
-import { type ShownOutcome, shownOutcome } from '#contract/shown-outcome.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import { type ShownOutcome, shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';
 import { listSubmissions, type SubmissionDetail, type SubmissionRow } from './queries.ts';

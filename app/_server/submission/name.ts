@@ -1,6 +1,6 @@
 /** The details that identify a submission in a page's title. */
-import type { Language } from '#contract/languages.ts';
-import { type ShownOutcome, shownOutcome } from '#contract/shown-outcome.ts';
+import type { Language } from '#contract/language/languages.ts';
+import { type ShownOutcome, shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Actor } from '../account/actor.ts';
 import { sightOfSubmission } from '../attempt/history-sight.ts';
 import { selectWorkOwner } from '../cohort/sharing.ts';

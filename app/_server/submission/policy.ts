@@ -1,6 +1,6 @@
 /** Access rules for submissions and runs. */
 import type { Kata } from '#content/kata.ts';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import type { Actor } from '../account/actor.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 

@@ -1,10 +1,10 @@
 /** Queries about submissions, for pages. They treat forbidden work as if it did not exist. */
 import { z } from 'zod';
 import { readRules } from '#content/kata-files/read-rules.ts';
-import type { Mode } from '#contract/attempt.ts';
-import type { SubmissionRow } from '#contract/hand-in.ts';
-import { languageSchema, type Language } from '#contract/languages.ts';
-import type { SubmissionState } from '#contract/progress.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
+import type { SubmissionRow } from '#contract/job/submit.ts';
+import { languageSchema, type Language } from '#contract/language/languages.ts';
+import type { SubmissionState } from '#contract/job/progress.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { Prisma, type HandedInBy } from '#prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';

@@ -1,6 +1,6 @@
 /** The site's own pg-boss, which only ever sends deadlines. */
 import { PgBoss, type PrismaTransactionLike } from 'pg-boss';
-import type { DeadlineJob } from '#contract/queue.ts';
+import type { DeadlineJob } from '#contract/job/queue.ts';
 import { poolOptions } from '#prisma/connection.ts';
 import { sendDeadline } from '#domain/queue.ts';
 import { databaseUrl } from '../database.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { ReplayChoice } from '#contract/replay.ts';
+import type { ReplayChoice } from '#contract/verdict/replay.ts';
 import { failedWith, ruleThat } from '#contract/testing/verdicts.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
-import { handedInSchema, submissionListSchema } from '#contract/hand-in.ts';
-import type { JudgingJob } from '#contract/queue.ts';
+import { handedInSchema, submissionListSchema } from '#contract/job/submit.ts';
+import type { JudgingJob } from '#contract/job/queue.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { withClock } from '#domain/clock.ts';

@@ -1,7 +1,7 @@
 /** The workbench's routes: they accept a submission or a run, and list a learner's submissions. */
 import { findKata } from '#content/catalogue.ts';
-import { listedMax, type HandedIn } from '#contract/hand-in.ts';
-import type { JudgingJob } from '#contract/queue.ts';
+import { listedMax, type HandedIn } from '#contract/job/submit.ts';
+import type { JudgingJob } from '#contract/job/queue.ts';
 import { now } from '#domain/clock.ts';
 import { actorOf } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';

@@ -1,7 +1,7 @@
 /** Names rules for people. Addresses and exports use their ids instead. */
 import { readRules, ruleIn } from '#content/kata-files/read-rules.ts';
 import { titleFromId } from '#content/words/rule-title.ts';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 
 /** Code is in backticks. Without a `language`, the title keeps the suite's own names. */
 export type TitleOfRule = (kata: string, rule: string, language?: Language) => string;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '../account/actor.ts';

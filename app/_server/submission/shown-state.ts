@@ -3,9 +3,9 @@
  * leaves the server.
  */
 import { readRules, ruleIn } from '#content/kata-files/read-rules.ts';
-import { languageSchema } from '#contract/languages.ts';
-import type { Explained, SubmissionState } from '#contract/progress.ts';
-import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict.ts';
+import { languageSchema } from '#contract/language/languages.ts';
+import type { Explained, SubmissionState } from '#contract/job/progress.ts';
+import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import type { Submission } from '#prisma/generated/client.ts';
 import type { Hiding } from '../attempt/policy.ts';
 import { database } from '../database.ts';

@@ -1,7 +1,7 @@
 /** The state of a submission or run, as its page receives it. */
 import type { z } from 'zod';
-import { runStateSchema, submissionStateSchema, type RunState, type SubmissionState } from '#contract/progress.ts';
-import { internalErrorReport, internalErrorVerdict } from '#contract/internal-error.ts';
+import { runStateSchema, submissionStateSchema, type RunState, type SubmissionState } from '#contract/job/progress.ts';
+import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Run, Submission } from '#prisma/generated/client.ts';
 import { placeOf } from './line.ts';
 

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
-import type { Verdict } from '#contract/verdict.ts';
-import { internalErrorVerdict } from '#contract/internal-error.ts';
-import { budgetMs } from '#contract/turns.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import { budgetMs } from '#contract/job/turns.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { sendJob } from '#domain/queue.ts';
 import type { Actor } from '../account/actor.ts';

@@ -2,10 +2,10 @@
 import type { RuleWords } from '#content/kata-files/read-rules.ts';
 import { partOnly } from '#content/words/part.ts';
 import { titleFromId } from '#content/words/rule-title.ts';
-import type { SubmissionRow } from '#contract/hand-in.ts';
-import { shownOutcome } from '#contract/shown-outcome.ts';
-import { notStartedSentence } from '#contract/stages.ts';
-import type { StageResult, Verdict } from '#contract/verdict.ts';
+import type { SubmissionRow } from '#contract/job/submit.ts';
+import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { notStartedSentence } from '#contract/verdict/stages.ts';
+import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
 
 /** The few fields of a verdict that a list reads. */
 export interface Gist {

@@ -1,6 +1,6 @@
 /** A job as its event stream reads it. For its owner, one statement checks the session and what is hidden. */
-import type { RunState, SubmissionState } from '#contract/progress.ts';
-import type { JudgingJob } from '#contract/queue.ts';
+import type { RunState, SubmissionState } from '#contract/job/progress.ts';
+import type { JudgingJob } from '#contract/job/queue.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { actorOf, sessionHolds } from '../account/actor.ts';
 import type { Session } from '../account/session-token.ts';

@@ -1,8 +1,8 @@
 /** Writes a submission or a run together with its job, in one statement, so that neither exists without the other. */
 import { randomUUID } from 'node:crypto';
-import type { HandedIn } from '#contract/hand-in.ts';
-import type { Language } from '#contract/languages.ts';
-import type { ReplayOrder } from '#contract/replay.ts';
+import type { HandedIn } from '#contract/job/submit.ts';
+import type { Language } from '#contract/language/languages.ts';
+import type { ReplayOrder } from '#contract/verdict/replay.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { sendingJob } from '#domain/queue.ts';

@@ -3,7 +3,7 @@
 import { refresh } from 'next/cache';
 import { z } from 'zod';
 import { lifetimesDays, scopes } from '#contract/api/token.ts';
-import type { FormState } from '#contract/form-state.ts';
+import type { FormState } from '#contract/site/form-state.ts';
 import { nameSchema, proofSchema } from '../account/fields.ts';
 import { refusalOfProof } from '../account/proof.ts';
 import { currentSession, requireActor } from '../account/session.ts';

@@ -3,7 +3,7 @@
 import { GraduationCap } from 'lucide-react';
 import { createContext, use } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { InstructorNote } from '#contract/announcements.ts';
+import type { InstructorNote } from '#contract/teaching/announcements.ts';
 import { icon } from '../icon.ts';
 import { PlainText } from '../prose/plain-text.tsx';
 

@@ -2,7 +2,7 @@
 import { Megaphone } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Notice } from '#contract/announcements.ts';
+import type { Notice } from '#contract/teaching/announcements.ts';
 import { icon } from '../icon.ts';
 import { Moment } from '../moment.tsx';
 import { PlainText } from '../prose/plain-text.tsx';

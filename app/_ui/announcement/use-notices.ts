@@ -2,7 +2,7 @@
 /** The notices that an attempt shows. A dismissed one stays away from that attempt until it changes. */
 import { useState } from 'react';
 import { z } from 'zod';
-import type { HeardCohort, Notice } from '#contract/announcements.ts';
+import type { HeardCohort, Notice } from '#contract/teaching/announcements.ts';
 
 export interface Notices {
   shown: readonly { key: string; from: string; notice: Notice }[];

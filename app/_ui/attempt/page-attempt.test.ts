@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { End } from '#contract/attempt.ts';
+import type { End } from '#contract/attempt/attempt.ts';
 import { attemptName, grantedText, ordinalWord } from './mode-words.ts';
 import { afterNews, isFromMemory, phaseOf, timingOf, type PageAttempt } from './page-attempt.ts';
 

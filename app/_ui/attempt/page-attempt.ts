@@ -2,8 +2,8 @@
  * A page's view of an attempt: its state at render time, updated by the server's news. Pure. Times are ms since 1970 on
  * the server's clock.
  */
-import type { AttemptNews } from '#contract/attempt-events.ts';
-import type { Mode } from '#contract/attempt.ts';
+import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import type { ServerDraft } from '../draft/draft-sync.ts';
 
 export interface PageAttempt {

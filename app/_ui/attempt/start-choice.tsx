@@ -5,8 +5,8 @@
  */
 import { useCallback, useEffect, useId, useRef, useState, type ReactNode } from 'react';
 import type { Kata } from '#content/kata.ts';
-import { modes, type Mode } from '#contract/attempt.ts';
-import { languageRecords, type Language } from '#contract/languages.ts';
+import { modes, type Mode } from '#contract/attempt/attempt.ts';
+import { languageRecords, type Language } from '#contract/language/languages.ts';
 import { Button } from '../button.tsx';
 import { WithCode } from '../prose/with-code.tsx';
 import { FromMemoryDialog } from './from-memory-dialog.tsx';

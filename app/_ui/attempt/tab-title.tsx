@@ -2,7 +2,7 @@
 /** Shows a running attempt's clock and verdict in its browser tab: "12 min left · Failed · Raft leader election". */
 import { useSelectedLayoutSegments } from 'next/navigation';
 import { memo, useEffect } from 'react';
-import type { SubmissionState } from '#contract/progress.ts';
+import type { SubmissionState } from '#contract/job/progress.ts';
 import type { Followed } from '../verdict/job.ts';
 import type { PageClock } from './server-clock.ts';
 import { timingOf, type PageAttempt, type Timing } from './page-attempt.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { SubmissionState } from '#contract/progress.ts';
+import type { SubmissionState } from '#contract/job/progress.ts';
 import { countdownAt } from './countdown.ts';
 import { tabClock, tabVerdict } from './tab-words.ts';
 

@@ -1,6 +1,6 @@
 /** The text that a running attempt puts before the tab's title. Pure. */
-import type { SubmissionState } from '#contract/progress.ts';
-import { shownOutcome } from '#contract/shown-outcome.ts';
+import type { SubmissionState } from '#contract/job/progress.ts';
+import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { outcomes } from '../status.tsx';
 import type { Followed } from '../verdict/job.ts';
 import { minutesLeft, type Countdown } from './countdown.ts';

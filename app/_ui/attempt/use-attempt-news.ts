@@ -1,7 +1,7 @@
 'use client';
 /** Follows the server's news about an open attempt: granted minutes, its end, and saves from other editors. */
 import { useState } from 'react';
-import { attemptNewsSchema, type AttemptNews } from '#contract/attempt-events.ts';
+import { attemptNewsSchema, type AttemptNews } from '#contract/attempt/attempt-events.ts';
 import { useEventStream } from '../use-event-stream.ts';
 
 /** Returns the latest news about attempt `id`, or null before the first. */

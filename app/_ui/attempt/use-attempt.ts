@@ -1,9 +1,9 @@
 'use client';
 /** Starts and ends a desk's attempt, and keeps it up to date with the server's news. */
 import { useRef, useState } from 'react';
-import type { AttemptNews } from '#contract/attempt-events.ts';
-import type { Mode } from '#contract/attempt.ts';
-import type { Language } from '#contract/languages.ts';
+import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { useNotices } from '../announcement/use-notices.ts';
 import type { EndAs } from './end-dialog.tsx';
 import { afterNews, phaseOf, type PageAttempt } from './page-attempt.ts';

@@ -1,7 +1,7 @@
 'use client';
 /** Hooks that connect the page's clock and its countdown to the browser. */
 import { useEffect, useRef, useState } from 'react';
-import { serverTimeSchema } from '#contract/attempt-events.ts';
+import { serverTimeSchema } from '#contract/attempt/attempt-events.ts';
 import { countdownAt, untilNextSecond, type Countdown } from './countdown.ts';
 import { saveAtDeadline } from '../draft/deadline-saves.ts';
 import { createPageClock, type PageClock } from './server-clock.ts';

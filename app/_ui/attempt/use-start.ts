@@ -1,7 +1,7 @@
 'use client';
 import { useActionState } from 'react';
-import type { Mode } from '#contract/attempt.ts';
-import type { Language } from '#contract/languages.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
+import type { Language } from '#contract/language/languages.ts';
 import type { LeftList } from '../draft/left-list.tsx';
 import { useLeftBehind, type CompareCopy } from '../draft/use-left-behind.ts';
 import type { AttemptControls } from './use-attempt.ts';

@@ -2,7 +2,7 @@
 import { MessageSquareText } from 'lucide-react';
 import type { MouseEventHandler } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { placePath, type UnreadComment } from '#contract/conversation.ts';
+import { placePath, type UnreadComment } from '#contract/teaching/conversation.ts';
 import { buttonClass } from '../button.tsx';
 import { icon } from '../icon.ts';
 import { Link } from '../link.tsx';

@@ -1,6 +1,6 @@
 /** What pages call a place, and an instructor's comment that a learner has not seen. */
 import { findKata } from '#content/catalogue.ts';
-import type { Place } from '#contract/conversation.ts';
+import type { Place } from '#contract/teaching/conversation.ts';
 
 /** A step gets no number, because the viewer counts only the steps that it shows. */
 export const placeWords = (place: Place): string => (place.kind === 'line' ? `line ${place.line}` : 'a step');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { NewestDraft } from '#contract/newest-draft.ts';
+import type { NewestDraft } from '#contract/attempt/newest-draft.ts';
 import { askBeforeOpening, readNewest, type Newest } from './ask-newest.ts';
 
 const tab = '01999999-0000-7000-8000-000000000000';

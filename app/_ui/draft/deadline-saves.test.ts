@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { arrivedInTime } from '#contract/attempt.ts';
+import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { saveAtDeadline } from './deadline-saves.ts';
 import { createDraftKeeper } from './draft-keeper.ts';
 import type { SaveAnswer } from './save-draft.ts';

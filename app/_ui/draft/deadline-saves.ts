@@ -3,7 +3,7 @@
  * the grace. The server then has everything typed until 0:00 when it submits the attempt. The clock and timers are
  * passed in.
  */
-import { graceMs } from '#contract/attempt.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
 import type { PageClock } from '../attempt/server-clock.ts';
 
 /**

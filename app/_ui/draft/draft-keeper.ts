@@ -2,7 +2,7 @@
  * Saves a draft in this browser at every change, and on the server after every pause. It connects the state machine in
  * draft-sync.ts to a clock, a network and a storage, all of which are passed in.
  */
-import { slowestPaceMs } from '#contract/draft.ts';
+import { slowestPaceMs } from '#contract/attempt/draft.ts';
 import {
   isUnsaved,
   saveDueAt,

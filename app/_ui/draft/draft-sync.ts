@@ -3,7 +3,7 @@
  * save come out. Only one save is in flight at a time, and text typed meanwhile never counts as saved. Times are in ms,
  * on one monotonic clock.
  */
-import type { Draft } from '#contract/draft.ts';
+import type { Draft } from '#contract/attempt/draft.ts';
 
 /**
  * The text of one revision. `prose` is what the kata wants beside the code or instead of it, in the kata's own shape.

@@ -2,8 +2,8 @@
  * The draft of one open editor. Saves it in this browser and on the server, and follows what other editors save. Client
  * only.
  */
-import type { Language } from '#contract/languages.ts';
-import type { Work } from '#contract/newest-draft.ts';
+import type { Language } from '#contract/language/languages.ts';
+import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { Newest } from './ask-newest.ts';
 import { copyStorage } from './copy-storage.ts';
 import { createDraftKeeper, type DraftKeeper } from './draft-keeper.ts';

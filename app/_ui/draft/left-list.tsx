@@ -5,7 +5,7 @@
  */
 import { Check } from 'lucide-react';
 import { useState } from 'react';
-import type { Mode } from '#contract/attempt.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import { Button } from '../button.tsx';
 import { smallIcon } from '../icon.ts';
 import { Moment } from '../moment.tsx';

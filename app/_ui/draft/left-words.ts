@@ -1,6 +1,6 @@
 /** Describes the size of a text that this browser kept. Pure. */
 import { countWords } from '#content/prose/prose.ts';
-import type { Prose } from '#contract/draft.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
 import { counted } from '#contract/text/counted.ts';
 import { compareLines } from '../editor/line-difference.ts';
 import type { DraftContent } from './draft-sync.ts';

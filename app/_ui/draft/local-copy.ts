@@ -4,8 +4,8 @@
  * report that instead of throwing.
  */
 import { z } from 'zod';
-import { leisureName, proseSchema, sameProse, type LeisureText } from '#contract/draft.ts';
-import { languageSchema, type Language } from '#contract/languages.ts';
+import { leisureName, proseSchema, sameProse, type LeisureText } from '#contract/attempt/draft.ts';
+import { languageSchema, type Language } from '#contract/language/languages.ts';
 import type { DraftContent, ServerDraft } from './draft-sync.ts';
 import { contentIn } from './unsaved-languages.ts';
 

@@ -4,8 +4,8 @@
  * on a narrow screen.
  */
 import { useRef, useState } from 'react';
-import type { Prose } from '#contract/draft.ts';
-import { languageRecords } from '#contract/languages.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
+import { languageRecords } from '#contract/language/languages.ts';
 import { Button } from '../button.tsx';
 import { DiffEditor } from '../editor/diff-editor.tsx';
 import type { DraftContent } from './draft-sync.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { AttemptNews } from '#contract/attempt-events.ts';
+import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import type { ServerDraft } from './draft-sync.ts';
 import type { LocalCopy } from './local-copy.ts';
 import { newestHere, savedNow, type SavedWork } from './newest-known.ts';

@@ -2,7 +2,7 @@
  * Finds the newest saved work that an editor can know of. Its page may be older, because the browser's Back button
  * shows pages as they were first rendered. Pure. open-draft.ts handles work that only this browser has.
  */
-import type { Work } from '#contract/newest-draft.ts';
+import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { Newest } from './ask-newest.ts';
 import type { ServerDraft } from './draft-sync.ts';
 import type { LocalCopy } from './local-copy.ts';

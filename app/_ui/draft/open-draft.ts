@@ -2,7 +2,7 @@
  * Picks what an editor opens with: the server's work, or this browser's copy if that is ahead. Also deletes copies that
  * are no longer needed.
  */
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import type { DraftSync, ServerDraft } from './draft-sync.ts';
 import {
   dropCopy,

@@ -2,8 +2,8 @@
  * Prose has no language. Earlier versions of the site labelled it TypeScript, and those drafts are still in the
  * database and in browsers, so an editor relabels everything that it reads.
  */
-import type { Draft } from '#contract/draft.ts';
-import type { Language } from '#contract/languages.ts';
+import type { Draft } from '#contract/attempt/draft.ts';
+import type { Language } from '#contract/language/languages.ts';
 import type { ServerDraft } from './draft-sync.ts';
 import type { LocalCopy } from './local-copy.ts';
 

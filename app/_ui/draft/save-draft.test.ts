@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { LeisureText } from '#contract/draft.ts';
+import type { LeisureText } from '#contract/attempt/draft.ts';
 import { draftAddress, readAnswer } from './save-draft.ts';
 
 const savedAt = Date.UTC(2026, 10, 23, 18, 42, 7);

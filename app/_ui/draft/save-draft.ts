@@ -1,6 +1,12 @@
 /** Sends one save to the server, and interprets the answer for the editor. */
-import { draftAnswerSchema, draftLimitBytes, draftTooLarge, leisureName, type DraftSave } from '#contract/draft.ts';
-import type { Language } from '#contract/languages.ts';
+import {
+  draftAnswerSchema,
+  draftLimitBytes,
+  draftTooLarge,
+  leisureName,
+  type DraftSave,
+} from '#contract/attempt/draft.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { byteLength } from '#contract/text/codec.ts';
 import type { DraftContent, ServerDraft, Trouble } from './draft-sync.ts';
 import type { CopyOwner } from './local-copy.ts';

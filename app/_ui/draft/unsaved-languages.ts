@@ -2,9 +2,9 @@
  * Tracks text in several languages, although a draft holds only one. A learner who switches language before a save has
  * unsaved text in both. Pure.
  */
-import { draftLimitBytes } from '#contract/draft.ts';
-import type { Language } from '#contract/languages.ts';
-import type { Work } from '#contract/newest-draft.ts';
+import { draftLimitBytes } from '#contract/attempt/draft.ts';
+import type { Language } from '#contract/language/languages.ts';
+import type { Work } from '#contract/attempt/newest-draft.ts';
 import { byteLength } from '#contract/text/codec.ts';
 import type { DraftContent } from './draft-sync.ts';
 

@@ -5,10 +5,10 @@
  */
 import { useCallback, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { flushSync } from 'react-dom';
-import type { Prose } from '#contract/draft.ts';
-import type { AttemptNews } from '#contract/attempt-events.ts';
-import type { Language } from '#contract/languages.ts';
-import type { Work } from '#contract/newest-draft.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
+import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
+import type { Language } from '#contract/language/languages.ts';
+import type { Work } from '#contract/attempt/newest-draft.ts';
 import { askBeforeOpening, askNewest, type Newest } from './ask-newest.ts';
 import { copyStorage, livingAfterRestore } from './copy-storage.ts';
 import type { Kept } from './draft-keeper.ts';

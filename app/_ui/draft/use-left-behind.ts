@@ -1,7 +1,7 @@
 'use client';
 /** Reads this browser's copies of ended attempts, and compares them with the server's work. */
 import { useCallback, useEffect, useRef, useState } from 'react';
-import type { Prose } from '#contract/draft.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
 import { copyStorage, livingAfterRestore } from './copy-storage.ts';
 import { dropLeft, handOver, listLeft, type LeftCopy, type OverAttempt } from './left-behind.ts';
 import { newTabName } from './living-tabs.ts';

@@ -1,5 +1,5 @@
 /** Asks a language's formatter. Its worker starts on first use, because it is megabytes in size. Client only. */
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { createWorker, filesOf } from './editor-files.ts';
 
 /** `counted` and `name` are the function whose length the judge limits. Only Ruff answers `check`. */

@@ -1,7 +1,7 @@
 'use client';
 /** The editor's container. It has the same height before and after Monaco loads. */
 import { useEffect, useImperativeHandle, useRef, useState, type ReactNode, type Ref } from 'react';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { Button } from '../button.tsx';
 import { loadEditor } from './load-editor.ts';
 import type { EditorHandle, EditorOptions } from './mount-editor.ts';

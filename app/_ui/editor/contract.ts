@@ -2,7 +2,7 @@
  * Presents the kata's contract to the language service, so that a solution can import it as './<slug>' and have its
  * exports checked against it. These functions only produce text, which the worker receives as extra libraries.
  */
-import { fileNameIn, type Language } from '#contract/languages.ts';
+import { fileNameIn, type Language } from '#contract/language/languages.ts';
 
 /**
  * Paths in the language service's virtual file system. Each language has its own folder, so './solution' is never

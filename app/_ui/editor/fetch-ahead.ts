@@ -1,5 +1,5 @@
 /** Brings files into the browser's cache without running them. Client only. */
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { addressOf, filesOf, type EditorFile } from './editor-files.ts';
 
 /** What the editor needs at once for a language, beside its scripts. The formatter also counts lines. */

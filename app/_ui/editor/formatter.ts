@@ -2,7 +2,7 @@
  * Puts a language's formatter behind Monaco's Format Document, which applies the result as one undo step and keeps the
  * caret. Client only.
  */
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import type { FormatOutcome, FormatReport } from './format-report.ts';
 import { editedAs, monaco } from './monaco.ts';
 

@@ -1,5 +1,5 @@
 /** Turns what the server found in a Go source into what the editor shows. Pure. */
-import type { Problem } from '#contract/inspection.ts';
+import type { Problem } from '#contract/language/inspection.ts';
 import { countGoLines } from '#content/source/go-line-count.ts';
 import type { FormatOutcome } from './format-report.ts';
 import type { Finding } from './inspector.ts';

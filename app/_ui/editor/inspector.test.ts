@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { inspectionsPerMinute } from '#contract/inspecting.ts';
+import { inspectionsPerMinute } from '#contract/language/inspecting.ts';
 import { backOffMsMax, gapMs, openInspector, sendForInspection, type Finding } from './inspector.ts';
 
 beforeEach(() => void vi.useFakeTimers());

@@ -7,8 +7,8 @@ import {
   inspectionsRoute,
   type InspectionReply,
   type Postponement,
-} from '#contract/inspecting.ts';
-import type { Language } from '#contract/languages.ts';
+} from '#contract/language/inspecting.ts';
+import type { Language } from '#contract/language/languages.ts';
 
 /** Why a source has no answer. Only `too-large` is final. */
 export type Hindrance = Postponement | 'offline' | 'signed-out' | 'too-large';

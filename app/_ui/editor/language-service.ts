@@ -1,5 +1,5 @@
 /** Gives a kata's contract to the editor's TypeScript service, and asks it about a solution. Client only. */
-import { languages, type Language } from '#contract/languages.ts';
+import { languages, type Language } from '#contract/language/languages.ts';
 import {
   checkPath,
   checkText,

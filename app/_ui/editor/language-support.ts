@@ -2,8 +2,8 @@
  * What the editor needs to know of a language. TypeScript's support is in the bundle. Any other language brings its own
  * in a script, which only its learners download. Client only.
  */
-import { languageRecords, type Language } from '#contract/languages.ts';
-import type { Work } from '#contract/newest-draft.ts';
+import { languageRecords, type Language } from '#contract/language/languages.ts';
+import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { Formatter } from './ask-formatter.ts';
 import type { FormatOutcome } from './format-report.ts';
 import { editedAs, monaco, readAs, type Monaco } from './monaco.ts';

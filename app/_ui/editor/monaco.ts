@@ -40,7 +40,7 @@ import 'monaco-editor/features/wordHighlighter/register.js';
 import 'monaco-editor/features/wordOperations/register.js';
 import 'monaco-editor/features/wordPartOperations/register.js';
 import * as typescript from 'monaco-editor/languages/features/typescript/register.js';
-import { languageRecords, type Language, type LanguageRecord } from '#contract/languages.ts';
+import { languageRecords, type Language, type LanguageRecord } from '#contract/language/languages.ts';
 import { createWorker } from './editor-files.ts';
 import { startWorker } from './start-worker.ts';
 

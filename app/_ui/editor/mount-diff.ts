@@ -1,6 +1,6 @@
 /** Monaco's diff editor over two texts. Client only; loaded lazily by diff-editor.tsx. */
 import 'monaco-editor/features/diffEditor/register.js';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { appearance, followTheme } from './appearance.ts';
 import { indentAs } from './language-support.ts';
 import { editedAs, monaco, readAs } from './monaco.ts';

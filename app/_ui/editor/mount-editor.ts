@@ -2,8 +2,8 @@
  * One Monaco editor with a model per language, behind the small interface that a workbench needs. Client only; loaded
  * lazily by code-editor.tsx.
  */
-import type { Language } from '#contract/languages.ts';
-import type { Work } from '#contract/newest-draft.ts';
+import type { Language } from '#contract/language/languages.ts';
+import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { FormatReport } from './format-report.ts';
 import { indentAs, supportOf } from './language-support.ts';
 import { compareLines } from './line-difference.ts';

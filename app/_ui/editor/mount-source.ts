@@ -2,7 +2,7 @@
  * A read-only Monaco editor for one source, sized to its content. Client only; loaded lazily by source-view.tsx. The
  * reader's own browser renders the text, and control characters are made visible.
  */
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { appearance, followTheme } from './appearance.ts';
 import { indentAs } from './language-support.ts';
 import { monaco, readAs } from './monaco.ts';

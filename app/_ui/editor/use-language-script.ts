@@ -1,6 +1,6 @@
 'use client';
 import { useEffect, useState } from 'react';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { loadEditor } from './load-editor.ts';
 import { untilOnline } from './start-worker.ts';
 

@@ -2,7 +2,7 @@
 /** Tracks one function's length as the learner types, counted as the judge counts it. */
 import { useEffect, useRef, useState } from 'react';
 import type { LineCount } from '#content/source/line-count.ts';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { openFormatter, type Formatter } from './ask-formatter.ts';
 
 /** How long after the last keystroke the count starts. */

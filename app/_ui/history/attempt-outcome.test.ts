@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { End } from '#contract/attempt.ts';
+import type { End } from '#contract/attempt/attempt.ts';
 import { outcomeOf, type OutcomeFacts } from './attempt-outcome.tsx';
 
 const facts: OutcomeFacts = {

@@ -1,8 +1,8 @@
 /** An attempt's outcome, in two words and a glyph. */
 import { Check, Circle, CircleDashed, CircleDot, CircleSlash, Hourglass, type LucideIcon } from 'lucide-react';
 import { isGivenUp } from '#content/standing/evidence.ts';
-import type { End, Mode } from '#contract/attempt.ts';
-import type { ShownOutcome } from '#contract/shown-outcome.ts';
+import type { End, Mode } from '#contract/attempt/attempt.ts';
+import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { DiamondX } from '../diamond-x.ts';
 import { Status, type Tone } from '../status.tsx';
 

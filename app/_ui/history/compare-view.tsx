@@ -2,7 +2,7 @@
 /** Two texts side by side under their headings, with buttons to step through the differences. */
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { Button } from '../button.tsx';
 import { DiffEditor } from '../editor/diff-editor.tsx';
 import type { DiffHandle } from '../editor/mount-diff.ts';

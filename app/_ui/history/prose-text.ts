@@ -1,5 +1,5 @@
 /** A draft's prose as plain text for reading and comparing: each field under its name, one answer after another. */
-import type { Prose } from '#contract/draft.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
 
 export function proseText(prose: Prose | null): string {
   if (prose === null) return '';

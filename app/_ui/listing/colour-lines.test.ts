@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { languages } from '#contract/languages.ts';
+import { languages } from '#contract/language/languages.ts';
 import { colourLines } from './colour-lines.ts';
 
 test('colouring keeps every character on its line, in comments that span lines and in markup too', async () => {

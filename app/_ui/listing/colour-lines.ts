@@ -3,7 +3,7 @@
  * expressions slow.
  */
 import { createLowlight, type LanguageFn } from 'lowlight';
-import { languageRecords, type Language, type LanguageRecord } from '#contract/languages.ts';
+import { languageRecords, type Language, type LanguageRecord } from '#contract/language/languages.ts';
 
 export interface Token {
   text: string;

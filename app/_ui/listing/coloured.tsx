@@ -1,7 +1,7 @@
 'use client';
 /** Source lines whose text comes with the page, and whose colours follow. */
 import { useEffect, useState, type CSSProperties } from 'react';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import type { Token } from './colour-lines.ts';
 
 /** Each line's tokens, or null until they arrive. Without `lines`, they never do. */

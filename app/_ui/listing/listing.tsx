@@ -1,7 +1,7 @@
 'use client';
 /** Numbered source lines, some of them marked. The text comes with the page and the colours follow. */
 import type { Ref } from 'react';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { Coloured, hangingIndent, useColours } from './coloured.tsx';
 
 interface ListingProps {

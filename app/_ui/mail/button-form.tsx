@@ -1,7 +1,7 @@
 'use client';
 /** A form that is one button, with its answer beside it. It works without scripts. */
 import { type ReactNode, useActionState } from 'react';
-import { type FormState, idle } from '#contract/form-state.ts';
+import { type FormState, idle } from '#contract/site/form-state.ts';
 import { Button } from '../button.tsx';
 
 interface ButtonFormProps {

@@ -3,7 +3,7 @@
 import { CircleDashed, X } from 'lucide-react';
 import { useEffect } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Delivery } from '#contract/mail-delivery.ts';
+import type { Delivery } from '#contract/installation/mail-delivery.ts';
 import { Moment } from '../moment.tsx';
 import { Held, Status } from '../status.tsx';
 import { useRefresh } from '../use-refresh.ts';

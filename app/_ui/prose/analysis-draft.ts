@@ -4,7 +4,7 @@
  */
 import { citedIn } from '#content/katas/outage-postmortem/citations.ts';
 import type { Analysis } from '#content/katas/outage-postmortem/structure.ts';
-import type { Prose } from '#contract/draft.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
 
 export const emptyAnalysis = (incident: string): Analysis => ({
   incident,

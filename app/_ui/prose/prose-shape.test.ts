@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Prose } from '#contract/draft.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
 import { emptyAnalysis, proseOf, withAnswer } from './analysis-draft.ts';
 import { analysisShape, textShape } from './prose-shape.ts';
 

@@ -1,7 +1,7 @@
 /** Splits a draft's prose into the texts that an editor shows and the conflict dialog compares. Pure. */
 import { questions } from '#content/katas/outage-postmortem/questions.ts';
 import type { Analysis } from '#content/katas/outage-postmortem/structure.ts';
-import type { Prose } from '#contract/draft.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
 import { analysisOf, emptyAnalysis, proseOf, withAnswers } from './analysis-draft.ts';
 
 export interface ProseShape {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Rubric } from '#content/prose/rubric.ts';
-import { proseSchema, type Prose } from '#contract/draft.ts';
+import { proseSchema, type Prose } from '#contract/attempt/draft.ts';
 import { merge } from './merge-texts.ts';
 import { assessmentShape, proseOfReview, remarksOf, reviewOf, reviewShape } from './review-prose.ts';
 

@@ -3,7 +3,7 @@
  * version of the page.
  */
 import { markSchema, type Mark, type Marks, type Rubric } from '#content/prose/rubric.ts';
-import type { Prose } from '#contract/draft.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
 import { markNames, markOrder } from './marks.ts';
 import type { ProseShape } from './prose-shape.ts';
 

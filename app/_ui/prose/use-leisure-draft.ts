@@ -3,7 +3,7 @@
  * The draft of a leisure text, whether prose or a judgement. Follows saves made elsewhere, and saves before submitting.
  */
 import { useEffect, useRef, useState } from 'react';
-import type { LeisureText, Prose } from '#contract/draft.ts';
+import type { LeisureText, Prose } from '#contract/attempt/draft.ts';
 import type { ServerDraft } from '../draft/draft-sync.ts';
 import { savedElsewhere } from '../draft/local-copy.ts';
 import { useProseDraft } from './use-prose-draft.ts';

@@ -1,7 +1,7 @@
 'use client';
 /** Prose written outside an attempt: its draft, and submitting it. */
 import { useRouter } from 'next/navigation';
-import type { Prose } from '#contract/draft.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
 import { useLeisureDraft, type LeisureDraftSettings } from './use-leisure-draft.ts';
 
 export type HandedIn =

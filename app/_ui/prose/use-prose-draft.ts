@@ -1,8 +1,8 @@
 'use client';
 /** Prose in an editor, saved in this browser at every change and on the server after every pause. */
 import { useLayoutEffect, useRef, useState } from 'react';
-import type { AttemptNews } from '#contract/attempt-events.ts';
-import type { Prose } from '#contract/draft.ts';
+import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
 import type { DraftContent, ServerDraft } from '../draft/draft-sync.ts';
 import type { CopyOwner } from '../draft/local-copy.ts';
 import { useDraft } from '../draft/use-draft.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { partitionInWords, partitionsOf } from '#content/words/partitions.ts';
 import { cutBetween, localEvent, traceOf } from '#content/words/testing/traces.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { namesOf } from '../story/names.ts';
 import { headsOf } from './heads.ts';
 import { placesOf } from './lane-order.ts';

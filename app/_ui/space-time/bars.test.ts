@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { partOf } from '#grader/kit/with-events.ts';
 import { tellingOf } from '../story/telling.ts';
 import { describeTrace } from './describe.ts';

@@ -2,7 +2,7 @@
 import { duration } from '#content/words/moment.ts';
 import { inLine } from '#content/words/reading.ts';
 import { lapsesOf } from '#content/words/spans.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Stretch } from './lanes.ts';
 import type { TimeScale } from './time-scale.ts';
 

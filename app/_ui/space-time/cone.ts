@@ -1,5 +1,5 @@
 /** The causal cone of a violation: the past of the violating event and of every event that its sentence cites. */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Segment } from './geometry.ts';
 import { type Causality, causalPast } from './happened-before.ts';
 import type { MessageLine } from './message-line.ts';

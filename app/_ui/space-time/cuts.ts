@@ -1,7 +1,7 @@
 /** Lays out each partition as a band between the lanes that it divides, for its duration, labelled with its sides. */
 import { wordsOf } from '#content/words/lookup.ts';
 import { type Partition, partitionInWords, partitionsOf } from '#content/words/partitions.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { namesOf } from '../story/names.ts';
 import type { Box } from './geometry.ts';
 import type { TimeScale } from './time-scale.ts';

@@ -5,7 +5,7 @@ import { capitalised } from '#content/words/reading.ts';
 import { spanInWords } from '#content/words/spans.ts';
 import type { Telling } from '#content/words/telling.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { momentOf } from '../story/moment-of.ts';
 import { namesOf } from '../story/names.ts';
 import { tellingOf } from '../story/telling.ts';

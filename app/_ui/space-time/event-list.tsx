@@ -1,5 +1,5 @@
 /** The diagram as a list, for screen readers and for copying. */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { momentOf } from '../story/moment-of.ts';
 import { CauseNumber } from '../verdict/cause-number.tsx';
 import { causeNumber } from '../verdict/citations.ts';

@@ -1,5 +1,5 @@
 /** A hand-written trace of three processes and four messages, which illustrates the first kata on the home page. */
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 
 const send = (at: number, node: number, to: number, id: number): TraceEvent => ({
   at,

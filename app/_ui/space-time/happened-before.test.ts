@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { localEvent } from '#content/words/testing/traces.ts';
-import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { causality, causalPast, relationsTo } from './happened-before.ts';
 
 const local = (node: number) => localEvent(0, node);

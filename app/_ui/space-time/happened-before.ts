@@ -4,8 +4,8 @@
  * sent.
  */
 import { messagesSent } from '#content/words/messages.ts';
-import { isLinkFault } from '#contract/faults.ts';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import { isLinkFault } from '#contract/verdict/faults.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 
 /** Each event's direct causes, as indices; `null` for a network event. */
 export type Causality = readonly (readonly number[] | null)[];

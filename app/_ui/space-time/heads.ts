@@ -1,5 +1,5 @@
 /** Places the lane names inside the diagram's edges, and abbreviates them if they do not fit side by side. */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { namesOf } from '../story/names.ts';
 import type { Direction } from './sizes.ts';
 import { textWidth } from './text-width.ts';

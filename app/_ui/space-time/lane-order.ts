@@ -4,7 +4,7 @@
  */
 import { wordsOf } from '#content/words/lookup.ts';
 import { type Partition, partitionsOf } from '#content/words/partitions.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 
 /** More lanes than this have too many orders to try. */
 const mostTried = 6;

@@ -2,8 +2,8 @@
 import type { LaneLook } from '#content/words/diagram-words.ts';
 import { wordsOf } from '#content/words/lookup.ts';
 import { playedByJudge } from '#content/words/on-lane.ts';
-import { conditionEndedBy, faults, isNodeFault, type NodeFaultKind } from '#contract/faults.ts';
-import type { Trace } from '#contract/trace.ts';
+import { conditionEndedBy, faults, isNodeFault, type NodeFaultKind } from '#contract/verdict/faults.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { isOfNetwork } from './happened-before.ts';
 
 export interface Stretch {

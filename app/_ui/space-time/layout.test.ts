@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { localEvent } from '#content/words/testing/traces.ts';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { layoutSpaceTime } from './layout.ts';
 
 const clock = (vector: number[]) => ({ lamport: Math.max(...vector), vector });

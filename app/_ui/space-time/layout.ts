@@ -7,7 +7,7 @@ import type { LegendWords } from '#content/words/diagram-words.ts';
 import { wordsOf } from '#content/words/lookup.ts';
 import { playedByJudge } from '#content/words/on-lane.ts';
 import type { Telling } from '#content/words/telling.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Line } from '../story/lines.ts';
 import { tellingOf } from '../story/telling.ts';
 import { pastOf } from './cone.ts';

@@ -1,7 +1,7 @@
 /** The events of a trace as marks on their lanes. */
 import { wordsOf } from '#content/words/lookup.ts';
-import { isNodeFault } from '#contract/faults.ts';
-import type { Trace } from '#contract/trace.ts';
+import { isNodeFault } from '#contract/verdict/faults.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { causeNumber } from '../verdict/citations.ts';
 import type { Point } from './geometry.ts';
 import type { Causality } from './happened-before.ts';

@@ -1,6 +1,6 @@
 /** A message as the diagram draws it. */
 import type { MessageTone } from '#content/words/diagram-words.ts';
-import type { TraceMessage } from '#contract/trace.ts';
+import type { TraceMessage } from '#contract/verdict/trace.ts';
 import type { Segment } from './geometry.ts';
 
 export interface MessageLine extends Segment {

@@ -2,7 +2,7 @@
 import { wordsOf } from '#content/words/lookup.ts';
 import { playedByJudge } from '#content/words/on-lane.ts';
 import { isLate, type Passage, passagesOf } from '#content/words/passages.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { CutBand } from './cuts.ts';
 import type { Point } from './geometry.ts';
 import type { MessageLine } from './message-line.ts';

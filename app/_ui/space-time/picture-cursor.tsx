@@ -4,7 +4,7 @@
  * messages in flight.
  */
 import { useLayoutEffect, useRef } from 'react';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { flightsAt, type Stop } from './cursor.ts';
 import type { SpaceTimeLayout } from './layout.ts';
 import { penOf } from './pen.ts';

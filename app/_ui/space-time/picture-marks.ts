@@ -1,7 +1,7 @@
 /** Positions everything in a diagram except its labels: lanes, events, messages and other marks. */
 import type { DiagramWords, Rivals } from '#content/words/diagram-words.ts';
 import type { Telling } from '#content/words/telling.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Line } from '../story/lines.ts';
 import { type Bar, layoutBars } from './bars.ts';
 import { coneStrokes } from './cone.ts';

@@ -2,7 +2,7 @@
 /** The static parts of the large diagram: the marks near the viewport with their targets, and the lane names. */
 import { type KeyboardEvent, memo, useMemo } from 'react';
 import type { Telling } from '#content/words/telling.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { momentOf } from '../story/moment-of.ts';
 import { namesOf } from '../story/names.ts';
 import { Drawing, Heads } from './drawing.tsx';

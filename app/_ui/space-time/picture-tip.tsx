@@ -1,7 +1,7 @@
 'use client';
 /** A tooltip for the event under the pointer. */
 import type { Telling } from '#content/words/telling.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { momentOf } from '../story/moment-of.ts';
 import type { Relation } from './happened-before.ts';
 import type { SpaceTimeLayout } from './layout.ts';

@@ -3,7 +3,7 @@
  * diagram, so that nothing moves and no room stays empty.
  */
 import { wordsOf } from '#content/words/lookup.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { momentOf } from '../story/moment-of.ts';
 import { describeEvent, outcomeOf, spokenEvent } from './describe.ts';
 import type { Relation } from './happened-before.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { exchange } from './exchange.ts';
 import { layoutSpaceTime } from './layout.ts';
 import { soFar } from './so-far.ts';

@@ -4,7 +4,7 @@
  * before it, after it and concurrently. A list below tells the same story.
  */
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { describeTrace, spokenEvent } from './describe.ts';
 import { Drawing } from './drawing.tsx';
 import { EventList } from './event-list.tsx';

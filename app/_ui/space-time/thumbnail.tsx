@@ -1,6 +1,6 @@
 /** A stamp-sized counterexample: lanes, the cone and the rule's line, without labels. */
 import { useId } from 'react';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { describeTrace } from './describe.ts';
 import { Drawing } from './drawing.tsx';
 import { layoutSpaceTime } from './layout.ts';

@@ -4,7 +4,7 @@
  */
 import { wordsOf } from '#content/words/lookup.ts';
 import { duration } from '#content/words/moment.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Box, Segment } from './geometry.ts';
 import type { Direction } from './sizes.ts';
 import { textWidth } from './text-width.ts';

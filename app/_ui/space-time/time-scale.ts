@@ -3,7 +3,7 @@
  * a message always slopes down, and a gap of more than six typical ones is shortened and marked. An event gets more
  * room if its label needs it.
  */
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { gapInWords } from '../story/gaps.ts';
 import type { Causality } from './happened-before.ts';
 

@@ -1,7 +1,7 @@
 /** Lists a diagram's labels by importance: the violation, the cited events, partitions, then other causes. */
 import type { DiagramWords } from '#content/words/diagram-words.ts';
 import type { MessageWords, Telling } from '#content/words/telling.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { type Bar, barHalf } from './bars.ts';
 import { briefVariantsOf, brokenVariantsOf, roomy, variantsOf } from './event-label.ts';
 import type { Wanted } from './labels.ts';

@@ -2,7 +2,7 @@
 /** The screen on which a person steers an execution. It draws positions, and knows no kata. */
 import { Lightbulb, RotateCcw, Undo2 } from 'lucide-react';
 import { type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react';
-import type { Breach } from '#contract/steering.ts';
+import type { Breach } from '#contract/game/steering.ts';
 import { Button } from '../button.tsx';
 import { PaneSwitch } from '../desk/pane-switch.tsx';
 import { smallIcon } from '../icon.ts';

@@ -1,7 +1,7 @@
 'use client';
 /** The space-time diagram of a position. */
 import { Fragment, memo } from 'react';
-import type { Breach, Position, Stroke } from '#contract/steering.ts';
+import type { Breach, Position, Stroke } from '#contract/game/steering.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { GameState } from './game-state.ts';
 import { labelOf } from './labels.ts';

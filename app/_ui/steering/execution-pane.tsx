@@ -1,7 +1,7 @@
 'use client';
 /** The lanes from top to bottom: their names, the diagram, their state and, on a phone, their buttons. */
 import { type CSSProperties, useLayoutEffect, useMemo } from 'react';
-import type { Breach } from '#contract/steering.ts';
+import type { Breach } from '#contract/game/steering.ts';
 import { useBox } from '../space-time/use-box.ts';
 import { Diagram } from './diagram.tsx';
 import { canMove, type GameState, usualOffer } from './game-state.ts';

@@ -1,5 +1,5 @@
 /** A game as the page knows it, and what a player's click or key means in it. Pure. */
-import { type Breach, type Flight, movesMax, type Offer, offeredIn, type Position } from '#contract/steering.ts';
+import { type Breach, type Flight, movesMax, type Offer, offeredIn, type Position } from '#contract/game/steering.ts';
 
 export interface GameState {
   moves: readonly string[];

@@ -2,7 +2,7 @@
  * Plays a person's intents one at a time. A key gets its meaning only when its turn comes, so keys that are typed
  * ahead of the simulator do what they would have done slowly.
  */
-import type { Steered } from '#contract/steering.ts';
+import type { Steered } from '#contract/game/steering.ts';
 import { arrived, choosing, type GameState, type Intent, movesAfter } from './game-state.ts';
 
 export interface Engine {

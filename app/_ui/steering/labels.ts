@@ -1,5 +1,5 @@
 /** Places a mark's words beside it. Pure. A row has one mark, so labels never meet one another. */
-import type { Mark } from '#contract/steering.ts';
+import type { Mark } from '#contract/game/steering.ts';
 import { type Box, crosses, type Point } from '../space-time/geometry.ts';
 import { clipped, textWidth } from '../space-time/text-width.ts';
 import { axisWidth, type Layout } from './layout.ts';

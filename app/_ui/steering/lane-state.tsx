@@ -1,6 +1,6 @@
 /** Each lane's state now, under the diagram. What the last move changed is tinted. */
 import { Fragment } from 'react';
-import type { Lane, Position } from '#contract/steering.ts';
+import type { Lane, Position } from '#contract/game/steering.ts';
 import { hasLikeLanes } from './game-state.ts';
 
 type Fact = Lane['facts'][number];

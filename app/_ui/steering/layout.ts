@@ -1,5 +1,5 @@
 /** Where a position's lanes, marks and lines stand, in pixels. Pure. Time runs down, one row per mark. */
-import type { Line, Position, Stroke } from '#contract/steering.ts';
+import type { Line, Position, Stroke } from '#contract/game/steering.ts';
 import { type Point, round, type Segment } from '../space-time/geometry.ts';
 import type { BoxSize } from '../space-time/use-box.ts';
 

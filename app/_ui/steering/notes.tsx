@@ -1,7 +1,7 @@
 /** What a game says besides its moves. */
 import { Info } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Breach, Position } from '#contract/steering.ts';
+import type { Breach, Position } from '#contract/game/steering.ts';
 import { Button } from '../button.tsx';
 import { DiamondX } from '../diamond-x.ts';
 import { smallIcon } from '../icon.ts';

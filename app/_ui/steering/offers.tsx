@@ -1,6 +1,6 @@
 'use client';
 /** The buttons that make moves. A phone has a lane's under that lane. */
-import type { Flight, Group, Offer } from '#contract/steering.ts';
+import type { Flight, Group, Offer } from '#contract/game/steering.ts';
 import { Button } from '../button.tsx';
 import { type GameState, hasLikeLanes, offerFor, usualOffer } from './game-state.ts';
 import type { Act } from './use-game.ts';

@@ -2,8 +2,8 @@
 /** Take over: a game on one's own code, with no goal. It fills its parent, and brings its own bar and `main`. */
 import { ChevronLeft } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
-import type { Language } from '#contract/languages.ts';
-import type { Opening, Steered } from '#contract/steering.ts';
+import type { Language } from '#contract/language/languages.ts';
+import type { Opening, Steered } from '#contract/game/steering.ts';
 import { Button } from '../button.tsx';
 import { icon } from '../icon.ts';
 import { openSteering } from '../runner/steering.ts';

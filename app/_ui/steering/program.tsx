@@ -1,8 +1,8 @@
 'use client';
 /** The program that a game runs: some of it beside the diagram, and all of it in a dialog. */
 import { memo, useEffect, useId, useMemo, useRef } from 'react';
-import type { Language } from '#contract/languages.ts';
-import type { Puzzle } from '#contract/level.ts';
+import type { Language } from '#contract/language/languages.ts';
+import type { Puzzle } from '#contract/game/level.ts';
 import { Button } from '../button.tsx';
 import { Listing } from '../listing/listing.tsx';
 import { WithCode } from '../prose/with-code.tsx';

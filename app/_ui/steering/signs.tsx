@@ -1,5 +1,5 @@
 /** The diagram's signs, in the viewer's styles. */
-import type { Line, Mark } from '#contract/steering.ts';
+import type { Line, Mark } from '#contract/game/steering.ts';
 import { type Point, round, type Segment, towards } from '../space-time/geometry.ts';
 import { type Label, labelLine } from './labels.ts';
 import { axisWidth } from './layout.ts';

@@ -5,7 +5,7 @@ import type { Names } from '#content/words/names.ts';
 import { openSpans, type Span } from '#content/words/open-spans.ts';
 import { typeInLine } from '#content/words/spelling.ts';
 import type { Flight } from '#content/words/state-view.ts';
-import type { Trace, TraceMessage } from '#contract/trace.ts';
+import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
 
 /** Nobody reads more than this. */
 const mostShown = 40;

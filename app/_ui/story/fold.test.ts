@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { localEvent, traceOf } from '#content/words/testing/traces.ts';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { linesOf } from './fold.ts';
 import type { Line } from './lines.ts';
 

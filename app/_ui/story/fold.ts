@@ -2,7 +2,7 @@
 import { wordsOf } from '#content/words/lookup.ts';
 import { eventsAfterCutChanges } from '#content/words/partitions.ts';
 import { before } from '#content/words/scene.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Line } from './lines.ts';
 import { sceneOf } from './scene.ts';
 

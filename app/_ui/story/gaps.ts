@@ -1,6 +1,6 @@
 /** Describes the events that the judge had no room to keep, at the point where the story resumes. */
 import { inLine } from '#content/words/reading.ts';
-import type { Omitted, Trace } from '#contract/trace.ts';
+import type { Omitted, Trace } from '#contract/verdict/trace.ts';
 import type { Line } from './lines.ts';
 
 /** "2,455 more calls of get", "5,681 more events". */

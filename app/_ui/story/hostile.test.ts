@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { brokenRoles } from '#content/katas/raft-election/words/broken-roles.ts';
 import { wordsOf } from '#content/words/lookup.ts';
-import { eventKinds, type Trace, type TraceEvent } from '#contract/trace.ts';
+import { eventKinds, type Trace, type TraceEvent } from '#contract/verdict/trace.ts';
 import { linesOf } from './fold.ts';
 import { stateReaderOf } from './state.ts';
 import { tellingOf } from './telling.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { playedByJudge } from '#content/words/on-lane.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { namesOf } from './names.ts';
 
 const laneName = (trace: Trace, lane: number) => namesOf(trace).head(lane);

@@ -2,7 +2,7 @@
 import { wordsOf } from '#content/words/lookup.ts';
 import type { Names } from '#content/words/names.ts';
 import { clip } from '#content/words/reading.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 
 export function namesOf(trace: Trace): Names {
   const { laneNoun: noun, laneName, laneInText } = wordsOf(trace);

@@ -1,7 +1,7 @@
 /** Prepares a trace for its kata's words. */
 import { previousOnLane } from '#content/words/on-lane.ts';
 import type { Scene } from '#content/words/scene.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { namesOf } from './names.ts';
 
 /** What the verdict says about the trace: where the rule broke, and which events its sentence cites. */

@@ -3,7 +3,7 @@ import { paidTwice } from '#content/katas/idempotent-payments/words/testing/paid
 import { twoLeaders } from '#content/katas/raft-election/words/testing/two-leaders.ts';
 import type { StateCell, StatePart, StateView } from '#content/words/state-view.ts';
 import { localEvent, traceOf } from '#content/words/testing/traces.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { stateReaderOf } from './state.ts';
 
 const signs = { changed: '*', odd: '~', broken: '!' } as const;

@@ -2,7 +2,7 @@
 import { wordsOf } from '#content/words/lookup.ts';
 import type { StateView } from '#content/words/state-view.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { flightsOf } from './flights.ts';
 import { gapNotes } from './gaps.ts';
 import { type Cited, sceneOf } from './scene.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { paidTwice, paidTwiceCited } from '#content/katas/idempotent-payments/words/testing/paid-twice.ts';
 import { twoLeaders, twoLeadersCited } from '#content/katas/raft-election/words/testing/two-leaders.ts';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { tellingOf } from './telling.ts';
 
 const story = (trace: Trace, cited = {}): string[] => {

@@ -4,7 +4,7 @@ import { genericTelling } from '#content/words/generic.ts';
 import { wordsOf } from '#content/words/lookup.ts';
 import { clip } from '#content/words/reading.ts';
 import type { EventWords, MessageWords, Telling } from '#content/words/telling.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { type Cited, sceneOf } from './scene.ts';
 
 /** The most characters in a line of a label, and in a label on a phone. */

@@ -2,8 +2,8 @@
  * One execution as a file that others can keep, send and read: what it proves, how to replay it, and its trace.
  * docs/executions.md describes the format. Raise `version` if an existing reader would misread a new file.
  */
-import type { Trace } from '#contract/trace.ts';
-import type { Counterexample } from '#contract/verdict.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import type { Counterexample } from '#contract/verdict/verdict.ts';
 
 export const format = 'quorum-dojo-execution';
 export const version = 1;

@@ -1,7 +1,7 @@
 /** Reads what `writeExecution` wrote, and says in one sentence what is wrong with any other file. */
 import { z } from 'zod';
-import { traceSchema } from '#contract/trace.ts';
-import { counterexampleSchema, violationSchema } from '#contract/verdict.ts';
+import { traceSchema } from '#contract/verdict/trace.ts';
+import { counterexampleSchema, violationSchema } from '#contract/verdict/verdict.ts';
 import { type Execution, format, version } from './execution.ts';
 import { fileText } from './file-text.ts';
 import { isCutOff } from './is-cut-off.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { causality, relationsTo } from '../space-time/happened-before.ts';
 import type { Execution } from './execution.ts';
 import { writeShiviz } from './shiviz.ts';

@@ -4,7 +4,7 @@
  * its host and vector clock. ShiViz expects this order by default, so the log can also be pasted.
  */
 import { ofKata } from '#content/words/lookup.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { gapInWords } from '../story/gaps.ts';
 import { momentOf } from '../story/moment-of.ts';
 import { namesOf } from '../story/names.ts';

@@ -2,7 +2,7 @@
  * Computes a vector clock for every event from the happened-before relation. A submission's own clocks may be wrong.
  */
 import { messagesSent } from '#content/words/messages.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { causality } from '../space-time/happened-before.ts';
 
 export interface Stamped {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Counterexample } from '#contract/verdict.ts';
+import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { causeNumber, citedParts } from './citations.ts';
 
 const counterexample = (causes: number[], ats = [0, 1, 2, 3, 4, 5, 6, 7]): Counterexample => ({

@@ -2,7 +2,7 @@
  * Inserts the numbers of a violation's causes into its sentence. Each event gets one, in the sentence's order. The
  * judge records the positions; for older verdicts, this searches the text.
  */
-import type { Counterexample } from '#contract/verdict.ts';
+import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { mentionsOf } from './mentions.ts';
 
 export interface CitedCause {

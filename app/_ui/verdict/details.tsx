@@ -1,8 +1,8 @@
 /** What few readers need, under one fold: the counts, the inputs that reproduce a verdict, and what it covered. */
 import type { ReactNode } from 'react';
-import type { RuleNotes } from '#contract/progress.ts';
-import { type Verdict, violationsOf } from '#contract/verdict.ts';
-import { violationsShown } from '#contract/violations-shown.ts';
+import type { RuleNotes } from '#contract/job/progress.ts';
+import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
+import { violationsShown } from '#contract/verdict/violations-shown.ts';
 import { Fold } from './fold.tsx';
 import { countRules } from './rule-groups.ts';
 import { count, coverageLabel } from './words.ts';

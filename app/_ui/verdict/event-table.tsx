@@ -2,7 +2,7 @@
 import { Fragment, type ReactNode, useMemo } from 'react';
 import { wordsOf } from '#content/words/lookup.ts';
 import type { TableCell, TableColumn, TraceTable } from '#content/words/trace-table.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Relation } from '../space-time/happened-before.ts';
 import { sceneOf } from '../story/scene.ts';
 import { CauseNumber } from './cause-number.tsx';

@@ -3,7 +3,7 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import { ofKata, wordsOf } from '#content/words/lookup.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { Counterexample } from '#contract/verdict.ts';
+import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { SpaceTime } from '../space-time/space-time.tsx';
 import { sceneOf } from '../story/scene.ts';
 import { EventTable } from './event-table.tsx';

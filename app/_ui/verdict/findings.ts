@@ -1,7 +1,7 @@
 /** Puts a verdict's violations in the order in which a learner reads them, each with its rule's words. Pure. */
 import { titleFromId } from '#content/words/rule-title.ts';
-import type { Explained } from '#contract/progress.ts';
-import { harmFirst, rulesOf, type Verdict, type Violation, violationsOf } from '#contract/verdict.ts';
+import type { Explained } from '#contract/job/progress.ts';
+import { harmFirst, rulesOf, type Verdict, type Violation, violationsOf } from '#contract/verdict/verdict.ts';
 
 export interface Finding {
   violation: Violation;

@@ -1,8 +1,8 @@
 /** Shows a job's place in the queue, then the judge's progress. The verdict replaces it. */
 import { CircleDashed } from 'lucide-react';
-import { languageRecords } from '#contract/languages.ts';
-import type { RunState, SubmissionState } from '#contract/progress.ts';
-import { budgetMs } from '#contract/turns.ts';
+import { languageRecords } from '#contract/language/languages.ts';
+import type { RunState, SubmissionState } from '#contract/job/progress.ts';
+import { budgetMs } from '#contract/job/turns.ts';
 import { Status } from '../status.tsx';
 import { count } from './words.ts';
 

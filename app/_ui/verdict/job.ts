@@ -2,7 +2,7 @@
  * The state of a job, a submission or a run, from sending it until it is done. A pure reducer turns events into what
  * the page shows. At most one job is in progress at a time, and answers about an earlier one change nothing.
  */
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 
 /** The code that was sent. */
 export interface Subject {

@@ -3,7 +3,7 @@
  * min 30 s".
  */
 import { duration, inMilliseconds } from '#content/words/moment.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 
 const anyMention = /\b(?:at tick \d+|event \d+|at (?:\d+ h(?: \d+ min)?|\d+ min(?: \d+ s)?|\d+(?:\.\d+)? m?s))\b/g;
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { causality } from '../space-time/happened-before.ts';
 import { pairInWords } from './pair-in-words.ts';
 

@@ -1,6 +1,6 @@
 /** Explains how two events relate: the chain by which one could cause the other, or what each lane did not yet know. */
 import { capitalised } from '#content/words/reading.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { type Causality, causalPast } from '../space-time/happened-before.ts';
 import { momentOf } from '../story/moment-of.ts';
 import { namesOf } from '../story/names.ts';

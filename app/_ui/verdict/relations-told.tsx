@@ -3,7 +3,7 @@
  * second event, it explains how the two relate.
  */
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { describeEvent } from '../space-time/describe.ts';
 import type { Causality, Relation } from '../space-time/happened-before.ts';
 import { momentOf } from '../story/moment-of.ts';

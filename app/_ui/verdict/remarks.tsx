@@ -1,6 +1,6 @@
 /** Hints that broke no rule but may explain the result, such as a global that the submission failed to find. */
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Remark } from '#contract/verdict.ts';
+import type { Remark } from '#contract/verdict/verdict.ts';
 import { type LineLinks, Place } from './ending-view.tsx';
 
 export function Remarks({ remarks, ...links }: { remarks: readonly Remark[] | undefined } & LineLinks) {

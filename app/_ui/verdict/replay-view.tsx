@@ -3,10 +3,10 @@
 import { Check, Info, type LucideIcon } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { ofKata } from '#content/words/lookup.ts';
-import type { ReplayFinding, ReplayReport } from '#contract/run-report.ts';
+import type { ReplayFinding, ReplayReport } from '#contract/verdict/run-report.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { Trace } from '#contract/trace.ts';
-import type { Counterexample, Violation } from '#contract/verdict.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import type { Counterexample, Violation } from '#contract/verdict/verdict.ts';
 import { DiamondX } from '../diamond-x.ts';
 import { WithCode } from '../prose/with-code.tsx';
 import { SpaceTime } from '../space-time/space-time.tsx';

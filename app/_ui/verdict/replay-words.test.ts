@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { ReplayFinding } from '#contract/run-report.ts';
+import type { ReplayFinding } from '#contract/verdict/run-report.ts';
 import { failedWith, ruleThat } from '#contract/testing/verdicts.ts';
-import type { RuleResult } from '#contract/verdict.ts';
+import type { RuleResult } from '#contract/verdict/verdict.ts';
 import { answerOf } from './replay-words.ts';
 
 const answer = (outcome: RuleResult['outcome'] | 'crash', found: ReplayFinding) =>

@@ -1,5 +1,5 @@
 /** Answers "Did my fix help?" from a replay's report. No answer may sound like a pass. */
-import type { ReplayReport } from '#contract/run-report.ts';
+import type { ReplayReport } from '#contract/verdict/run-report.ts';
 import type { Tone } from '../status.tsx';
 
 export interface ReplayAnswer {

@@ -1,6 +1,6 @@
 /** Groups a verdict's rules for reading. Rules that need attention, or have changed, come first. */
-import type { RuleNotes } from '#contract/progress.ts';
-import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict.ts';
+import type { RuleNotes } from '#contract/job/progress.ts';
+import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 
 type Outcome = RuleResult['outcome'];
 

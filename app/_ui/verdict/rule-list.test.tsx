@@ -1,8 +1,8 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import type { RuleNotes } from '#contract/progress.ts';
+import type { RuleNotes } from '#contract/job/progress.ts';
 import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { VerdictView } from './verdict-view.tsx';
 
 const links = { submission: 's', createdAt: 0, edited: 0, lineNow: () => null, onReveal: () => undefined };

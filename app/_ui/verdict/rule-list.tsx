@@ -1,8 +1,8 @@
 /** Every rule of the suite by its title: broken, not reached or held. */
 import { Check, CircleDashed, type LucideIcon } from 'lucide-react';
-import type { RuleNotes } from '#contract/progress.ts';
+import type { RuleNotes } from '#contract/job/progress.ts';
 import { counted } from '#contract/text/counted.ts';
-import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict.ts';
+import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { NotesOn } from '../announcement/notes-on.tsx';
 import { DiamondX } from '../diamond-x.ts';
 import { smallIcon } from '../icon.ts';

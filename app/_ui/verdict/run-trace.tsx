@@ -4,7 +4,7 @@
  * concurrent events. A click or ↵ pins the event; pointing at a second one, or tapping it, then compares the two.
  */
 import { type SyntheticEvent, useDeferredValue, useMemo, useState } from 'react';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { causality, relationsTo } from '../space-time/happened-before.ts';
 import { SpaceTime } from '../space-time/space-time.tsx';
 import { ConcurrentPairs } from './concurrent-pairs.tsx';

@@ -1,8 +1,8 @@
 /** Sends one submission or run to the server, and interprets the answer. */
 import { bodyTooLarge } from '#contract/access/body-limits.ts';
-import { handedInSchema, type HandedIn } from '#contract/hand-in.ts';
-import type { Language } from '#contract/languages.ts';
-import type { ReplayChoice } from '#contract/replay.ts';
+import { handedInSchema, type HandedIn } from '#contract/job/submit.ts';
+import type { Language } from '#contract/language/languages.ts';
+import type { ReplayChoice } from '#contract/verdict/replay.ts';
 
 export interface JobRequest {
   kata: string;

@@ -1,5 +1,5 @@
 /** A kata's stages as a row of steps, each with what became of it. */
-import type { StageResult } from '#contract/verdict.ts';
+import type { StageResult } from '#contract/verdict/verdict.ts';
 import { WithCode } from '../prose/with-code.tsx';
 
 const words: Record<StageResult['outcome'], string> = {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { traceOf } from '#content/words/testing/traces.ts';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { upToTheBreak, withoutIdleTimers } from './up-to.ts';
 
 const timer = { node: 0, kind: 'timer', state: { currentTerm: 1 } } as const;

@@ -3,9 +3,9 @@
  * violation, and timers that changed nothing, as in a node that polls its clock.
  */
 import { wordsOf } from '#content/words/lookup.ts';
-import { omittedAmong } from '#contract/omitted.ts';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
-import type { Counterexample } from '#contract/verdict.ts';
+import { omittedAmong } from '#contract/verdict/omitted.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
+import type { Counterexample } from '#contract/verdict/verdict.ts';
 
 export interface Told extends Pick<Counterexample, 'trace' | 'causes' | 'cited' | 'violatedAt'> {
   /** Messages that arrive only after its last event. */

@@ -1,7 +1,7 @@
 'use client';
 /** Follows a submission that another page sent, until it is judged. */
 import { useEffect, useReducer } from 'react';
-import { type SubmissionState, submissionStateSchema } from '#contract/progress.ts';
+import { type SubmissionState, submissionStateSchema } from '#contract/job/progress.ts';
 import { follow, type Followed, type Subject } from './job.ts';
 import { listen } from './use-job.ts';
 

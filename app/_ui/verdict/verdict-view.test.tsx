@@ -1,9 +1,9 @@
 import type { ReactElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import type { Explained } from '#contract/progress.ts';
+import type { Explained } from '#contract/job/progress.ts';
 import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
-import type { StageResult, Verdict, Violation } from '#contract/verdict.ts';
+import type { StageResult, Verdict, Violation } from '#contract/verdict/verdict.ts';
 import { RuleGuideProvider } from '../prompt/rule-links.tsx';
 import { RunView } from './run-view.tsx';
 import { VerdictView } from './verdict-view.tsx';

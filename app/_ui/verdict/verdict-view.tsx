@@ -2,12 +2,12 @@
 /** Shows a verdict of any kind: its heading, its findings and their evidence. */
 import { type ReactNode, useMemo, useState } from 'react';
 import { type KataTrace, wordsOf } from '#content/words/lookup.ts';
-import { crashName, sampleName } from '#contract/execution.ts';
-import type { Explained, RuleNotes } from '#contract/progress.ts';
-import { shownOutcome } from '#contract/shown-outcome.ts';
-import { isUnfinished } from '#contract/stages.ts';
+import { crashName, sampleName } from '#contract/verdict/execution.ts';
+import type { Explained, RuleNotes } from '#contract/job/progress.ts';
+import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { isUnfinished } from '#contract/verdict/stages.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { Counterexample, Verdict } from '#contract/verdict.ts';
+import type { Counterexample, Verdict } from '#contract/verdict/verdict.ts';
 import { WithCode } from '../prose/with-code.tsx';
 import { SpaceTime } from '../space-time/space-time.tsx';
 import { outcomes, Status } from '../status.tsx';

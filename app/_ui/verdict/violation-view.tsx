@@ -1,7 +1,7 @@
 'use client';
 /** One violation: its sentence with numbered causes, where to look, a short execution, and why the rule matters. */
 import { type ReactNode, useState } from 'react';
-import type { Violation } from '#contract/verdict.ts';
+import type { Violation } from '#contract/verdict/verdict.ts';
 import { NotesOn } from '../announcement/notes-on.tsx';
 import { RuleLinks } from '../prompt/rule-links.tsx';
 import { WithCode } from '../prose/with-code.tsx';

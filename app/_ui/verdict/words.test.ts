@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { coverageLabel, explainEnding, headingOf, leftOut, lineOf, seconds, summarisePassed } from './words.ts';
 
 const common = {

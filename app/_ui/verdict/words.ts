@@ -5,11 +5,11 @@ import { wordsOfKata } from '#content/words/lookup.ts';
 import { partOnly } from '#content/words/part.ts';
 import { textIn } from '#content/words/reading.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { RunReport } from '#contract/run-report.ts';
-import { shownOutcome } from '#contract/shown-outcome.ts';
-import { notStartedSentence } from '#contract/stages.ts';
+import type { RunReport } from '#contract/verdict/run-report.ts';
+import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { notStartedSentence } from '#contract/verdict/stages.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { StageResult, Verdict } from '#contract/verdict.ts';
+import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
 import { outcomes } from '../status.tsx';
 
 const number = new Intl.NumberFormat('en-GB');

@@ -3,7 +3,7 @@
 import { memo } from 'react';
 import type { RuleWords } from '#content/kata-files/read-rules.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Execution } from '#contract/execution.ts';
+import type { Execution } from '#contract/verdict/execution.ts';
 import { DiamondX } from '../diamond-x.ts';
 import { icon } from '../icon.ts';
 import { WithCode } from '../prose/with-code.tsx';

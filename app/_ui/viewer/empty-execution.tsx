@@ -1,6 +1,6 @@
 'use client';
 /** An execution in which nothing happened, as when a submission threw before the first event. */
-import type { Execution } from '#contract/execution.ts';
+import type { Execution } from '#contract/verdict/execution.ts';
 import { EmptyRing } from '../empty-ring.tsx';
 import type { AttemptFrame } from './attempt-frame.tsx';
 import { Claim, type RuleShown } from './claim.tsx';

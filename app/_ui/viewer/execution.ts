@@ -1,11 +1,11 @@
 /** What the viewer opens, shows and exports of a verdict's executions. */
 import { findKata } from '#content/catalogue.ts';
 import { wordsOf } from '#content/words/lookup.ts';
-import { crashName, type Execution } from '#contract/execution.ts';
-import { type Language, languageRecords } from '#contract/languages.ts';
-import type { ReplayFinding } from '#contract/run-report.ts';
-import type { Trace } from '#contract/trace.ts';
-import { type Counterexample, harmFirst, type Verdict, violationsOf } from '#contract/verdict.ts';
+import { crashName, type Execution } from '#contract/verdict/execution.ts';
+import { type Language, languageRecords } from '#contract/language/languages.ts';
+import type { ReplayFinding } from '#contract/verdict/run-report.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import { type Counterexample, harmFirst, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import type { Execution as Taken } from '../take-along/execution.ts';
 
 /** The name of the execution to open first: the one that its verdict opens with. Null if nothing failed. */

@@ -1,7 +1,7 @@
 /** Everything that the viewer says about an execution's events, built once per execution. */
 import type { Names } from '#content/words/names.ts';
 import type { Telling } from '#content/words/telling.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { momentOf } from '../story/moment-of.ts';
 import { namesOf } from '../story/names.ts';
 import { tellingOf } from '../story/telling.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { paidTwice, paidTwiceCited } from '#content/katas/idempotent-payments/words/testing/paid-twice.ts';
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { Shown } from './execution.ts';
 import { allLines, shortLines, storyOf } from './shown-lines.ts';
 

@@ -3,8 +3,8 @@
 import { RotateCw, StepForward } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { createContext, use, type MouseEvent } from 'react';
-import { sampleName } from '#contract/execution.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import { sampleName } from '#contract/verdict/execution.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { Button, buttonClass } from '../button.tsx';
 import { smallIcon } from '../icon.ts';
 import { Link, useLinkStatus } from '../link.tsx';

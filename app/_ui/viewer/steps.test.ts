@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { paidTwice } from '#content/katas/idempotent-payments/words/testing/paid-twice.ts';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Line } from '../story/lines.ts';
 import { alongLane, isShown, laneOfDigit, latestOnLane, nextOfMessage, placeOf } from './steps.ts';
 

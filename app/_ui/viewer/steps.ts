@@ -1,7 +1,7 @@
 /** Pure functions that find where a step leads. Lines are the list's lines, and events are indices into the trace. */
 import { wordsOf } from '#content/words/lookup.ts';
 import { messagesSent } from '#content/words/messages.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Line } from '../story/lines.ts';
 
 /** A line's current event. For a fold, that is its last. */

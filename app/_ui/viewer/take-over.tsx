@@ -3,8 +3,8 @@
 import { Hand } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { Execution } from '#contract/execution.ts';
-import type { Language } from '#contract/languages.ts';
+import type { Execution } from '#contract/verdict/execution.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { Button } from '../button.tsx';
 import { smallIcon } from '../icon.ts';
 import type { OwnGame } from '../steering/own-game.tsx';

@@ -2,7 +2,7 @@
 /** Steps through one execution: its claim, its events as a list, its diagram, and the current state. */
 import { Activity, memo, useCallback, useMemo, useState } from 'react';
 import { ofKata } from '#content/words/lookup.ts';
-import type { Execution } from '#contract/execution.ts';
+import type { Execution } from '#contract/verdict/execution.ts';
 import { Picture } from '../space-time/picture.tsx';
 import { count } from '../verdict/words.ts';
 import { Announcer } from './announcer.tsx';

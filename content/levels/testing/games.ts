@@ -1,5 +1,5 @@
 /** Plays games on any trusted source, in the test's own process. */
-import type { Game, Position, Steered } from '#contract/steering.ts';
+import type { Game, Position, Steered } from '#contract/game/steering.ts';
 import { type Steer, steered } from '#grader/kit/steering.ts';
 import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';

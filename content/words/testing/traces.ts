@@ -1,5 +1,5 @@
 /** Builders that keep hand-written traces in tests short. */
-import type { Cut, Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { Cut, Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 
 export const traceOf = (nodes: number, ...events: TraceEvent[]): Trace => ({ nodes, events });
 

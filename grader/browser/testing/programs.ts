@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { oddHabits } from '#content/katas/idempotent-payments/suite/testing/odd-habits.ts';
 import { mutantsOf } from '#content/testing/mutants.ts';
 import { type Program, solutionsOf } from '#content/testing/solutions.ts';
-import { languageOfFile } from '#contract/languages.ts';
+import { languageOfFile } from '#contract/language/languages.ts';
 
 /** A kata's solutions and starters in TypeScript and JavaScript. */
 export function usualPrograms(kata: string): Program[] {

@@ -1,6 +1,6 @@
 /** The judge's thread. It blocks while the program works, and leaves signals, time and processes to the main thread. */
 import { parentPort } from 'node:worker_threads';
-import type { Transport } from '#contract/guest-protocol.ts';
+import type { Transport } from '#contract/judge/program-protocol.ts';
 import { converse } from '#grader/sandbox/child/conversation.ts';
 import { defaultLimits } from '#grader/sandbox/limits.ts';
 import type { RealmCommand } from '#grader/sandbox/realm-protocol.ts';

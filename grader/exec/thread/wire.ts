@@ -2,7 +2,7 @@
 import { readSync, writeSync } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
 import { isDeepStrictEqual } from 'node:util';
-import type { Frame } from '#contract/guest-protocol.ts';
+import type { Frame } from '#contract/judge/program-protocol.ts';
 import { cells, type Link, states, wakeUp } from '../link.ts';
 import { lineUnitsMax, type Stop, Troubled } from '../protocol.ts';
 

@@ -4,7 +4,7 @@
  */
 import { format } from 'node:util';
 import { transformSync } from 'esbuild';
-import type { Guest } from '#contract/judge-session.ts';
+import type { Guest } from '#contract/judge/judge-session.ts';
 import { isPromising } from '#grader/sandbox/guest-module.ts';
 import { createRandomness } from '#grader/sandbox/realm/randomness.ts';
 import { unhandled } from './in-time.ts';

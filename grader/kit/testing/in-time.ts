@@ -1,4 +1,4 @@
-import type { Suite } from '#contract/judge-session.ts';
+import type { Suite } from '#contract/judge/judge-session.ts';
 import type { Steps } from '#grader/check/steps.ts';
 
 /** What promises were rejected with that nobody handled, while `inTime` listened for them. */

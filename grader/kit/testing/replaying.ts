@@ -1,8 +1,8 @@
 /** Judges and replays in this process, for the tests of a suite's `fromData`. */
 import { expect } from 'vitest';
-import type { Guest, SessionResult } from '#contract/judge-session.ts';
-import type { Replay } from '#contract/replay.ts';
-import type { Counterexample } from '#contract/verdict.ts';
+import type { Guest, SessionResult } from '#contract/judge/judge-session.ts';
+import type { Replay } from '#contract/verdict/replay.ts';
+import type { Counterexample } from '#contract/verdict/verdict.ts';
 import type { KitSuite } from '../suite.ts';
 import { inTime } from './in-time.ts';
 

@@ -1,4 +1,4 @@
-import type { CrashSite } from '#contract/judge-session.ts';
+import type { CrashSite } from '#contract/judge/judge-session.ts';
 
 const withoutMessage = { error: 'Thrown object without a message' };
 

@@ -1,5 +1,5 @@
 /** The main package, which hands the learner's declarations to the kata's driver. */
-import type { GoKata } from '#contract/judged-kata.ts';
+import type { GoKata } from '#contract/judge/judged-kata.ts';
 import { driverPathOf } from './toolchain/sources.ts';
 
 export interface Export {

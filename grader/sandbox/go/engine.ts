@@ -1,6 +1,6 @@
 /** The Go engine: the server compiles a source to WebAssembly, and the isolate runs one instance per life. */
 import { createHash } from 'node:crypto';
-import type { GoKata, JudgedKata } from '#contract/judged-kata.ts';
+import type { GoKata, JudgedKata } from '#contract/judge/judged-kata.ts';
 import { bundleExpression } from '../bundle.ts';
 import type { Engine, Submitted } from '../engine.ts';
 import type { Limits } from '../limits.ts';

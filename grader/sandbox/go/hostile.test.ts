@@ -8,7 +8,7 @@ import { basename, dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { except } from '#contract/testing/depth.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { createJudge, type Judge } from '#grader/judge.ts';
 import { complaints, judge as usual } from '../testing/shared-judge.ts';
 import { folderOf } from '../testing/verdict-folder.ts';

@@ -1,5 +1,5 @@
 /** Turns the builder's answer into what the learner must mend. Pure. */
-import { type Problem, problemsMax } from '#contract/inspection.ts';
+import { type Problem, problemsMax } from '#contract/language/inspection.ts';
 import { printable } from '#contract/text/sanitise.ts';
 import type { Rejection } from '../engine.ts';
 import type { Limits } from '../limits.ts';

@@ -4,8 +4,8 @@
  */
 import { init, parse as readModule, type Import } from 'es-module-lexer';
 import type { Loader } from 'esbuild';
-import { languageRecords, type EngineChoice, type Language } from '#contract/languages.ts';
-import type { ExportKind } from '#contract/judge-session.ts';
+import { languageRecords, type EngineChoice, type Language } from '#contract/language/languages.ts';
+import type { ExportKind } from '#contract/judge/judge-session.ts';
 import { absentDefines, answerTypeof } from '../absent-globals.ts';
 import { tooDeep } from '../endings.ts';
 import { sharedParser, type Parsed, type Parser } from './parser.ts';

@@ -1,5 +1,5 @@
 /** Explains a missing export, and what the learner wrote instead if the printed module shows it. */
-import type { ExportKind } from '#contract/judge-session.ts';
+import type { ExportKind } from '#contract/judge/judge-session.ts';
 
 interface Module {
   /** As the parser prints it. */

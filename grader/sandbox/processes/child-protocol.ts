@@ -2,7 +2,7 @@
  * Messages between the parent and a sandbox process, one JSON object per line. It imports only types, so that the
  * process loads no extra code.
  */
-import type { Replay } from '#contract/replay.ts';
+import type { Replay } from '#contract/verdict/replay.ts';
 import type { Limits } from '../limits.ts';
 import type { Endless, Outcome } from '../outcome.ts';
 import type { Program } from '../program.ts';

@@ -1,6 +1,6 @@
 /** The Python engine: CPython as WebAssembly, inside the isolate. Only the interpreter can parse a source. */
 import { createHash } from 'node:crypto';
-import type { JudgedKata } from '#contract/judged-kata.ts';
+import type { JudgedKata } from '#contract/judge/judged-kata.ts';
 import { bundleExpression } from '../bundle.ts';
 import type { Engine } from '../engine.ts';
 import { memoise } from '../memoise.ts';

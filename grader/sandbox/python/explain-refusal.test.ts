@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { judge } from '../testing/shared-judge.ts';
 
 const raft = suiteFiles().find(({ slug }) => slug === 'raft-election')!;

@@ -2,7 +2,7 @@
  * Treats errors as hostile values. It describes a thrown value without trusting it, and keeps only the guest's frames
  * in a stack, so that the judge's names and lines do not leak.
  */
-import type { Guest, Position } from '#contract/judge-session.ts';
+import type { Guest, Position } from '#contract/judge/judge-session.ts';
 import { guestFile } from '../guest-module.ts';
 
 const describedUnitsMax = 500;

@@ -1,5 +1,5 @@
 /** The guest's module as the suite sees it. */
-import type { ExportKind, Guest } from '#contract/judge-session.ts';
+import type { ExportKind, Guest } from '#contract/judge/judge-session.ts';
 import { isPromising } from '../guest-module.ts';
 import type { Output } from './console.ts';
 import type { Errors } from './errors.ts';

@@ -2,7 +2,7 @@
  * Copies the judge's values into the realm in which this module was evaluated. The submission then holds no object of
  * the judge's realm, which outlives it, and `peers instanceof Array` is true as it is in a fresh isolate.
  */
-import type { HandOver } from '#contract/judge-session.ts';
+import type { HandOver } from '#contract/judge/judge-session.ts';
 
 type Call = (first: unknown, second: unknown) => unknown;
 

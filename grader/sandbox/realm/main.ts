@@ -2,9 +2,9 @@
  * The judge's side of the isolate. Only one function crosses the wall: it takes a command and returns a string that the
  * judge built. So no guest value is ever copied out, and a later microtask cannot change the reply.
  */
-import type { Facade, Transport } from '#contract/guest-protocol.ts';
-import type { CrashSite, Guest, JudgeSession, LocatedRemark, Suite } from '#contract/judge-session.ts';
-import type { Game, Steered } from '#contract/steering.ts';
+import type { Facade, Transport } from '#contract/judge/program-protocol.ts';
+import type { CrashSite, Guest, JudgeSession, LocatedRemark, Suite } from '#contract/judge/judge-session.ts';
+import type { Game, Steered } from '#contract/game/steering.ts';
 import type { Exhausted } from '../outcome.ts';
 import { goOn, type RealmCommand, type RealmReply, rejected, waiting } from '../realm-protocol.ts';
 import { furnish } from './furnish.ts';

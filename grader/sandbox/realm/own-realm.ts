@@ -3,7 +3,7 @@
  * It is hardened like any other, and also withholds every way to catch an error or to notice a frozen module (see
  * warm/withheld.ts).
  */
-import type { GuestRealm } from '#contract/judge-session.ts';
+import type { GuestRealm } from '#contract/judge/judge-session.ts';
 import { bindingsKey } from '../guest-module.ts';
 import { withheldMethods } from '../warm/withheld.ts';
 import { freezeDeeply } from './freeze.ts';

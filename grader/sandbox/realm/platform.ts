@@ -1,5 +1,5 @@
 /** Handles uses of platform globals that the sandbox lacks: says what to use instead, and records each use. */
-import type { LocatedRemark } from '#contract/judge-session.ts';
+import type { LocatedRemark } from '#contract/judge/judge-session.ts';
 import { absentGlobals, absentHolder, type Want } from '../absent-globals.ts';
 import type { Errors } from './errors.ts';
 

@@ -3,7 +3,7 @@
  * ends the whole process if a thread runs out of memory fast enough. helper.ts decides who is to blame if a process
  * ends without an answer.
  */
-import type { StaticFinding, StaticRule, Submitted } from '#contract/static-checks.ts';
+import type { StaticFinding, StaticRule, Submitted } from '#contract/judge/static-checks.ts';
 import { createHelper } from '../processes/helper.ts';
 import { createLanes } from '../processes/lanes.ts';
 import type { Broken, Exhausted } from '../outcome.ts';

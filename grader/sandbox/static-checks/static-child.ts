@@ -2,7 +2,7 @@
  * The process that runs a kata's static checks. Parsers may hang or run out of memory on hostile text, and here that
  * cannot take the judge down.
  */
-import type { StaticChecks, Submitted } from '#contract/static-checks.ts';
+import type { StaticChecks, Submitted } from '#contract/judge/static-checks.ts';
 
 /**
  * Above this many MiB the process is replaced: parsers that are not written in JavaScript keep some memory from each

@@ -1,8 +1,8 @@
 /** Merges the findings of a kata's static checks into the ending that the sandbox reached. */
-import type { SessionStage } from '#contract/judge-session.ts';
-import type { StaticFinding, StaticRule } from '#contract/static-checks.ts';
-import type { RuleResult } from '#contract/verdict.ts';
-import { violationWithoutExecution } from '#contract/without-execution.ts';
+import type { SessionStage } from '#contract/judge/judge-session.ts';
+import type { StaticFinding, StaticRule } from '#contract/judge/static-checks.ts';
+import type { RuleResult } from '#contract/verdict/verdict.ts';
+import { violationWithoutExecution } from '#contract/verdict/without-execution.ts';
 import type { Ending } from '../endings.ts';
 import type { Broken } from '../outcome.ts';
 import type { StaticOutcome } from './static-checker.ts';

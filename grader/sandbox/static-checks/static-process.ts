@@ -2,7 +2,7 @@
 import type { Socket } from 'node:net';
 import { dirname } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { StaticFinding, StaticRule, Submitted } from '#contract/static-checks.ts';
+import type { StaticFinding, StaticRule, Submitted } from '#contract/judge/static-checks.ts';
 import { chooseStep } from '../confine/choose-step.ts';
 import { packageFolders, staticSources } from '../confine/code-paths.ts';
 import { startConfined, type Confined } from '../confine/start-confined.ts';

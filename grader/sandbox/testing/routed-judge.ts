@@ -1,7 +1,7 @@
 /** A judge that reports which route each submission took, for tests of the warm isolate. */
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
-import type { GradeRequest } from '#contract/request.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { GradeRequest } from '#contract/judge/request.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { createJudge, type JudgeOptions } from '#grader/judge.ts';
 import { type Exchange, openSandboxProcess, type SandboxProcess } from '../processes/sandbox-process.ts';
 

@@ -1,5 +1,5 @@
 /** Minimal static checks for testing the process that runs them. The submitted text tells them what to do. */
-import type { StaticChecks } from '#contract/static-checks.ts';
+import type { StaticChecks } from '#contract/judge/static-checks.ts';
 
 let spoilt = false;
 

@@ -3,9 +3,9 @@
  * a function. Its contract: `class Counter { constructor(start); add(n): newTotal }`, `total(numbers, next): sum of
  * numbers and of next()`, `label`, `steps`.
  */
-import type { Crash, Guest, JudgeSession, RunResult, SessionResult, Suite } from '#contract/judge-session.ts';
-import type { Trace } from '#contract/trace.ts';
-import type { Violation } from '#contract/verdict.ts';
+import type { Crash, Guest, JudgeSession, RunResult, SessionResult, Suite } from '#contract/judge/judge-session.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import type { Violation } from '#contract/verdict/verdict.ts';
 
 type Played = { kind: 'held' } | { kind: 'broke'; message: string } | Crash;
 

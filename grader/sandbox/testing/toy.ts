@@ -1,6 +1,6 @@
 /** Fixtures for the sandbox's tests: the toy suite, and submissions that pass it. */
 import { fileURLToPath } from 'node:url';
-import type { JudgedKata } from '#contract/judged-kata.ts';
+import type { JudgedKata } from '#contract/judge/judged-kata.ts';
 
 export const toyKata: JudgedKata = {
   slug: 'toy',

@@ -1,4 +1,4 @@
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 
 /** The folder of hostile programs in which one with this verdict belongs. */
 export function folderOf(verdict: Verdict): string {

@@ -1,6 +1,6 @@
 /** Tries Go's own walls. Each trial needs a build, so only `doctor` does it, and a starting worker does not. */
-import type { RunRequest } from '#contract/request.ts';
-import type { RunReport } from '#contract/run-report.ts';
+import type { RunRequest } from '#contract/judge/request.ts';
+import type { RunReport } from '#contract/verdict/run-report.ts';
 import { fileMib } from '../go/run-builder.ts';
 import { defaultLimits } from '../limits.ts';
 import { wall, type Wall } from './walls.ts';

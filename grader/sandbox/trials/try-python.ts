@@ -2,9 +2,9 @@
  * Tries Python's own walls. It takes a second of CPU time, so only `doctor` does it, and a starting worker does not.
  */
 import { readFileSync } from 'node:fs';
-import type { JudgedKata } from '#contract/judged-kata.ts';
-import type { RunRequest } from '#contract/request.ts';
-import type { RunReport } from '#contract/run-report.ts';
+import type { JudgedKata } from '#contract/judge/judged-kata.ts';
+import type { RunRequest } from '#contract/judge/request.ts';
+import type { RunReport } from '#contract/verdict/run-report.ts';
 import { defaultLimits } from '../limits.ts';
 import { ensureImages, type ImageFiles, imageFilesOf } from '../python/image/images.ts';
 import { readImage } from '../python/transport/image.ts';

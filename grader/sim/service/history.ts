@@ -1,5 +1,5 @@
 /** What a world records of an execution. Rules and traces read nothing else. */
-import type { NodeFaultKind } from '#contract/faults.ts';
+import type { NodeFaultKind } from '#contract/verdict/faults.ts';
 import type { Types } from './service.ts';
 
 /** One run of a client's program, from its start to its crash. */

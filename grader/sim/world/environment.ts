@@ -5,7 +5,7 @@
  * Schedules are short and many, so each place in a cluster reuses its environments. They are frozen, so they carry
  * nothing from one node or schedule to the next.
  */
-import type { GuestRealm } from '#contract/judge-session.ts';
+import type { GuestRealm } from '#contract/judge/judge-session.ts';
 import { described } from '../described.ts';
 import { draw } from './draw.ts';
 import type { Guard } from './guard.ts';

@@ -6,7 +6,7 @@ import {
   isLinkFault,
   type LinkFaultKind,
   type NodeFaultKind,
-} from '#contract/faults.ts';
+} from '#contract/verdict/faults.ts';
 
 /** `at` is in virtual milliseconds, and `node` is an index. */
 export interface NodeFault {

@@ -1,6 +1,6 @@
 /** The world's types: schedules, steps and observers. */
 
-import type { NodeFaultKind } from '#contract/faults.ts';
+import type { NodeFaultKind } from '#contract/verdict/faults.ts';
 import type { WorldFault } from './faults.ts';
 import type { Misused } from './guard.ts';
 

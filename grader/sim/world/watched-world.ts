@@ -2,7 +2,7 @@
  * A world that records which guest code did what, to find the line that broke a rule. It records a call only after
  * reading its message or state, so that nodes run with the same stack as usual.
  */
-import type { Sights } from '#contract/judge-session.ts';
+import type { Sights } from '#contract/judge/judge-session.ts';
 import type { Observer, Protocol } from './schedule.ts';
 import type { Slot, Timer } from './slot.ts';
 import { World } from './world.ts';

@@ -8,7 +8,7 @@
  *
  * It is one class for speed: handling steps in an object of their own makes Raft's verdicts about 5 % slower.
  */
-import type { GuestRealm } from '#contract/judge-session.ts';
+import type { GuestRealm } from '#contract/judge/judge-session.ts';
 import { Agenda } from './agenda.ts';
 import type { Host } from './environment.ts';
 import { EventQueue } from './event-queue.ts';

@@ -1,6 +1,6 @@
 /** Approaches that need no judge. Each mistake breaks one rule, and some also break a shared one. */
-import { languageOfFile, languages } from '#contract/languages.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import { languageOfFile, languages } from '#contract/language/languages.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { approaches } from '../approaches.ts';
 import type { Approach, Program } from '../programs.ts';
 

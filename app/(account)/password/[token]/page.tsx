@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { visibleText } from '#content/words/visible-text.ts';
-import { mayUsePassword } from '#contract/sign-on-settings.ts';
+import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
 import { mailsLinks, shutLinkWords } from '#server/account/link-words.ts';
 import { selectPasswordLink } from '#domain/account/password-link.ts';
 import { currentActor } from '#server/account/session.ts';

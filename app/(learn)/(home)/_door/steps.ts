@@ -1,6 +1,6 @@
 /** Turns one of the example's traces into the steps that the front door draws and tells, in the kata's own words. */
 import type { EventWords } from '#content/words/telling.ts';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { tellingOf } from '#ui/story/telling.ts';
 import { causeNumber, type Citing } from '#ui/verdict/citations.ts';
 

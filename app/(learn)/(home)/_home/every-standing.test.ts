@@ -14,7 +14,7 @@ import {
   submission,
   waiting,
 } from '#content/testing/standing-records.ts';
-import type { Mode } from '#contract/attempt.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import { stepsAfterPass } from '../../katas/[slug]/passed/_passed/after-pass.ts';
 import { summariseKata } from './kata-summary.ts';
 import { nextStep } from './next-step.ts';

@@ -3,7 +3,7 @@ import { CornerDownRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Kata } from '#content/kata.ts';
 import type { RequirementStep } from '#content/standing/next-best-step.ts';
-import { languageRecords, type Language } from '#contract/languages.ts';
+import { languageRecords, type Language } from '#contract/language/languages.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { buttonClass } from '#ui/button.tsx';
 import { smallIcon } from '#ui/icon.ts';

@@ -4,7 +4,7 @@ import type { Kata } from '#content/kata.ts';
 import { ratingOf, repetition, type Repetition, type RepetitionResult } from '#content/standing/repetition.ts';
 import type { AttemptRecord, StandingRecord } from '#content/standing/standing-record.ts';
 import type { AnalysisEvidence, AttemptEvidence } from '#content/standing/standing.ts';
-import { arrivedInTime } from '#contract/attempt.ts';
+import { arrivedInTime } from '#contract/attempt/attempt.ts';
 
 export interface KataSummary {
   /** Counts attempts that were timed or have a submission. Like every field, it ignores given-up attempts. */

@@ -6,7 +6,7 @@ import { nextBestStep, stepForKata, type RequirementStep } from '#content/standi
 import type { StandingRecord } from '#content/standing/standing-record.ts';
 import type { Standing } from '#content/standing/standing.ts';
 import { ofKata } from '#content/words/lookup.ts';
-import type { Violation } from '#contract/verdict.ts';
+import type { Violation } from '#contract/verdict/verdict.ts';
 import type { Actor } from '#server/account/actor.ts';
 import type { CourseProgress } from '#server/assignment/course-progress.ts';
 import { now } from '#domain/clock.ts';

@@ -1,7 +1,7 @@
 /** The next step, with the page's only filled button. */
 import { standard } from '#content/standing/standard.ts';
 import { buttonClass } from '#ui/button.tsx';
-import type { Violation } from '#contract/verdict.ts';
+import type { Violation } from '#contract/verdict/verdict.ts';
 import { Link } from '#ui/link.tsx';
 import { exchange } from '#ui/space-time/exchange.ts';
 import { SpaceTimeThumbnail } from '#ui/space-time/thumbnail.tsx';

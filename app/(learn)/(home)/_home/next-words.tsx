@@ -5,7 +5,7 @@ import type { Kata } from '#content/kata.ts';
 import { wayInto } from '#content/standing/next-best-step.ts';
 import type { SubmissionRecord } from '#content/standing/standing-record.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
-import type { Violation } from '#contract/verdict.ts';
+import type { Violation } from '#contract/verdict/verdict.ts';
 import type { ButtonLook } from '#ui/button.tsx';
 import { Moment } from '#ui/moment.tsx';
 import { WithCode } from '#ui/prose/with-code.tsx';

@@ -4,7 +4,7 @@ import type { Kata } from '#content/kata.ts';
 import type { SecondWay } from '#content/standing/distinctions.ts';
 import { wayInto } from '#content/standing/next-best-step.ts';
 import { onService } from '#content/variants.ts';
-import { languageRecords } from '#contract/languages.ts';
+import { languageRecords } from '#contract/language/languages.ts';
 import { Link } from '#ui/link.tsx';
 import { dueWords } from './due-words.ts';
 import type { Home } from './load-home.ts';

@@ -6,7 +6,7 @@
 import { useRouter } from 'next/navigation';
 import { useActionState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { idle, type FormState } from '#contract/form-state.ts';
+import { idle, type FormState } from '#contract/site/form-state.ts';
 import { answerSharingByForm } from '#server/cohort/actions.ts';
 import { Button } from '#ui/button.tsx';
 import { Link } from '#ui/link.tsx';

@@ -1,7 +1,7 @@
 /** An event of an attempt as a line of its timeline. Pure. */
 import { arrivalWord } from '#content/attempt/arrival.ts';
 import { findKata } from '#content/catalogue.ts';
-import { languageRecords } from '#contract/languages.ts';
+import { languageRecords } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Timeline, TimelineEvent } from '#server/attempt/timeline.ts';
 import type { TimelineItem } from '#ui/history/timeline-item.ts';

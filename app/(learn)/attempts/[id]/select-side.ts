@@ -2,13 +2,13 @@
  * Loads the version that a comparison's URL names: `d12` is this attempt's draft 12, `ID.d12` is a draft of another
  * attempt at the same kata, and anything else is a submission's id. Server only.
  */
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import type { Actor } from '#server/account/session.ts';
 import { selectOptionalDraft } from '#server/attempt/history.ts';
 import { sightOfAttempt } from '#server/attempt/history-sight.ts';
 import { selectOptionalSubmission } from '#server/submission/queries.ts';
-import type { Prose } from '#contract/draft.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 
 export interface Side {
   id: string;

@@ -1,8 +1,8 @@
 /** The heading and the shown text of one side of a comparison. */
 import { partOnly } from '#content/words/part.ts';
-import { type Language, languageRecords } from '#contract/languages.ts';
-import { shownOutcome } from '#contract/shown-outcome.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import { type Language, languageRecords } from '#contract/language/languages.ts';
+import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { ComparedSide } from '#ui/history/compare-view.tsx';
 import { shownSource } from '#ui/history/shown-source.ts';
 import { Moment } from '#ui/moment.tsx';

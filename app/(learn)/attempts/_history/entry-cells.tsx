@@ -3,7 +3,7 @@ import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
 import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { partOnly } from '#content/words/part.ts';
-import { languageRecords } from '#contract/languages.ts';
+import { languageRecords } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { AttemptRow } from '#server/attempt/history.ts';
 import type { HistoryEntry } from '#server/attempt/history-page.ts';

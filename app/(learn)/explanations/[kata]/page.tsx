@@ -3,7 +3,7 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
 import { findExplanationTask } from '#content/prose/explanations.ts';
-import { leisureName } from '#contract/draft.ts';
+import { leisureName } from '#contract/attempt/draft.ts';
 import { requireActor } from '#server/account/session.ts';
 import { selectExplanationPage } from '#server/review/explanation-page.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';

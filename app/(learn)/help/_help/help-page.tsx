@@ -1,5 +1,5 @@
 /** A page of the manual, beside a list of the others. */
-import { optionalLanguages } from '#contract/languages.ts';
+import { optionalLanguages } from '#contract/language/languages.ts';
 import { isOffered } from '#server/account/offered-languages.ts';
 import { requireActor } from '#server/account/session.ts';
 import { listHidings } from '#server/attempt/hiding.ts';

@@ -1,7 +1,7 @@
 'use client';
 /** Asks for confirmation before joining, and shows the result. */
 import { type ReactNode, useActionState } from 'react';
-import { idle } from '#contract/form-state.ts';
+import { idle } from '#contract/site/form-state.ts';
 import { joinCohortByForm } from '#server/cohort/actions.ts';
 import { Button, buttonClass } from '#ui/button.tsx';
 import { Link } from '#ui/link.tsx';

@@ -14,7 +14,7 @@ import {
 import type { WritingRecord } from '#content/standing/standing-record.ts';
 import { partOnly } from '#content/words/part.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { languageRecords } from '#contract/languages.ts';
+import { languageRecords } from '#contract/language/languages.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { Link } from '#ui/link.tsx';
 import { Moment } from '#ui/moment.tsx';

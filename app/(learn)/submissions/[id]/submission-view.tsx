@@ -2,8 +2,8 @@
 /** A submission's source beside its verdict, or beside the judge's progress until the verdict arrives. */
 import { useSearchParams } from 'next/navigation';
 import { useMemo, useState } from 'react';
-import type { Discussion } from '#contract/conversation.ts';
-import type { SubmissionState } from '#contract/progress.ts';
+import type { Discussion } from '#contract/teaching/conversation.ts';
+import type { SubmissionState } from '#contract/job/progress.ts';
 import { InstructorNotes } from '#ui/announcement/notes-on.tsx';
 import type { Subject } from '#ui/verdict/job.ts';
 import { JobProgress } from '#ui/verdict/job-progress.tsx';

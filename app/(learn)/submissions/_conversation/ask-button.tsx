@@ -1,6 +1,6 @@
 /** The button beside a verdict's heading, which leads to the line that the verdict blames. */
 import { MessageSquareText } from 'lucide-react';
-import type { Side } from '#contract/conversation.ts';
+import type { Side } from '#contract/teaching/conversation.ts';
 import { Button } from '#ui/button.tsx';
 import { smallIcon } from '#ui/icon.ts';
 

@@ -3,7 +3,7 @@
 import { ChevronDown } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Conversation, Place, Side } from '#contract/conversation.ts';
+import type { Conversation, Place, Side } from '#contract/teaching/conversation.ts';
 import { Button } from '#ui/button.tsx';
 import { smallIcon } from '#ui/icon.ts';
 import { CommentForm } from './comment-form.tsx';

@@ -1,7 +1,7 @@
 'use client';
 /** A field for one comment. It keeps its text until the server has taken it. */
 import { type KeyboardEvent, type ReactNode, useId, useState } from 'react';
-import { commentLengthMax } from '#contract/conversation.ts';
+import { commentLengthMax } from '#contract/teaching/conversation.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { plainText } from '#contract/text/plain-text.ts';
 import { RefusalText } from '#ui/attempt/refusal-text.tsx';

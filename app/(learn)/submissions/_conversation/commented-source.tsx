@@ -2,8 +2,8 @@
 /** A submission's source, with each conversation under its line. A line's number opens a field there. */
 import { Plus } from 'lucide-react';
 import { type KeyboardEvent, memo, useEffect, useRef, useState } from 'react';
-import type { Side } from '#contract/conversation.ts';
-import type { Language } from '#contract/languages.ts';
+import type { Side } from '#contract/teaching/conversation.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { smallIcon } from '#ui/icon.ts';
 import type { Token } from '#ui/listing/colour-lines.ts';
 import { Coloured, hangingIndent, useColours } from '#ui/listing/coloured.tsx';

@@ -1,6 +1,6 @@
 /** A submission's source as lines to show, and the line that its verdict blames. Pure. */
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { findingsOf } from '#ui/verdict/findings.ts';
 import { lineOf } from '#ui/verdict/words.ts';
 

@@ -3,9 +3,9 @@
 import { StepForward } from 'lucide-react';
 import { type MouseEvent, useCallback } from 'react';
 import { ofKata } from '#content/words/lookup.ts';
-import { type Place, placePath } from '#contract/conversation.ts';
-import { executionOf } from '#contract/execution.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import { type Place, placePath } from '#contract/teaching/conversation.ts';
+import { executionOf } from '#contract/verdict/execution.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { buttonClass } from '#ui/button.tsx';
 import { smallIcon } from '#ui/icon.ts';
 import { Link } from '#ui/link.tsx';

@@ -3,7 +3,7 @@
 import { Check, Hourglass } from 'lucide-react';
 import { type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Comment, Conversation } from '#contract/conversation.ts';
+import type { Comment, Conversation } from '#contract/teaching/conversation.ts';
 import { Button } from '#ui/button.tsx';
 import { placeWords } from '#ui/conversation/words.ts';
 import { Moment } from '#ui/moment.tsx';

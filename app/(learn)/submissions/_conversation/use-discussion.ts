@@ -7,7 +7,7 @@ import {
   type Discussion,
   discussionSchema,
   type Place,
-} from '#contract/conversation.ts';
+} from '#contract/teaching/conversation.ts';
 import { endWait, noteSeen, sendComment } from '#server/conversation/actions.ts';
 import { useEventStream } from '#ui/use-event-stream.ts';
 

@@ -1,7 +1,7 @@
 'use client';
 /** Posts, changes and removes a cohort's notice. Closing the dialog keeps what was typed. */
 import { useId, useState } from 'react';
-import { noticeLengthMax, noticeTextSchema } from '#contract/announcements.ts';
+import { noticeLengthMax, noticeTextSchema } from '#contract/teaching/announcements.ts';
 import { setNotice } from '#server/announcement/actions.ts';
 import { Button } from '#ui/button.tsx';
 import { Modal } from '#ui/shell/modal.tsx';

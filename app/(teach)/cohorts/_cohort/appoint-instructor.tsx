@@ -2,7 +2,7 @@
 /** Appoints an instructor by email, after showing whose account that is. */
 import { useId, useState, useTransition } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { fieldLengthMax } from '#contract/form-state.ts';
+import { fieldLengthMax } from '#contract/site/form-state.ts';
 import { appointInstructorByForm } from '#server/cohort/actions.ts';
 import { type Found, findAppointeeByEmail } from '#server/cohort/find-appointee.ts';
 import { Question } from '#ui/ask-first.tsx';

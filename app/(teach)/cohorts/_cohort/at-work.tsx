@@ -2,7 +2,7 @@
 /** Lists a cohort's open attempts with their time left, so that instructors can grant extra time. */
 import { useEffect, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Mode } from '#contract/attempt.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import { countdownAt, timerText } from '#ui/attempt/countdown.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { Button } from '#ui/button.tsx';

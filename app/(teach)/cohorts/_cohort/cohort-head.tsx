@@ -1,6 +1,6 @@
 /** A cohort's name, its number of learners, and the instructor's next actions. */
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Notice } from '#contract/announcements.ts';
+import type { Notice } from '#contract/teaching/announcements.ts';
 import { counted } from '#contract/text/counted.ts';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
 import type { CohortDetail } from '#server/cohort/queries.ts';

@@ -1,7 +1,7 @@
 'use client';
 /** Creates a cohort from a name. Its dates use this browser's time zone until someone chooses another. */
 import { useActionState, useId } from 'react';
-import { fieldLengthMax, idle } from '#contract/form-state.ts';
+import { fieldLengthMax, idle } from '#contract/site/form-state.ts';
 import { makeCohortByForm } from '#server/cohort/actions.ts';
 import { Button } from '#ui/button.tsx';
 

@@ -1,7 +1,7 @@
 'use client';
 import { useRouter } from 'next/navigation';
 import { useActionState, useId } from 'react';
-import { fieldLengthMax, type FormState, idle } from '#contract/form-state.ts';
+import { fieldLengthMax, type FormState, idle } from '#contract/site/form-state.ts';
 import { renameCohortByForm } from '#server/cohort/actions.ts';
 import { Button } from '#ui/button.tsx';
 import { Held } from '#ui/status.tsx';

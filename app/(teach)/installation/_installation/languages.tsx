@@ -1,6 +1,6 @@
 /** Which workers have each optional language, or how to add it. */
 import { commandLine } from '#contract/command/command-line.ts';
-import { languageRecords, languages, optionalLanguages } from '#contract/languages.ts';
+import { languageRecords, languages, optionalLanguages } from '#contract/language/languages.ts';
 import type { Figures } from '#server/installation/figures.ts';
 import { Fact, Section } from './section.tsx';
 

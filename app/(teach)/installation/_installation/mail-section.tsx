@@ -1,5 +1,5 @@
 /** Whether mail works, and a test of it. */
-import { mailDescription } from '#contract/mail-settings.ts';
+import { mailDescription } from '#contract/installation/mail-settings.ts';
 import { sendTestByForm } from '#server/mail/actions.ts';
 import { type MailFigures, selectLatestDelivery } from '#server/mail/queries.ts';
 import { publicUrl } from '#server/settings.ts';

@@ -6,7 +6,7 @@
 import { useRouter } from 'next/navigation';
 import { useActionState, useId } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { type FormState, idle } from '#contract/form-state.ts';
+import { type FormState, idle } from '#contract/site/form-state.ts';
 import {
   dismissOperatorByForm,
   makeOperatorByForm,

@@ -3,7 +3,7 @@
 import { Copy } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { startTransition, useActionState, useState } from 'react';
-import { type FormState, idle } from '#contract/form-state.ts';
+import { type FormState, idle } from '#contract/site/form-state.ts';
 import { makePasswordLinkByForm } from '#server/account/people-actions.ts';
 import { buttonClass } from '#ui/button.tsx';
 import { copyText } from '#ui/copy-text.ts';

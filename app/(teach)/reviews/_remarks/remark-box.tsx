@@ -3,7 +3,7 @@
 import { X } from 'lucide-react';
 import { useId, useLayoutEffect, useRef, type ComponentProps, type MouseEvent } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { savedRemarksMax } from '#contract/review-limits.ts';
+import { savedRemarksMax } from '#contract/teaching/review-limits.ts';
 import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
 import { Button } from '#ui/button.tsx';
 import { smallIcon } from '#ui/icon.ts';

@@ -1,7 +1,7 @@
 /** What the review page gives its desk. */
 import type { ReactNode } from 'react';
 import type { Rubric } from '#content/prose/rubric.ts';
-import type { LeisureText } from '#contract/draft.ts';
+import type { LeisureText } from '#contract/attempt/draft.ts';
 import type { WritingDetail } from '#server/review/queries.ts';
 import type { SavedRemark } from '#server/review/saved-remarks.ts';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';

@@ -1,7 +1,7 @@
 /** How to call each server action in a scene. */
 import { randomUUID } from 'node:crypto';
 import type { serverActions } from '#contract/access/server-actions.ts';
-import { idle, type FormState } from '#contract/form-state.ts';
+import { idle, type FormState } from '#contract/site/form-state.ts';
 import { vignettes } from '#content/spotting/vignettes.ts';
 import { makeConfirmationLink } from '#domain/mail/confirmation.ts';
 import * as account from '#server/account/actions.ts';

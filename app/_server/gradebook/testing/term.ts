@@ -1,6 +1,6 @@
 /** Stores a cohort that has set two katas, and its people. */
 import { randomUUID } from 'node:crypto';
-import { internalErrorVerdict } from '#contract/internal-error.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '#server/account/actor.ts';

@@ -1,4 +1,4 @@
-import type { Front } from '#contract/site-process.ts';
+import type { Front } from '#contract/site/site-process.ts';
 import { findRoute } from '../find-route.ts';
 
 const working: Front = { servesPages: () => true, processMetrics: async () => 'process_cpu_seconds_total 1' };

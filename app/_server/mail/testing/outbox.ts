@@ -1,7 +1,7 @@
 /** Turns mail on, and runs the mail worker's steps without a server. worker/mail/smtp.test.ts has a real one. */
 import { afterEach, beforeEach, vi } from 'vitest';
 import { createLog } from '#contract/log/log.ts';
-import { mailEnvironment, readSmtpUrl } from '#contract/mail-settings.ts';
+import { mailEnvironment, readSmtpUrl } from '#contract/installation/mail-settings.ts';
 import { now, withClock } from '#domain/clock.ts';
 import { deliverNext, sweepMail } from '#worker/mail/deliver.ts';
 import { type Letter, lettersOf } from '#worker/mail/letters.ts';

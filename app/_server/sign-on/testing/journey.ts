@@ -1,6 +1,6 @@
 /** Takes the browser of browser.ts through the site's routes and forms, and through a real provider. */
 import { afterAll, afterEach, beforeEach, vi } from 'vitest';
-import { type FormState, idle } from '#contract/form-state.ts';
+import { type FormState, idle } from '#contract/site/form-state.ts';
 import { hashPassword } from '#domain/account/password.ts';
 import type { Actor } from '#server/account/actor.ts';
 import { optionalActor } from '#server/account/session.ts';

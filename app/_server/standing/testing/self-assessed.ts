@@ -1,7 +1,7 @@
 /** A learner who has met the completion standard alone. */
 import { requiredKatas } from '#content/standing/required-katas.ts';
-import { internalErrorVerdict } from '#contract/internal-error.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { encodeWriting } from '#domain/writing/texts.ts';
 import type { Actor } from '#server/account/actor.ts';

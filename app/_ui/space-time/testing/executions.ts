@@ -1,6 +1,6 @@
 /** Small hand-written executions, in the judge's format, that use every sign of the diagram. */
 import { messageWith } from '#content/words/testing/traces.ts';
-import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 
 export interface Told {
   trace: Trace;

@@ -1,5 +1,5 @@
 /** What Run needs. Browsers download it, so it knows no rule and computes no correct answer. */
-import type { TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { defineWorld } from '#grader/kit/world.ts';
 import { createReplica } from './replica.ts';
 

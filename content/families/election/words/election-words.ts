@@ -1,5 +1,5 @@
 /** The words that all elections share. A variant adds its nouns, and the labels for its own rules. */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Breaches } from '#content/words/breach.ts';
 import type { DiagramWords } from '#content/words/diagram-words.ts';
 import type { KataWords } from '#content/words/kata-words.ts';

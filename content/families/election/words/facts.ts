@@ -1,5 +1,5 @@
 /** Reads what the family's `world/trace.ts` writes. An execution file may hold anything, so nothing here trusts it. */
-import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { inLine, member, numberIn } from '#content/words/reading.ts';
 
 /** What a variant calls things: "etcd", "lease" and "key". */

@@ -1,5 +1,5 @@
 /** The viewer's state tables: who leads, the leases or sessions, the keys or znodes, and the resource's token. */
-import type { Span, TraceEvent } from '#contract/trace.ts';
+import type { Span, TraceEvent } from '#contract/verdict/trace.ts';
 import { laneStatesOf, type LaneState } from '#content/words/lane-states.ts';
 import { duration } from '#content/words/moment.ts';
 import { capitalised, enumerated, inLine, member } from '#content/words/reading.ts';

@@ -1,5 +1,5 @@
 /** Follows an election's leases or sessions: it gives them short names, and notes them as a trace's spans. */
-import type { Span } from '#contract/trace.ts';
+import type { Span } from '#contract/verdict/trace.ts';
 import { outsider } from '#grader/sim/service/service.ts';
 import type { Coordination, ElectionTypes, Hold, Short } from './coordination.ts';
 import { letterOf } from './schedule.ts';

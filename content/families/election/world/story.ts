@@ -5,7 +5,7 @@
  * all, so a message that is shown has both its ends. One that changes something is always told, and a renewal that goes
  * well never, because its bar shows it. Any other, such as a poll or a retry, is told once until something changes.
  */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { partOf } from '#grader/kit/with-events.ts';
 import type { Happening, Message, Turn } from '#grader/sim/service/history.ts';
 import { outsider } from '#grader/sim/service/service.ts';

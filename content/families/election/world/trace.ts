@@ -2,7 +2,7 @@
  * An election as a trace: one event for each of its history's, so that a finding's indices hold for both. The lanes are
  * the nodes, the service and the resource. The family's `words/facts.ts` reads what this writes.
  */
-import type { Cut, Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { Cut, Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { Applied, Happening, Message, Turn } from '#grader/sim/service/history.ts';
 import { outsider } from '#grader/sim/service/service.ts';
 import { changesBetween } from './changes.ts';

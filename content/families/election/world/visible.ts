@@ -1,5 +1,5 @@
 /** What Run shows: a leader that is paused beyond its lease, a takeover, and a stop. Nothing is judged. */
-import type { RunResult } from '#contract/judge-session.ts';
+import type { RunResult } from '#contract/judge/judge-session.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { silent } from '#grader/kit/log.ts';
 import type { Subject } from '#grader/kit/subject.ts';

@@ -1,5 +1,5 @@
 /** Lists a trace's calls, each at the moment it takes effect. */
-import type { TraceMessage } from '#contract/trace.ts';
+import type { TraceMessage } from '#contract/verdict/trace.ts';
 import type { CallRow } from '#content/words/kata-words.ts';
 import { callWords, failureOf, isAsked, resultInWords } from './calls.ts';
 import type { OnStore } from './store-words.ts';

@@ -1,5 +1,5 @@
 /** Reads a request's calls to the store and the processor, and their answers. */
-import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { inLine, textIn } from '#content/words/reading.ts';
 import type { MessageWords } from '#content/words/telling.ts';
 import { spelt, typeInLine } from '#content/words/spelling.ts';

@@ -1,5 +1,5 @@
 /** One event, with the context that its words need. */
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { isFailover, moneyAsked } from './calls.ts';
 import { inMoney, type Money, moneyOf } from './money.ts';
 import type { PaymentsScene } from './scene.ts';

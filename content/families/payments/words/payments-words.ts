@@ -1,6 +1,6 @@
 /** The words of a payments kata, given those of its store. */
 import { counted } from '#contract/text/counted.ts';
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { KataWords } from '#content/words/kata-words.ts';
 import { sameState, textIn } from '#content/words/reading.ts';
 import { callHeads, callRowsOf } from './call-rows.ts';

@@ -1,5 +1,5 @@
 /** Words for events at the processor. */
-import type { TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { EventWords } from '#content/words/telling.ts';
 import { answerInText, askInWords, failureOf, isError, resultOf } from './calls.ts';
 import { inMoney, sumInMoney } from './money.ts';

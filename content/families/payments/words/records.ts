@@ -1,5 +1,5 @@
 /** Follows the records that a store holds, write by write. */
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { duration } from '#content/words/moment.ts';
 import { inLine, numberIn } from '#content/words/reading.ts';
 

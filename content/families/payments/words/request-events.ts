@@ -1,5 +1,5 @@
 /** Words for a request's events: what its handler receives, and what it does next. */
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { capitalised, inLine, textIn } from '#content/words/reading.ts';
 import type { EventWords } from '#content/words/telling.ts';
 import { sentenceIn, spelt } from '#content/words/spelling.ts';

@@ -1,5 +1,5 @@
 /** What the payment words need to know about the whole trace. */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { textIn } from '#content/words/reading.ts';
 import type { Scene } from '#content/words/scene.ts';
 import { type Move, movesOf } from './moves.ts';

@@ -1,5 +1,5 @@
 /** What the payments' words need to know about a store. They speak none of its verbs themselves. */
-import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { LegendWords } from '#content/words/diagram-words.ts';
 import type { MessageWords } from '#content/words/telling.ts';
 import type { StoredRecord, Write } from './records.ts';

@@ -1,5 +1,5 @@
 /** Words for the events, messages and broken rules of a payments trace. */
-import type { TraceMessage } from '#contract/trace.ts';
+import type { TraceMessage } from '#contract/verdict/trace.ts';
 import type { Breaches } from '#content/words/breach.ts';
 import type { EventWords, KataTelling } from '#content/words/telling.ts';
 import { brokenAnswers } from './broken-answers.ts';

@@ -1,5 +1,5 @@
 /** Builds a trace event's `ledger`: what the event did to records and money, according to the judge's books. */
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { Failover } from './history.ts';
 import type { StoredResponse } from './responses.ts';
 import type { Call, Run } from './runs.ts';

@@ -1,5 +1,5 @@
 /** A schedule of payments, as data: which requests arrive when, which handler moves next, and what goes wrong. */
-import type { ScheduleEntry } from '#contract/verdict.ts';
+import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 
 /** The start of virtual time. It differs from the time at which the realm's `Date` is frozen. */
 export const epochMs = 1_771_000_000_000;

@@ -1,5 +1,5 @@
 /** A history's calls and answers as the messages of its trace. */
-import type { TraceMessage } from '#contract/trace.ts';
+import type { TraceMessage } from '#contract/verdict/trace.ts';
 import { placeOf } from './book-entries.ts';
 import type { Bookkeeper } from './bookkeeping.ts';
 import type { History } from './history.ts';

@@ -1,5 +1,5 @@
 /** The `state` of a trace's events: a request's order and progress, and the store's entries. */
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { Call, Run } from './runs.ts';
 import { bodies, letter } from './schedule.ts';
 import type { Entry } from './store-service.ts';

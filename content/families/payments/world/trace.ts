@@ -1,6 +1,6 @@
 /** Draws an execution, with one lane per request, one for the store and one for the processor. */
 import { counted } from '#contract/text/counted.ts';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Finding } from '#grader/check/finding.ts';
 import { type Ledger, moneyMoved, recordLedger } from './bookkeeping.ts';
 import type { Happening, History } from './history.ts';

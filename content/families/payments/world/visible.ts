@@ -1,7 +1,7 @@
 /**
  * The visible scenario that Run shows: a payment, a duplicate while it is in flight, and a retry. Nothing is judged.
  */
-import type { RunResult } from '#contract/judge-session.ts';
+import type { RunResult } from '#contract/judge/judge-session.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { silent } from '#grader/kit/log.ts';
 import type { Subject } from '#grader/kit/subject.ts';

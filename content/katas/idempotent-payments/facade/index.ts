@@ -6,7 +6,7 @@
  * `respond` (response); `unwritten`, before the `failed` of a starter's placeholder; and `described` (schema, rows).
  * Headers and body are lists of names with their values. A row lists its fields in the contract's order.
  */
-import type { Frame, Value } from '#contract/guest-protocol.ts';
+import type { Frame, Value } from '#contract/judge/program-protocol.ts';
 import { defineFacade } from '#grader/guest/facade.ts';
 import { Fault, type Host, type Life, unknownCall } from '#grader/guest/life.ts';
 import type { Environment, Request } from '../api.d.ts';

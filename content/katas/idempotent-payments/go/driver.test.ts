@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { byDepth, isFull } from '#contract/testing/depth.ts';
-import { violationsOf } from '#contract/verdict.ts';
+import { violationsOf } from '#contract/verdict/verdict.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { applied, type Edit } from '#content/testing/mutants.ts';
 import { type Habit, oddHabits } from './testing/odd-habits.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { offeredIn, type Position } from '#contract/steering.ts';
+import { offeredIn, type Position } from '#contract/game/steering.ts';
 import { byDepth, isFull } from '#contract/testing/depth.ts';
 import { playerOf } from '#content/levels/testing/games.ts';
 import { wrongProgram } from '#content/levels/texts.ts';

@@ -1,5 +1,5 @@
 /** Reads the calls to this kata's store, and their results. */
-import type { Trace, TraceMessage } from '#contract/trace.ts';
+import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
 import { answerInWords, resultOf } from '#content/families/payments/words/calls.ts';
 import type { CallWords } from '#content/families/payments/words/store-words.ts';
 import { inLine, member, numberIn, textIn } from '#content/words/reading.ts';

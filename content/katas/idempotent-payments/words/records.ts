@@ -1,5 +1,5 @@
 /** This store's records: their writes, from the judge's ledger or else from the calls and answers, and their rows. */
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { isError, resultOf } from '#content/families/payments/words/calls.ts';
 import { recordIn, type StoredRecord, type Write, writesOf } from '#content/families/payments/words/records.ts';
 import type { RecordRow } from '#content/families/payments/words/store-words.ts';

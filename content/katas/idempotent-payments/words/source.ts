@@ -1,5 +1,5 @@
 /** Words for the static checks of a submission. Nothing runs, so one event represents the source. */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { breach } from '#content/words/breach.ts';
 import { fieldTable } from '#content/words/field-table.ts';
 import type { KataWords } from '#content/words/kata-words.ts';

@@ -1,5 +1,5 @@
 /** The words of this kata's store: a table of records in the contract's format. */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import {
   answerInText,
   askInWords,

@@ -17,7 +17,7 @@
  * modified a trace that it was given, counted from 0. `unwritten` says that the `failed` which follows comes from the
  * function's own placeholder.
  */
-import type { Value } from '#contract/guest-protocol.ts';
+import type { Value } from '#contract/judge/program-protocol.ts';
 import { defineFacade } from '#grader/guest/facade.ts';
 import type { Message, TraceEvent } from '../api.d.ts';
 import { Instance } from './instance.ts';

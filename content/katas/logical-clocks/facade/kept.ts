@@ -2,7 +2,7 @@
  * The stamps and messages that an instance has returned or received. One that changes inside the program changes here
  * too, so the rules about sharing apply. The program rereads them only when the suite looks at one again.
  */
-import type { Frame, Value } from '#contract/guest-protocol.ts';
+import type { Frame, Value } from '#contract/judge/program-protocol.ts';
 import { Fault } from '#grader/guest/life.ts';
 import type { Message } from '../api.d.ts';
 import type { Instance } from './instance.ts';

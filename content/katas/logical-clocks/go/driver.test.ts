@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { byDepth, isFull, sample } from '#contract/testing/depth.ts';
-import { type Verdict, violationsOf } from '#contract/verdict.ts';
+import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { applied, type Edit } from '#content/testing/mutants.ts';
 import { type Habit, habits } from './testing/habits.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { sample } from '#contract/testing/depth.ts';
-import { type Verdict, violationsOf } from '#contract/verdict.ts';
+import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { createJudge } from '#grader/judge.ts';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { applied, type Edit } from '#content/testing/mutants.ts';

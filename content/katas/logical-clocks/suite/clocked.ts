@@ -1,6 +1,6 @@
 /** An execution with clocks, driven by the judge or by `simulate`: the submission's values alongside the true ones. */
 import { type HappensBefore, happensBefore } from '#grader/check/happens-before.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { type ClockedEvent, drawEvents, type LedgerOf } from '../world/drawing.ts';
 import { type Line, sendsOf } from '../world/simulated.ts';
 import { sameStamp, type Stamp, zeroStamp } from '../world/stamp.ts';

@@ -1,5 +1,5 @@
 /** The record of driving `Process`, alongside the true clocks. */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { type HappensBefore, happensBefore } from '#grader/check/happens-before.ts';
 import { drawRecording, type Recording } from '../world/recording.ts';
 import { ledgerFrom } from './clocked.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { ScheduleEntry } from '#contract/verdict.ts';
+import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import { Entry } from '#grader/kit/schedule-data.ts';
 import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
 import { expectToReplay, verdictSeed } from '#grader/kit/testing/replaying.ts';

@@ -3,7 +3,7 @@
  * some.
  */
 import { type HappensBefore, happensBefore } from '#grader/check/happens-before.ts';
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { drawHappening, plain } from '../world/drawing.ts';
 import { type Happening, historyOf } from '../world/execution.ts';
 import { type Schedule, timesOf } from '../world/schedule.ts';

@@ -1,5 +1,5 @@
 /** Scenario: calls `simulate` twice with each random sequence, both seeded and awkward ones. */
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Log } from '#grader/kit/log.ts';
 import { scenario } from '#grader/kit/scenario.ts';
 import type { Subject } from '#grader/kit/subject.ts';

@@ -1,5 +1,5 @@
 /** Writes out every arrival as the network decided it. Shrinking starts from this form, and a replay plays it. */
-import type { ScheduleEntry } from '#contract/verdict.ts';
+import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import { historyOf } from '../world/execution.ts';
 import { type Move, type Schedule, written } from '../world/schedule.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { Scene } from '#content/words/scene.ts';
 import { localEvent, traceOf } from '#content/words/testing/traces.ts';
 import { words } from './words.ts';

@@ -1,5 +1,5 @@
 /** Words for a clocks trace: what a process did, and its clocks beside the expected ones. */
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { isUnreceived } from '#content/words/messages.ts';
 import { inLine, textIn } from '#content/words/reading.ts';
 import { before, type Scene } from '#content/words/scene.ts';

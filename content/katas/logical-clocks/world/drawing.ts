@@ -1,5 +1,5 @@
 /** Draws events with the clocks that the submission gave them. */
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { Happening } from './execution.ts';
 import { sameStamp, type Stamp } from './stamp.ts';
 

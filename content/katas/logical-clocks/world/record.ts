@@ -1,5 +1,5 @@
 /** Plays a schedule on the submission's processes, and records what they return. */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { Malformed } from '#grader/kit/reading.ts';
 import { Crash, type Subject } from '#grader/kit/subject.ts';
 import type { Log } from '#grader/kit/log.ts';

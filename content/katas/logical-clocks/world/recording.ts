@@ -1,5 +1,5 @@
 /** The record of driving `Process`: each value as first read, and as reread at the end. */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { type ClockedEvent, drawEvents, drawHappening, type LedgerOf, plain } from './drawing.ts';
 import type { Happening } from './execution.ts';
 import { sameStamp, type Stamp, zeroStamp } from './stamp.ts';

@@ -1,5 +1,5 @@
 /** Calls `simulate`, reads its trace, and links the trace's events. */
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { Malformed, readCount, readCounts, readList, readParts } from '#grader/kit/reading.ts';
 import { Crash, type Subject } from '#grader/kit/subject.ts';
 import { randomOf } from '#grader/sim/random.ts';

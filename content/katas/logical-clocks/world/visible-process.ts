@@ -1,5 +1,5 @@
 /** What Run shows of `Process` alone: the judge drives three of them through fifty events. Nothing is judged. */
-import type { RunResult } from '#contract/judge-session.ts';
+import type { RunResult } from '#contract/judge/judge-session.ts';
 import { silent } from '#grader/kit/log.ts';
 import type { Subject } from '#grader/kit/subject.ts';
 import { randomOf } from '#grader/sim/random.ts';

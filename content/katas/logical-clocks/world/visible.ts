@@ -1,5 +1,5 @@
 /** The visible scenario that Run shows: three processes, fifty ticks, and the concurrent events. Nothing is judged. */
-import type { RunResult } from '#contract/judge-session.ts';
+import type { RunResult } from '#contract/judge/judge-session.ts';
 import { Crash, type Subject } from '#grader/kit/subject.ts';
 import { linesOf, readPairs } from './pairs.ts';
 import { callSimulate, drawLines, type Line, loadFunction, uniform } from './simulated.ts';

@@ -1,5 +1,5 @@
 /** The words of payments on Redis. */
-import type { TraceMessage } from '#contract/trace.ts';
+import type { TraceMessage } from '#contract/verdict/trace.ts';
 import { unlikeBefore, yetAnswers } from '#content/families/payments/words/broken-answers.ts';
 import { movedAgain } from '#content/families/payments/words/broken-calls.ts';
 import type { PaymentMoment } from '#content/families/payments/words/moment.ts';

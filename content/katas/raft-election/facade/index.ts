@@ -6,7 +6,7 @@
  * A disk is a list of term, vote and log, and a log lists its entries' terms. A message is its type, then its fields
  * in the contract's order.
  */
-import type { Frame, Value } from '#contract/guest-protocol.ts';
+import type { Frame, Value } from '#contract/judge/program-protocol.ts';
 import { defineFacade } from '#grader/guest/facade.ts';
 import { type Host, type Life, unknownCall } from '#grader/guest/life.ts';
 import type { Environment, Message, Persistent, Timer } from '../api.d.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { offeredIn } from '#contract/steering.ts';
+import { offeredIn } from '#contract/game/steering.ts';
 import { byDepth, sample } from '#contract/testing/depth.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { playerOf } from '#content/levels/testing/games.ts';

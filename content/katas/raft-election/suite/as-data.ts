@@ -1,5 +1,5 @@
 /** A schedule as a counterexample stores it. from-data.ts has the inverse. */
-import type { ScheduleEntry } from '#contract/verdict.ts';
+import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import type { Fate } from '#grader/sim/world/schedule.ts';
 import type { RaftSchedule } from './schedule.ts';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { ScheduleEntry } from '#contract/verdict.ts';
+import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
 import { expectToReplay, judged, verdictSeed } from '#grader/kit/testing/replaying.ts';
 import { randomOf } from '#grader/sim/random.ts';

@@ -1,5 +1,5 @@
 /** How one node's book begins, and how faults change it. */
-import { faults, type NodeFaultKind } from '#contract/faults.ts';
+import { faults, type NodeFaultKind } from '#contract/verdict/faults.ts';
 import type { RaftDisk } from '../world/protocol.ts';
 import type { Entry } from '../world/turn.ts';
 import type { NodeBook, Turn } from './book-entries.ts';

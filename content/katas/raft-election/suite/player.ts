@@ -3,7 +3,7 @@
  * books.
  */
 import type { Finding } from '#grader/check/finding.ts';
-import type { Sights } from '#contract/judge-session.ts';
+import type { Sights } from '#contract/judge/judge-session.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { Crash, seen, type Subject } from '#grader/kit/subject.ts';
 import type { Log } from '#grader/kit/log.ts';

@@ -1,5 +1,5 @@
 /** Which of an execution's events a verdict shows. */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { partOf } from '#grader/kit/with-events.ts';
 import { traceOf } from '../world/trace.ts';
 import type { Turn } from './book-entries.ts';

@@ -1,6 +1,6 @@
 /** What a trace adds to the nodes' own state: the network, and the judge's count of votes. */
 import { describe, expect, test } from 'vitest';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { silent } from '#grader/kit/log.ts';
 import { subjectOf } from '#grader/kit/subject.ts';
 import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';

@@ -1,5 +1,5 @@
 /** What a turn adds to the session's trace hash and coverage. */
-import { faults } from '#contract/faults.ts';
+import { faults } from '#contract/verdict/faults.ts';
 import type { Log } from '#grader/kit/log.ts';
 import type { Role } from '../world/turn.ts';
 import type { Turn } from './book-entries.ts';

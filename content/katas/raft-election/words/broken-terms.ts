@@ -1,6 +1,6 @@
 /** Labels for broken rules about terms, the disk and the contents of messages. */
-import { bringsBack, takesDown } from '#contract/faults.ts';
-import type { TraceMessage } from '#contract/trace.ts';
+import { bringsBack, takesDown } from '#contract/verdict/faults.ts';
+import type { TraceMessage } from '#contract/verdict/trace.ts';
 import { breach, type Breach, type Breaches } from '#content/words/breach.ts';
 import { inLine, member } from '#content/words/reading.ts';
 import { spelt } from '#content/words/spelling.ts';

@@ -1,5 +1,5 @@
 /** Labels for broken rules about timing: elections and heartbeats that come too early, too late or never. */
-import { bringsBack } from '#contract/faults.ts';
+import { bringsBack } from '#contract/verdict/faults.ts';
 import { breach, type Breach, type Breaches } from '#content/words/breach.ts';
 import { inMilliseconds } from '#content/words/moment.ts';
 import { purposeOf } from './messages.ts';

@@ -1,5 +1,5 @@
 /** Which nodes cannot reach one another at a moment, in a sentence. */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Names } from '#content/words/names.ts';
 import { sidesOf } from '#content/words/partitions.ts';
 import { enumerated } from '#content/words/reading.ts';

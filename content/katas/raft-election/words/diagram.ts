@@ -1,6 +1,6 @@
 /** How the diagram draws an election: roles as lanes, votes as tones, and a ring on each other leader of a term. */
-import { takesDown } from '#contract/faults.ts';
-import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import { takesDown } from '#contract/verdict/faults.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { DiagramWords, LaneLook, Rivals } from '#content/words/diagram-words.ts';
 import { lanesOf } from '#content/words/lane-states.ts';
 import { member } from '#content/words/reading.ts';

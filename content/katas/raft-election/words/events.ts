@@ -1,5 +1,5 @@
 /** Words for a node's events, derived from its state before and after, and from what it sent. */
-import { faults, bringsBack, isNodeFault, type NodeFaultKind, takesDown } from '#contract/faults.ts';
+import { faults, bringsBack, isNodeFault, type NodeFaultKind, takesDown } from '#contract/verdict/faults.ts';
 import { capitalised, enumerated } from '#content/words/reading.ts';
 import { before } from '#content/words/scene.ts';
 import type { EventWords } from '#content/words/telling.ts';

@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
 import { sceneOf } from '#ui/story/scene.ts';
-import type { Trace } from '#contract/trace.ts';
-import { faults } from '#contract/faults.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import { faults } from '#contract/verdict/faults.ts';
 import { electionRows } from './rows.ts';
 import { words } from './words.ts';
 

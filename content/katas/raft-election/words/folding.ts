@@ -1,6 +1,6 @@
 /** Folds heartbeats that change nothing. */
 import { counted } from '#contract/text/counted.ts';
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { Folding } from '#content/words/kata-words.ts';
 import { sameState } from '#content/words/reading.ts';
 

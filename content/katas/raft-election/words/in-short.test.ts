@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { eventInShort, sentInShort } from './in-short.ts';
 
 const same = (node: number) => node;

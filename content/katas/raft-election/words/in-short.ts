@@ -1,5 +1,5 @@
 /** Short words for a narrow table: what a node received and sent in one event. */
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { enumerated } from '#content/words/reading.ts';
 import { type Purpose, purposeOf } from './messages.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { describeTrace, spokenEvent } from '#ui/space-time/describe.ts';
 import { causality, causalPast } from '#ui/space-time/happened-before.ts';
 import { layoutSpaceTime } from '#ui/space-time/layout.ts';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { messageWith, traceOf } from '#content/words/testing/traces.ts';
 
 type Role = 'Follower' | 'Candidate' | 'Leader';

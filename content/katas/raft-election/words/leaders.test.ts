@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { sceneOf } from '#ui/story/scene.ts';
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { leadersInWords } from './leaders.ts';
 
 const event = (node: number, state: string, currentTerm: number): TraceEvent => ({

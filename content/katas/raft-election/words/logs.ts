@@ -1,5 +1,5 @@
 /** Where nodes' logs end: a vote goes only to a candidate whose log is at least as up to date as the voter's own. */
-import type { TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { numberIn } from '#content/words/reading.ts';
 
 interface LogEnd {

@@ -1,5 +1,5 @@
 /** One event, with the context that its words need. */
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { before, type Scene } from '#content/words/scene.ts';
 import { type Purpose, purposeOf } from './messages.ts';
 import { type Standing, standingOf } from './standing.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { linesOf } from '#ui/story/fold.ts';
 import { tellingOf } from '#ui/story/telling.ts';
-import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 
 const state = { currentTerm: 1, votedFor: 0, state: 'Follower' };
 const beat = (id: number, to: number, arrives: number[]) => ({ id, from: 0, to, type: 'AppendEntries', arrives });

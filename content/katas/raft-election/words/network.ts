@@ -1,7 +1,7 @@
 /**
  * Describes what the network did. It has no events of its own, so each fact is attached to the nearest event of a node.
  */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import type { Names } from '#content/words/names.ts';
 import { eventsAfterCutChanges } from '#content/words/partitions.ts';
 import { isLate, type Passage, passagesOf } from '#content/words/passages.ts';

@@ -1,5 +1,5 @@
 /** Notes on what a reader might miss in the state tables, one sentence each. */
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { LaneState } from '#content/words/lane-states.ts';
 import type { Names } from '#content/words/names.ts';
 import { enumerated } from '#content/words/reading.ts';

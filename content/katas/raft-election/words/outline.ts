@@ -1,6 +1,6 @@
 /** A pass's sample as the pane draws it. The viewer still steps through all of it. */
-import { bringsBack, takesDown } from '#contract/faults.ts';
-import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import { bringsBack, takesDown } from '#contract/verdict/faults.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { previousOnLane } from '#content/words/on-lane.ts';
 
 /**

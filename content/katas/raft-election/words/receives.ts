@@ -1,5 +1,5 @@
 /** Words for how a node handles a message. */
-import type { TraceMessage } from '#contract/trace.ts';
+import type { TraceMessage } from '#contract/verdict/trace.ts';
 import { enumerated } from '#content/words/reading.ts';
 import type { EventWords } from '#content/words/telling.ts';
 import { spelt } from '#content/words/spelling.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sceneOf } from '#ui/story/scene.ts';
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { electionRows, isUnsaved } from './rows.ts';
 
 const state = (currentTerm: number, votedFor: number | null, role = 'Follower') => ({

@@ -1,6 +1,6 @@
 /** An election as table rows: each event, what it sent, and what the node holds in memory and on disk. */
-import { takesDown } from '#contract/faults.ts';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import { takesDown } from '#contract/verdict/faults.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Scene } from '#content/words/scene.ts';
 import { spelt } from '#content/words/spelling.ts';
 import { visibleText } from '#content/words/visible-text.ts';

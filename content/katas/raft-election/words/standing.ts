@@ -1,5 +1,5 @@
 /** Reads a node's term, vote and role as its submission reports them, and what its disk holds. */
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { inLine, isObject, numberIn } from '#content/words/reading.ts';
 
 export interface Standing {

@@ -1,5 +1,5 @@
 /** The viewer's state tables, with a column per node: memory, disk, counted votes and timers. */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { absence, lanesOf, type LaneState, laneStatesOf } from '#content/words/lane-states.ts';
 import { inLine, isObject, member, sameValue } from '#content/words/reading.ts';
 import type { Scene } from '#content/words/scene.ts';

@@ -1,5 +1,5 @@
 /** Words for the events, messages and broken rules of an election. */
-import type { Trace, TraceMessage } from '#contract/trace.ts';
+import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
 import { before, type Scene } from '#content/words/scene.ts';
 import type { KataTelling } from '#content/words/telling.ts';
 import { brokenRoles } from './broken-roles.ts';

@@ -2,8 +2,8 @@
  * Who voted for whom, by node id. Uses the judge's count if the trace has one, and otherwise counts the replies that
  * nodes sent and received.
  */
-import { bringsBack, takesDown } from '#contract/faults.ts';
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import { bringsBack, takesDown } from '#contract/verdict/faults.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Names } from '#content/words/names.ts';
 import { member, numberIn, numbersIn } from '#content/words/reading.ts';
 import { standingOf } from './standing.ts';

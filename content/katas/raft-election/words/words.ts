@@ -1,5 +1,5 @@
 /** The words of the Raft election kata. */
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { KataWords } from '#content/words/kata-words.ts';
 import { electionDiagram } from './diagram.ts';
 import { heartbeatFolding } from './folding.ts';

@@ -1,5 +1,5 @@
 /** The network's part of a trace: when each message arrives, and which links were cut. */
-import type { Cut } from '#contract/trace.ts';
+import type { Cut } from '#contract/verdict/trace.ts';
 import { isOnLink, type WorldFault } from '#grader/sim/world/faults.ts';
 import type { Fate } from '#grader/sim/world/schedule.ts';
 import type { TurnOf } from './turn.ts';

@@ -1,5 +1,5 @@
 /** An execution as the viewer steps through it. */
-import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { withEvents } from '#grader/kit/with-events.ts';
 import type { Flight, WorldSchedule } from '#grader/sim/world/schedule.ts';
 import { arrivalsOf, cutsOf, shownMs } from './links.ts';

@@ -1,5 +1,5 @@
 /** The visible scenario: three nodes on a calm network, whose leader is stopped once and comes back. */
-import type { RunResult } from '#contract/judge-session.ts';
+import type { RunResult } from '#contract/judge/judge-session.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { Crash, type Subject } from '#grader/kit/subject.ts';
 import { lasting } from '#grader/sim/world/faults.ts';

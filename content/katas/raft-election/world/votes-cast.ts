@@ -2,7 +2,7 @@
  * The votes behind each event, for the viewer. The books keep only the latest state, so this recounts them from the
  * messages.
  */
-import { bringsBack, takesDown } from '#contract/faults.ts';
+import { bringsBack, takesDown } from '#contract/verdict/faults.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';
 import type { TurnOf } from './turn.ts';
 

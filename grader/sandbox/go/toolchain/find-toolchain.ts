@@ -2,7 +2,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { GoKata, JudgedKata } from '#contract/judged-kata.ts';
+import type { GoKata, JudgedKata } from '#contract/judge/judged-kata.ts';
 import { commonHash, engineFolder, kataHash } from './sources.ts';
 
 /** Inside the sandbox's own folder, which its processes may read. Git ignores it. */

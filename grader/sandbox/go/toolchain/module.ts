@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import type { GoKata } from '#contract/judged-kata.ts';
+import type { GoKata } from '#contract/judge/judged-kata.ts';
 import { goVersion, hooked, hooks, requireVersion, UnfitGo, unfitRuntime } from './hooks.ts';
 import { kataSources, ownSources, type Sources } from './sources.ts';
 

@@ -1,5 +1,5 @@
 /** One instance of the learner's module: its memory, its imports, and the line to the life that it serves. */
-import type { Frame, Listener } from '#contract/guest-protocol.ts';
+import type { Frame, Listener } from '#contract/judge/program-protocol.ts';
 import { type Reader, type Views, viewsOf, type Writer } from './slots.ts';
 import { systemFor } from './system.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Frame } from '#contract/guest-protocol.ts';
+import type { Frame } from '#contract/judge/program-protocol.ts';
 import { Reader, viewsOf, Writer } from './slots.ts';
 import { readText, writeText } from './utf8.ts';
 

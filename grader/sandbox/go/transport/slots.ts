@@ -3,7 +3,7 @@
  * else as a NaN with a tag in its upper half. The lower half then holds a truth value, a word's index, a list's length
  * or a text's. A list's values follow it, and so do a text's bytes, padded to whole slots.
  */
-import { foreignValue, type Frame, type Value } from '#contract/guest-protocol.ts';
+import { foreignValue, type Frame, type Value } from '#contract/judge/program-protocol.ts';
 import { readText, writeText } from './utf8.ts';
 
 const [nullTag, boolTag, wordTag, textTag, listTag, foreignTag] = [0, 1, 2, 3, 4, 5].map(

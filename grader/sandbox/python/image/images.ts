@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { access, chmod, constants, mkdir, readdir, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import type { PythonKata } from '#contract/judged-kata.ts';
+import type { PythonKata } from '#contract/judge/judged-kata.ts';
 import { isIntact } from '../../checksum.ts';
 import { commonInputs, type Order, readKata } from './inputs.ts';
 

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
-import type { PythonKata } from '#contract/judged-kata.ts';
+import type { PythonKata } from '#contract/judge/judged-kata.ts';
 
 /** What build-images.ts is to write: the module, and an image for each kata. */
 export interface Order {

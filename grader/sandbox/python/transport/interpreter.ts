@@ -1,5 +1,5 @@
 /** One CPython, started from an image. Only its memory crosses its wall, and it is never entered again after it has broken. */
-import type { Collapse, Frame, Listener } from '#contract/guest-protocol.ts';
+import type { Collapse, Frame, Listener } from '#contract/judge/program-protocol.ts';
 import type { Image } from './image.ts';
 import { instantiate } from './instance.ts';
 import { type Memory, viewsOf } from './memory.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
-import { descriptionOf, type Value } from '#contract/guest-protocol.ts';
+import { descriptionOf, type Value } from '#contract/judge/program-protocol.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { ensureImages, imageFilesOf } from '../image/images.ts';
 import { readImage } from './image.ts';

@@ -2,7 +2,7 @@
  * Reads the interpreter's list of calls where it lies, which spares Python the work of serialising it. The memory is
  * hostile, so the reader follows only the exact types that a frame can carry, and only so far.
  */
-import { foreignValue, type Frame, type Value } from '#contract/guest-protocol.ts';
+import { foreignValue, type Frame, type Value } from '#contract/judge/program-protocol.ts';
 import type { Addresses } from './image.ts';
 import type { Memory } from './memory.ts';
 

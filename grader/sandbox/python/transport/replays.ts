@@ -3,7 +3,7 @@
  * life alone, in memory that no other life has touched. A life that then makes other calls has learnt something
  * outside its events.
  */
-import type { Frame, Listener, Value } from '#contract/guest-protocol.ts';
+import type { Frame, Listener, Value } from '#contract/judge/program-protocol.ts';
 import type { Interpreter } from './interpreter.ts';
 
 interface RecordedTurn {

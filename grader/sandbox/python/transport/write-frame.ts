@@ -1,5 +1,5 @@
 /** Writes the judge's values in the format of Python's `marshal`, which the interpreter reads in C. */
-import type { Value } from '#contract/guest-protocol.ts';
+import type { Value } from '#contract/judge/program-protocol.ts';
 import type { Memory } from './memory.ts';
 
 const code = {

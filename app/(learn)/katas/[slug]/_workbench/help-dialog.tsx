@@ -2,8 +2,8 @@
 /** Asking for help and reading answers over the workbench, which stays mounted with its draft and its clock. */
 import { X } from 'lucide-react';
 import { useId, useMemo, useState } from 'react';
-import { hiddenWords, type Place, unsharedWords } from '#contract/conversation.ts';
-import type { SubmissionState } from '#contract/progress.ts';
+import { hiddenWords, type Place, unsharedWords } from '#contract/teaching/conversation.ts';
+import type { SubmissionState } from '#contract/job/progress.ts';
 import { Button } from '#ui/button.tsx';
 import { icon } from '#ui/icon.ts';
 import { Modal } from '#ui/shell/modal.tsx';

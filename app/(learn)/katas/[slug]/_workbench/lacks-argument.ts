@@ -1,6 +1,6 @@
 import { checkArgument } from '#content/prose/argument.ts';
 import type { Kata } from '#content/kata.ts';
-import type { Prose } from '#contract/draft.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
 import { argumentOf } from './editor/use-solution.ts';
 
 /** Whether the kata requires an argument that isn't ready. Ending the attempt then would waste a pass. */

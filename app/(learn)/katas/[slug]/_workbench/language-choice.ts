@@ -1,5 +1,5 @@
 /** What the editor says about languages. Pure. */
-import { languageRecords, type Language } from '#contract/languages.ts';
+import { languageRecords, type Language } from '#contract/language/languages.ts';
 import type { WorkbenchProps } from './props/workbench-props.ts';
 
 /** A language that is no longer on offer stays in the menu for a learner who has code in it. */

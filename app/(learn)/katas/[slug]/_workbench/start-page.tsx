@@ -1,7 +1,7 @@
 'use client';
 /** A kata's page while no attempt is open: the prompt to read, how the last attempt ended, and the form to start. */
 import { useRef, type ReactNode } from 'react';
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { HiddenPrompt } from '#ui/attempt/hidden-prompt.tsx';
 import { Hints, type HintsHandle } from '#ui/attempt/hints.tsx';
 import { attemptName, nextAttemptName } from '#ui/attempt/mode-words.ts';

@@ -2,8 +2,8 @@
 /** The start page's form: the language, the mode and the one button. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Kata } from '#content/kata.ts';
-import type { Mode } from '#contract/attempt.ts';
-import type { Language } from '#contract/languages.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { clockTerms, codingOffers, extraText, modeNames } from '#ui/attempt/mode-words.ts';
 import { RefusalNote } from '#ui/attempt/refusal-text.tsx';

@@ -2,8 +2,8 @@
 /** Run, submit, replay, step through, show the argument and jump to a line. Each brings its pane to the front. */
 import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { crashName } from '#contract/execution.ts';
-import type { ReplayChoice } from '#contract/replay.ts';
+import { crashName } from '#contract/verdict/execution.ts';
+import type { ReplayChoice } from '#contract/verdict/replay.ts';
 import type { Front } from '#ui/desk/desk.tsx';
 import { useCaughtKeys, useShortcuts } from '#ui/desk/use-shortcuts.ts';
 import { unsavedFor } from '#ui/draft/draft-sync.ts';

@@ -3,7 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import type { Kata } from '#content/kata.ts';
-import type { Mode } from '#contract/attempt.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import type { EndAs } from '#ui/attempt/end-dialog.tsx';
 import { unsavedWords } from '#ui/draft/unsaved-words.ts';
 import type { BenchState } from './use-workbench.ts';

@@ -1,7 +1,7 @@
 'use client';
 /** The workbench's part in conversations: the verdict's button, the note of an answer, and the dialog that both open. */
 import { type MouseEvent, type ReactNode, useState } from 'react';
-import type { Place } from '#contract/conversation.ts';
+import type { Place } from '#contract/teaching/conversation.ts';
 import { UnreadBar } from '#ui/conversation/unread-note.tsx';
 import { AskButton } from '#app/(learn)/submissions/_conversation/ask-button.tsx';
 import { BenchHelp } from './help-dialog.tsx';

@@ -5,9 +5,9 @@
  */
 import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { RunState } from '#contract/progress.ts';
-import type { ReplayFinding } from '#contract/run-report.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { RunState } from '#contract/job/progress.ts';
+import type { ReplayFinding } from '#contract/verdict/run-report.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Followed } from '#ui/verdict/job.ts';
 import type { OwnCode } from '#ui/viewer/take-over.tsx';
 

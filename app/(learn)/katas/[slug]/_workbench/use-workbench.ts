@@ -1,7 +1,7 @@
 'use client';
 /** The workbench's state: the attempt, the solution in its editor, and the jobs sent to the judge. */
 import { useState, type RefObject } from 'react';
-import type { AttemptNews } from '#contract/attempt-events.ts';
+import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import { isFromMemory, timingOf } from '#ui/attempt/page-attempt.ts';
 import { focusMain, useArrivalFocus, useEndFocus } from '#ui/attempt/use-arrival-focus.ts';
 import { useAttempt } from '#ui/attempt/use-attempt.ts';

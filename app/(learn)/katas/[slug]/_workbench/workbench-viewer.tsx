@@ -1,8 +1,8 @@
 'use client';
 /** The viewer over the workbench, with the attempt's clock. */
 import { useEffect, useMemo, type ReactNode } from 'react';
-import { executionOf } from '#contract/execution.ts';
-import { rulesOf } from '#contract/verdict.ts';
+import { executionOf } from '#contract/verdict/execution.ts';
+import { rulesOf } from '#contract/verdict/verdict.ts';
 import { Timer } from '#ui/attempt/timer.tsx';
 import { focusMain } from '#ui/attempt/use-arrival-focus.ts';
 import type { ActiveAttempt } from '#ui/desk/attempt-bar.tsx';

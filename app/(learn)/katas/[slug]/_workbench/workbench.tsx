@@ -2,8 +2,8 @@
 /** The desk for coding katas: prompt, editor and verdict. Without an active attempt, the start page replaces it. */
 import { useRef, useState, type ReactNode, type RefObject } from 'react';
 import { flushSync } from 'react-dom';
-import type { Language } from '#contract/languages.ts';
-import { shownOutcome } from '#contract/shown-outcome.ts';
+import type { Language } from '#contract/language/languages.ts';
+import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { InstructorNotes } from '#ui/announcement/notes-on.tsx';
 import { NoticeBar } from '#ui/announcement/notice-bar.tsx';
 import { useInstructorNotes } from '#ui/announcement/use-instructor-notes.ts';

@@ -1,4 +1,4 @@
-import { fileNameIn } from '#contract/languages.ts';
+import { fileNameIn } from '#contract/language/languages.ts';
 import { currentActor } from '#server/account/session.ts';
 import { selectOptionalSubmission } from '#server/submission/queries.ts';
 import { missingFile } from '#ui/missing-file.ts';

@@ -1,7 +1,7 @@
 'use client';
 /** Joins as the signed-in user, who may not be the invited person. */
 import { useActionState } from 'react';
-import { idle } from '#contract/form-state.ts';
+import { idle } from '#contract/site/form-state.ts';
 import { joinByLink } from '#server/roster/join-actions.ts';
 import { signOut } from '#ui/auth-client.ts';
 import { Button } from '#ui/button.tsx';

@@ -1,7 +1,7 @@
 /** Who is invited to a cohort: their roster, and a link for each of them. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { mailIsOn } from '#contract/mail-settings.ts';
+import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
 import { selectOptionalPulse } from '#server/cohort/pulse.ts';
 import { selectOptionalCohort } from '#server/cohort/queries.ts';

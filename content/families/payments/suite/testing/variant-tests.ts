@@ -1,6 +1,6 @@
 /** What both variants' suites are tested for, with in-process guests. Their content tests use the sandbox. */
 import { expect, test } from 'vitest';
-import type { SessionResult } from '#contract/judge-session.ts';
+import type { SessionResult } from '#contract/judge/judge-session.ts';
 import { isFull } from '#contract/testing/depth.ts';
 import { Entry } from '#grader/kit/schedule-data.ts';
 import type { KitSuite } from '#grader/kit/suite.ts';

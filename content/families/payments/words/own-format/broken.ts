@@ -1,5 +1,5 @@
 /** Labels for broken rules that go by what handlers do, because the judge cannot read their entries. */
-import type { TraceMessage } from '#contract/trace.ts';
+import type { TraceMessage } from '#contract/verdict/trace.ts';
 import { breach, type Breaches } from '#content/words/breach.ts';
 import { unfounded, yetAnswers } from '../broken-answers.ts';
 import { either, takenOver, withoutKey } from '../broken-calls.ts';

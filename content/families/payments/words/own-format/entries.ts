@@ -1,5 +1,5 @@
 /** Reads entries from the ledger, and shows their values as the handler wrote them. */
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { duration } from '#content/words/moment.ts';
 import { inLine, isObject, member, numberIn, textIn } from '#content/words/reading.ts';
 import { type Change, recordIn, type StoredRecord, type Write, writesOf } from '../records.ts';

@@ -1,5 +1,5 @@
 /** Words for the events on the store's lane: calls that take effect, and a failover. */
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { enumerated } from '#content/words/reading.ts';
 import type { EventWords } from '#content/words/telling.ts';
 import { answerInText, callWords, failureOf } from '../calls.ts';

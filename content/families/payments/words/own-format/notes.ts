@@ -1,5 +1,5 @@
 /** What a call's result does not reveal: as remarks beside it, and as notes below the state tables. */
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { enumerated, inLine } from '#content/words/reading.ts';
 import { isError, isFailover, resultOf, sendsAgain } from '../calls.ts';
 import { keyInShort } from '../orders.ts';

@@ -2,7 +2,7 @@
  * The words of a store in which handlers choose their own format. They rest on the judge's ledger, which
  * world/own-format-ledger.ts writes.
  */
-import type { Trace, TraceMessage } from '#contract/trace.ts';
+import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
 import { textIn } from '#content/words/reading.ts';
 import { effectOf, resultOf, sendsAgain } from '../calls.ts';
 import { keyInShort } from '../orders.ts';

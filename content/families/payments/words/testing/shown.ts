@@ -3,7 +3,7 @@ import { layoutSpaceTime } from '#ui/space-time/layout.ts';
 import { legendOf } from '#ui/space-time/legend.ts';
 import { stateReaderOf } from '#ui/story/state.ts';
 import { sceneOf } from '#ui/story/scene.ts';
-import { traceSchema } from '#contract/trace.ts';
+import { traceSchema } from '#contract/verdict/trace.ts';
 import { silent } from '#grader/kit/log.ts';
 import { subjectOf } from '#grader/kit/subject.ts';
 import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';

@@ -2,7 +2,7 @@
  * The public checks: harm that anyone can see in the diagram. They say far less than the judge's rules, and keep silent
  * wherever the contract gives a handler a choice.
  */
-import type { Breach } from '#contract/steering.ts';
+import type { Breach } from '#contract/game/steering.ts';
 import { isFinal, sameResponse } from '../responses.ts';
 import type { Call, Run } from '../runs.ts';
 import { bodies, letter } from '../schedule.ts';

@@ -1,5 +1,5 @@
 /** Turns the books' happenings into a diagram's marks and lines. */
-import type { Line, Mark } from '#contract/steering.ts';
+import type { Line, Mark } from '#contract/game/steering.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Happening, History } from '../history.ts';
 import type { Call } from '../runs.ts';

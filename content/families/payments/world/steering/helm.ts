@@ -1,5 +1,5 @@
 /** An execution of payments once a person has taken it over, and the shape of their moves. */
-import type { Offer } from '#contract/steering.ts';
+import type { Offer } from '#contract/game/steering.ts';
 import type { Pending } from '../agenda.ts';
 import type { Deeds } from '../deeds.ts';
 import type { Call } from '../runs.ts';

@@ -1,5 +1,5 @@
 /** The state of each request, of the store and of the money. */
-import type { Lane } from '#contract/steering.ts';
+import type { Lane } from '#contract/game/steering.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { History } from '../history.ts';
 import { epochMs, letter } from '../schedule.ts';

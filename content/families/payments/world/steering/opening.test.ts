@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { byDepth } from '#contract/testing/depth.ts';
-import type { Counterexample } from '#contract/verdict.ts';
+import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { endOf } from '#grader/kit/counterexample.ts';
 import { silent } from '#grader/kit/log.ts';
 import { subjectOf } from '#grader/kit/subject.ts';

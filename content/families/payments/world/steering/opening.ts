@@ -1,6 +1,6 @@
 /** The part of a game that a schedule plays, before a person takes over. */
-import type { TraceEvent } from '#contract/trace.ts';
-import type { Counterexample } from '#contract/verdict.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
+import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { Entry } from '#grader/kit/schedule-data.ts';
 import type { Pace } from '../deeds.ts';
 import { fromData } from '../from-data.ts';

@@ -1,5 +1,5 @@
 /** Everything that a page shows of a game. */
-import type { Breach, Lane, Mark, Offer, Position } from '#contract/steering.ts';
+import type { Breach, Lane, Mark, Offer, Position } from '#contract/game/steering.ts';
 import { letter } from '../schedule.ts';
 import { callMoves } from './call-moves.ts';
 import { purposeOf } from './call-words.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { offeredIn } from '#contract/steering.ts';
+import { offeredIn } from '#contract/game/steering.ts';
 import { steered } from '#grader/kit/steering.ts';
 import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';

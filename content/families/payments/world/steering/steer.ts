@@ -1,5 +1,5 @@
 /** Lets a person steer payments on any store. It is the judge's own execution, in which moves replace the schedule. */
-import type { Position, Steered } from '#contract/steering.ts';
+import type { Position, Steered } from '#contract/game/steering.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { silent } from '#grader/kit/log.ts';
 import type { Steer } from '#grader/kit/steering.ts';

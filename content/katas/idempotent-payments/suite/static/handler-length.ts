@@ -1,7 +1,7 @@
 /** Counts the handler's lines with the formatter of its language. */
 import { readFileSync } from 'node:fs';
-import { languageRecords } from '#contract/languages.ts';
-import type { Submitted } from '#contract/static-checks.ts';
+import { languageRecords } from '#contract/language/languages.ts';
+import type { Submitted } from '#contract/judge/static-checks.ts';
 import { countGoLines } from '#content/source/go-line-count.ts';
 import { countLines, type LineCount } from '#content/source/line-count.ts';
 import { limitedFunctionIn } from '#content/source/line-limit.ts';

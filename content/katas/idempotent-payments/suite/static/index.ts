@@ -4,7 +4,7 @@
  */
 import type { LineCount } from '#content/source/line-count.ts';
 import { ruffIsSound } from '#content/source/python-line-count.ts';
-import type { StaticChecks, StaticFinding } from '#contract/static-checks.ts';
+import type { StaticChecks, StaticFinding } from '#contract/judge/static-checks.ts';
 import { handlerLimit } from '../../kata.ts';
 import { claimIn } from './claim.ts';
 import { handlerLength } from './handler-length.ts';

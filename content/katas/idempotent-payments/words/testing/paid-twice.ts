@@ -1,5 +1,5 @@
 /** Request B is refused the claim, charges all the same, and the customer pays twice. */
-import type { Trace, TraceEvent, TraceMessage } from '#contract/trace.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { messageWith } from '#content/words/testing/traces.ts';
 
 const [a, b, store, processor] = [0, 1, 2, 3];

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { byDepth } from '#contract/testing/depth.ts';
-import type { Guest } from '#contract/judge-session.ts';
+import type { Guest } from '#contract/judge/judge-session.ts';
 import { silent } from '#grader/kit/log.ts';
 import { Crash, subjectOf } from '#grader/kit/subject.ts';
 import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';

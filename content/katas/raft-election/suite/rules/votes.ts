@@ -1,4 +1,4 @@
-import { takesDown } from '#contract/faults.ts';
+import { takesDown } from '#contract/verdict/faults.ts';
 import { finding } from '#grader/check/finding.ts';
 import { isStart } from '#grader/sim/world/schedule.ts';
 import { type LogEnd, logEnd } from '../../world/node-state.ts';

@@ -1,5 +1,5 @@
 /** Node 1 votes for node 0, forgets it in a crash, and votes for node 2: both lead term 1. */
-import type { Trace, TraceEvent } from '#contract/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { messageWith } from '#content/words/testing/traces.ts';
 
 type Kind = TraceEvent['kind'];

@@ -1,5 +1,5 @@
 /** The goals of a game. They are public, and independent of the suite's rules. A correct node never fails one. */
-import type { Breach } from '#contract/steering.ts';
+import type { Breach } from '#contract/game/steering.ts';
 import type { RaftDisk } from '../protocol.ts';
 import { asksAsCandidate } from '../votes-cast.ts';
 import { type History, isVote, type NodeEvent, wins } from './history.ts';

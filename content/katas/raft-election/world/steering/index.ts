@@ -1,5 +1,5 @@
 /** Raft by hand: the player is the network, and decides when timers fire and nodes crash. */
-import type { Game, Steered } from '#contract/steering.ts';
+import type { Game, Steered } from '#contract/game/steering.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import type { Subject } from '#grader/kit/subject.ts';
 import { make, movesOf } from './moves.ts';

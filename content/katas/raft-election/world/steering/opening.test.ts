@@ -1,8 +1,8 @@
 import { parse } from 'node:path';
 import { expect, test } from 'vitest';
-import { offeredIn, steeredSchema } from '#contract/steering.ts';
+import { offeredIn, steeredSchema } from '#contract/game/steering.ts';
 import { sample } from '#contract/testing/depth.ts';
-import type { Counterexample } from '#contract/verdict.ts';
+import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
 import { judged } from '#grader/kit/testing/replaying.ts';
 import { playerOf } from '#content/levels/testing/games.ts';

@@ -1,6 +1,6 @@
 /** Brings a cluster to the position in which the first move is made. */
-import type { Opening } from '#contract/steering.ts';
-import type { TraceEvent } from '#contract/trace.ts';
+import type { Opening } from '#contract/game/steering.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { Entry } from '#grader/kit/schedule-data.ts';
 import type { Subject } from '#grader/kit/subject.ts';

@@ -1,5 +1,5 @@
 /** A cluster as the page draws it. */
-import type { Flight, Group, Lane, Line, Position } from '#contract/steering.ts';
+import type { Flight, Group, Lane, Line, Position } from '#contract/game/steering.ts';
 import { breachesOf } from './checks.ts';
 import type { Cluster } from './cluster.ts';
 import type { History } from './history.ts';

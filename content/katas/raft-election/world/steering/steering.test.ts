@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { offeredIn, steeredSchema } from '#contract/steering.ts';
+import { offeredIn, steeredSchema } from '#contract/game/steering.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { playerOf } from '#content/levels/testing/games.ts';

@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { languageRecords } from '#contract/languages.ts';
+import { languageRecords } from '#contract/language/languages.ts';
 import { requireActor } from '#server/account/session.ts';
 import { listDrafts, selectOptionalDraft } from '#server/attempt/history.ts';
 import { sightOfAttempt } from '#server/attempt/history-sight.ts';

@@ -1,5 +1,5 @@
 /** What a browser keeps of a level, per account: only moves, because the program is nearly a solution. */
-import { movesSchema } from '#contract/steering.ts';
+import { movesSchema } from '#contract/game/steering.ts';
 import type { LevelName } from './level-routes.ts';
 
 export interface KeptMoves {

@@ -3,7 +3,7 @@
 import { Lightbulb, Presentation } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { useDeferredValue, useEffect, useRef, useState } from 'react';
-import type { Puzzle } from '#contract/level.ts';
+import type { Puzzle } from '#contract/game/level.ts';
 import { Button } from '#ui/button.tsx';
 import { smallIcon } from '#ui/icon.ts';
 import { WithCode } from '#ui/prose/with-code.tsx';

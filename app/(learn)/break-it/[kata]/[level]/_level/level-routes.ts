@@ -1,7 +1,7 @@
 /** A level's routes, as the page calls them. */
 import { z } from 'zod';
-import { type Puzzle, puzzleSchema, winSchema } from '#contract/level.ts';
-import { steeredSchema } from '#contract/steering.ts';
+import { type Puzzle, puzzleSchema, winSchema } from '#contract/game/level.ts';
+import { steeredSchema } from '#contract/game/steering.ts';
 import { openSteering } from '#ui/runner/steering.ts';
 import type { Engine } from '#ui/steering/game.ts';
 import { lookingAhead } from './look-ahead.ts';

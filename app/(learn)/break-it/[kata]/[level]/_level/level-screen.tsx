@@ -1,7 +1,7 @@
 'use client';
 /** Fetches a level's puzzle. The page never carries it, so a page that Back restores asks the policy again. */
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { Puzzle } from '#contract/level.ts';
+import type { Puzzle } from '#contract/game/level.ts';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
 import { Goal } from '#ui/steering/goal.tsx';
 import { Trouble } from '#ui/steering/notes.tsx';

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { offeredIn, type Steered } from '#contract/steering.ts';
+import { offeredIn, type Steered } from '#contract/game/steering.ts';
 import { levels } from '#ui/steering/testing/levels.ts';
 import { lookingAhead } from './look-ahead.ts';
 

@@ -2,7 +2,7 @@
  * Plays Undo and the possible moves while the player thinks. After a key, Chromium may hold a worker's answer back
  * until it has drawn a frame, so a move that is already known shows a frame sooner.
  */
-import { offeredIn, type Steered } from '#contract/steering.ts';
+import { offeredIn, type Steered } from '#contract/game/steering.ts';
 
 /** Null if the worker failed. Never rejects. */
 type Play = (moves: readonly string[]) => Promise<Steered | null>;

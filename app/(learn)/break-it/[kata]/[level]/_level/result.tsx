@@ -2,8 +2,8 @@
 /** What a win shows: the rule that broke and, once the server has confirmed it, the bug and its fix. */
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Lesson } from '#contract/level.ts';
-import type { Breach } from '#contract/steering.ts';
+import type { Lesson } from '#contract/game/level.ts';
+import type { Breach } from '#contract/game/steering.ts';
 import { counted } from '#contract/text/counted.ts';
 import { Coloured, hangingIndent, useColours } from '#ui/listing/coloured.tsx';
 import { WithCode } from '#ui/prose/with-code.tsx';

@@ -1,7 +1,7 @@
 'use client';
 /** A level's game, which resumes after a reload and reports its wins. */
 import { useEffect, useRef, useState } from 'react';
-import type { Puzzle } from '#contract/level.ts';
+import type { Puzzle } from '#contract/game/level.ts';
 import { useGame } from '#ui/steering/use-game.ts';
 import { keptMoves } from './kept-moves.ts';
 import { type LevelName, openLevel, sendWin } from './level-routes.ts';

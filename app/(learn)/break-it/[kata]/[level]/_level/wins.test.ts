@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Win } from '#contract/level.ts';
+import type { Win } from '#contract/game/level.ts';
 import { keptMoves } from './kept-moves.ts';
 import type { Answer } from './level-routes.ts';
 import { openWins } from './wins.ts';

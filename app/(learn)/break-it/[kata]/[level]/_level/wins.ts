@@ -1,5 +1,5 @@
 /** Sends a level's wins to the server. The shortest unconfirmed one is kept, even if the player starts over. */
-import type { Win } from '#contract/level.ts';
+import type { Win } from '#contract/game/level.ts';
 import type { KeptMoves } from './kept-moves.ts';
 import type { Answer } from './level-routes.ts';
 

@@ -3,7 +3,7 @@
 import { ChevronDown, Info, RotateCcw } from 'lucide-react';
 import { useState, type Ref } from 'react';
 import type { Kata } from '#content/kata.ts';
-import { languageSchema, type Language, fileNameIn, languageRecords } from '#contract/languages.ts';
+import { languageSchema, fileNameIn, languageRecords, type Language } from '#contract/language/languages.ts';
 import { ArgumentEditor } from './argument-editor.tsx';
 import { buttonClass } from '#ui/button.tsx';
 import { CodeEditor } from '#ui/editor/code-editor.tsx';

@@ -3,7 +3,7 @@
  * A fixed-height line under the editor. It reports formatting results, problems that block work, and missing exports.
  */
 import { Info } from 'lucide-react';
-import { sourceLimitBytes } from '#contract/request.ts';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { byteLength } from '#contract/text/codec.ts';
 import { describeFormat } from '#ui/editor/format-report.ts';
 import { describeContract, describeTypes } from '#ui/editor/type-state.ts';

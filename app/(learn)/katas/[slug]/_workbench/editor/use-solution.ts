@@ -2,10 +2,10 @@
 /** The learner's work in the editor: one source per language, the prose beside them, and whether all of it is saved. */
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { limitedFunctionIn, lineLimitOf } from '#content/source/line-limit.ts';
-import type { AttemptNews } from '#contract/attempt-events.ts';
-import type { Prose } from '#contract/draft.ts';
-import { languageRecords, type Language } from '#contract/languages.ts';
-import type { Work } from '#contract/newest-draft.ts';
+import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
+import { languageRecords, type Language } from '#contract/language/languages.ts';
+import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { DraftContent, ServerDraft } from '#ui/draft/draft-sync.ts';
 import type { CopyOwner } from '#ui/draft/local-copy.ts';
 import { useDraft } from '#ui/draft/use-draft.ts';

@@ -1,5 +1,5 @@
 /** Decides how much of the workbench a verdict has outdated. Pure. */
-import type { SubmissionRow } from '#contract/hand-in.ts';
+import type { SubmissionRow } from '#contract/job/submit.ts';
 import type { AttemptRow } from '#server/attempt/history.ts';
 
 interface Rendered {

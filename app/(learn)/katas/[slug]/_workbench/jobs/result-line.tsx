@@ -2,9 +2,9 @@
 /** Appears above the verdict once the attempt has passed, with its result and the remaining steps. */
 import type { Kata } from '#content/kata.ts';
 import { checkArgument } from '#content/prose/argument.ts';
-import type { Prose } from '#contract/draft.ts';
-import type { SubmissionState } from '#contract/progress.ts';
-import { isUnfinished } from '#contract/stages.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
+import type { SubmissionState } from '#contract/job/progress.ts';
+import { isUnfinished } from '#contract/verdict/stages.ts';
 import type { AttemptRow } from '#server/attempt/history.ts';
 import { buttonClass } from '#ui/button.tsx';
 import { Link } from '#ui/link.tsx';

@@ -2,8 +2,8 @@
 /** A learner's submissions to this kata, newest first; each opens its verdict in this pane. */
 import { z } from 'zod';
 import { visibleText } from '#content/words/visible-text.ts';
-import { languageRecords } from '#contract/languages.ts';
-import { resources } from '#contract/verdict.ts';
+import { languageRecords } from '#contract/language/languages.ts';
+import { resources } from '#contract/verdict/verdict.ts';
 import type { SubmissionRow } from '#server/submission/queries.ts';
 import { Link } from '#ui/link.tsx';
 import { WithCode } from '#ui/prose/with-code.tsx';

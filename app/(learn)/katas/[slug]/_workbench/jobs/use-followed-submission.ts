@@ -1,7 +1,7 @@
 'use client';
 /** Connects the shown submission to the URL and the editor's markers. */
 import { useEffect } from 'react';
-import type { SubmissionState } from '#contract/progress.ts';
+import type { SubmissionState } from '#contract/job/progress.ts';
 import { compareLines } from '#ui/editor/line-difference.ts';
 import type { Followed } from '#ui/verdict/job.ts';
 import { explainEnding, headingOf, lineOf } from '#ui/verdict/words.ts';

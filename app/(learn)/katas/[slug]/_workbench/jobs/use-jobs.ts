@@ -1,7 +1,7 @@
 'use client';
 /** Sends the workbench's jobs to the judge and follows them: the shown submission and the last run. */
-import { jobAddresses } from '#contract/hand-in.ts';
-import { runStateSchema, submissionStateSchema } from '#contract/progress.ts';
+import { jobAddresses } from '#contract/job/submit.ts';
+import { runStateSchema, submissionStateSchema } from '#contract/job/progress.ts';
 import { isUnderWay } from '#ui/verdict/job.ts';
 import type { JobRequest } from '#ui/verdict/send-job.ts';
 import { useJob } from '#ui/verdict/use-job.ts';

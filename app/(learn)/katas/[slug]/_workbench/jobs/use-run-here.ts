@@ -2,9 +2,9 @@
 /** Decides which of the workbench's runs play in this browser, and keeps a worker ready for them. */
 import { useEffect, useEffectEvent, useRef } from 'react';
 import type { Kata } from '#content/kata.ts';
-import type { Mode } from '#contract/attempt.ts';
-import { languageRecords } from '#contract/languages.ts';
-import type { RunState } from '#contract/progress.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
+import { languageRecords } from '#contract/language/languages.ts';
+import type { RunState } from '#contract/job/progress.ts';
 import { savesData } from '#ui/editor/fetch-ahead.ts';
 import { openRuns, type Runs } from '#ui/runner/runs.ts';
 import type { JobRequest } from '#ui/verdict/send-job.ts';

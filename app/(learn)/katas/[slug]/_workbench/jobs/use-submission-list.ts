@@ -1,8 +1,8 @@
 'use client';
 /** Keeps the list of submissions up to date. A verdict seldom changes anything else, so the page is seldom refreshed. */
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import { submissionListSchema, submissionsAddress, type SubmissionRow } from '#contract/hand-in.ts';
-import type { SubmissionState } from '#contract/progress.ts';
+import { submissionListSchema, submissionsAddress, type SubmissionRow } from '#contract/job/submit.ts';
+import type { SubmissionState } from '#contract/job/progress.ts';
 import { useRefresh } from '#ui/use-refresh.ts';
 import type { Followed } from '#ui/verdict/job.ts';
 import { outdatesPage } from './after-verdict.ts';

@@ -2,8 +2,8 @@
 /** The judge's results: the verdict, the last run and all earlier submissions. */
 import { PanelBottom, PanelRight } from 'lucide-react';
 import type { ReactNode, Ref } from 'react';
-import type { RunState, SubmissionState } from '#contract/progress.ts';
-import type { RunOutcome } from '#contract/run-report.ts';
+import type { RunState, SubmissionState } from '#contract/job/progress.ts';
+import type { RunOutcome } from '#contract/verdict/run-report.ts';
 import type { SubmissionRow } from '#server/submission/queries.ts';
 import { Button } from '#ui/button.tsx';
 import { icon } from '#ui/icon.ts';

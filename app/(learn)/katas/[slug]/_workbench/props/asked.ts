@@ -1,6 +1,6 @@
 /** The query string of a kata's page. No parameter starts an attempt by itself. */
-import { type Mode, modes } from '#contract/attempt.ts';
-import type { Language } from '#contract/languages.ts';
+import { type Mode, modes } from '#contract/attempt/attempt.ts';
+import type { Language } from '#contract/language/languages.ts';
 
 export interface Asked {
   /** The mode to offer first, if the URL names one. */

@@ -1,7 +1,7 @@
 /** Converts the server's record of an attempt to the props of its page. */
 import type { Kata } from '#content/kata.ts';
-import type { Language } from '#contract/languages.ts';
-import type { Work } from '#contract/newest-draft.ts';
+import type { Language } from '#contract/language/languages.ts';
+import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { AttemptDetail } from '#server/attempt/queries.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import { languageFor } from '#ui/draft/prose-language.ts';

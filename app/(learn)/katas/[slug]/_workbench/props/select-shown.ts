@@ -1,8 +1,8 @@
 /** Selects the submission that the workbench shows: the one in the URL, or else the newest. Server only. */
 import type { Actor } from '#server/account/session.ts';
 import { listSubmissions, selectOptionalSubmission, type SubmissionRow } from '#server/submission/queries.ts';
-import { listedMax } from '#contract/hand-in.ts';
-import type { SubmissionState } from '#contract/progress.ts';
+import { listedMax } from '#contract/job/submit.ts';
+import type { SubmissionState } from '#contract/job/progress.ts';
 import type { Followed } from '#ui/verdict/job.ts';
 
 export type ShownSubmission = Followed<SubmissionState>;

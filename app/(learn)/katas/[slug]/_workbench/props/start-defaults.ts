@@ -1,6 +1,6 @@
 /** What the start page offers first. Pure. */
-import type { Mode } from '#contract/attempt.ts';
-import type { Language } from '#contract/languages.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
+import type { Language } from '#contract/language/languages.ts';
 import type { AttemptRow } from '#server/attempt/history.ts';
 
 /** Practice until a first pass, then timed, unless the address asks for a mode. */

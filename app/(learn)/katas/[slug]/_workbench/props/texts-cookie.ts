@@ -1,5 +1,5 @@
 /** A page carries the texts of its own language. This cookie asks for those of one more. Pure. */
-import type { Language } from '#contract/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 
 export const textsCookie = 'workbench-texts';
 

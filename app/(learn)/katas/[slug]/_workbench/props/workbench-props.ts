@@ -1,8 +1,8 @@
 /** What a kata's page gives its workbench. */
 import type { ReactNode } from 'react';
 import type { Kata } from '#content/kata.ts';
-import type { Language } from '#contract/languages.ts';
-import type { Work } from '#contract/newest-draft.ts';
+import type { Language } from '#contract/language/languages.ts';
+import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { StartTerms } from '#server/assignment/start-terms.ts';
 import type { AttemptRow } from '#server/attempt/history.ts';
 import type { SubmissionRow } from '#server/submission/queries.ts';

@@ -1,4 +1,4 @@
-import { languageRecords, type Language } from '#contract/languages.ts';
+import { languageRecords, type Language } from '#contract/language/languages.ts';
 
 /** Stands in for the editor or the contract until a language's texts and script arrive. */
 export function AwaitedLanguage({ language, failed }: { language: Language; failed: boolean }) {

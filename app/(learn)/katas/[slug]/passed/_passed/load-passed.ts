@@ -1,8 +1,8 @@
 /** Loads the data for the page after a pass. Server only. */
 import type { Kata } from '#content/kata.ts';
 import type { SubmissionRecord } from '#content/standing/standing-record.ts';
-import type { Language } from '#contract/languages.ts';
-import type { Verdict } from '#contract/verdict.ts';
+import type { Language } from '#contract/language/languages.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Actor } from '#server/account/actor.ts';
 import { listAttempts, type AttemptRow } from '#server/attempt/history.ts';
 import { passesOf } from '#server/solution/policy.ts';

@@ -1,6 +1,6 @@
 /** One of the kata's solutions under the sentence that sets it apart, and beside the reader's own if they have one. */
 import { visibleText } from '#content/words/visible-text.ts';
-import { languageRecords } from '#contract/languages.ts';
+import { languageRecords } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { KataSolution } from '#server/solution/queries.ts';
 import { Link } from '#ui/link.tsx';

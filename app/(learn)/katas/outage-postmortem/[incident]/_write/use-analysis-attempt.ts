@@ -2,7 +2,7 @@
 /** The analysis desk's state: the attempt, its draft, and the checks that run as the learner types. */
 import { useRouter } from 'next/navigation';
 import { useRef, useState } from 'react';
-import type { AttemptNews } from '#contract/attempt-events.ts';
+import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import { endAttempt, openHint, startAttempt } from '#server/attempt/actions.ts';
 import { checkQuotation } from '#server/publication/actions.ts';
 import type { EndAs } from '#ui/attempt/end-dialog.tsx';

@@ -2,8 +2,8 @@
 /** The analysis in the editor, and its draft. */
 import { useMemo } from 'react';
 import type { Analysis } from '#content/katas/outage-postmortem/structure.ts';
-import type { AttemptNews } from '#contract/attempt-events.ts';
-import type { Work } from '#contract/newest-draft.ts';
+import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
+import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 import type { CopyOwner } from '#ui/draft/local-copy.ts';
 import { analysisOf, proseOf } from '#ui/prose/analysis-draft.ts';

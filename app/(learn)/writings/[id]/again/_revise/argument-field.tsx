@@ -2,7 +2,7 @@
 /** The field for a revised argument. It counts words as the server does. */
 import { Check, CircleDashed } from 'lucide-react';
 import { checkArgument } from '#content/prose/argument.ts';
-import type { Prose } from '#contract/draft.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
 import { RemarkNote, type Remark } from '#ui/prose/remark-note.tsx';
 import { Status } from '#ui/status.tsx';
 

@@ -1,7 +1,7 @@
 'use client';
 /** The new version of a returned text: its draft, its checks, and resubmitting it. */
 import { useRef } from 'react';
-import type { Prose } from '#contract/draft.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
 import { checkQuotation } from '#server/publication/actions.ts';
 import { submitRevision } from '#server/review/actions.ts';
 import type { WritingDetail } from '#server/review/queries.ts';

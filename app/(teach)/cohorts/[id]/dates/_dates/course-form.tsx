@@ -1,7 +1,7 @@
 'use client';
 /** Saves the whole course at once. After an error, the typed values stay. */
 import { startTransition, useActionState, type SubmitEvent } from 'react';
-import { idle, type FormState } from '#contract/form-state.ts';
+import { idle, type FormState } from '#contract/site/form-state.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
 import { setDatesByForm } from '#server/assignment/actions.ts';
 import { faultsOf, type PlannedKata } from '#server/assignment/plan-faults.ts';

@@ -1,5 +1,5 @@
 /** A plan as the values of its form's fields. Pure. */
-import { languages } from '#contract/languages.ts';
+import { languages } from '#contract/language/languages.ts';
 import { readPoints } from '#server/assignment/plan-faults.ts';
 import { dateRoles, usualTimes, type KataDates, type KataTerms, type Plan } from '#server/assignment/plan.ts';
 import { timeOf } from '#domain/cohort/wall-time.ts';

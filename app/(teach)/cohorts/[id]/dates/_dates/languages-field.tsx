@@ -1,7 +1,7 @@
 'use client';
 /** The languages that earn a cohort's points. */
 import { useId } from 'react';
-import { languageRecords, type Language } from '#contract/languages.ts';
+import { languageRecords, type Language } from '#contract/language/languages.ts';
 import type { Fault } from '#server/assignment/plan-faults.ts';
 import { Tick } from './tick.tsx';
 import type { Edits } from './use-edits.ts';

@@ -2,7 +2,7 @@
 /** Asks before changing an invitation, because its link may already have been sent. */
 import type { ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { FormState } from '#contract/form-state.ts';
+import type { FormState } from '#contract/site/form-state.ts';
 import {
   correctInvitationByForm,
   mailInvitationByForm,

@@ -2,7 +2,7 @@
 /** The fields of the dialogs that change one row of the roster. Their state keeps what was typed after a refusal. */
 import { type ComponentProps, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { fieldLengthMax } from '#contract/form-state.ts';
+import { fieldLengthMax } from '#contract/site/form-state.ts';
 import { plainName } from '#server/roster/compare.ts';
 import type { Person } from '#server/roster/person.ts';
 import { Select } from './select.tsx';

@@ -1,7 +1,7 @@
 'use client';
 /** The operator's two answers. Either replaces the page that holds its form. */
 import { useActionState } from 'react';
-import { idle } from '#contract/form-state.ts';
+import { idle } from '#contract/site/form-state.ts';
 import { Field } from '#app/(account)/_enter/field.tsx';
 import { Refusal } from '#app/(account)/_enter/refusal.tsx';
 import { declineErasureByForm, eraseAccountByForm } from '#server/erasure/actions.ts';

@@ -2,8 +2,8 @@
 /** Opens the viewer at the event that the address names, even after going back to the page. */
 import { useRouter, useSearchParams } from 'next/navigation';
 import { useMemo, useState } from 'react';
-import type { Discussion } from '#contract/conversation.ts';
-import type { Execution } from '#contract/execution.ts';
+import type { Discussion } from '#contract/teaching/conversation.ts';
+import type { Execution } from '#contract/verdict/execution.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import { Timer } from '#ui/attempt/timer.tsx';
 import { useServerClock } from '#ui/attempt/use-countdown.ts';

@@ -5,7 +5,7 @@
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { findRule } from '#content/kata-files/read-rules.ts';
-import { crashName, executionOf, sampleName } from '#contract/execution.ts';
+import { crashName, executionOf, sampleName } from '#contract/verdict/execution.ts';
 import { requireActor } from '#server/account/session.ts';
 import { sightOfSubmission } from '#server/attempt/history-sight.ts';
 import { selectWorkOwner } from '#server/cohort/sharing.ts';

@@ -2,7 +2,7 @@
 /** The learner's open attempts: time left, last save, and a button to grant minutes. */
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
-import type { Mode } from '#contract/attempt.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import { countdownAt, timerText } from '#ui/attempt/countdown.ts';
 import { grantedText, modeNames, ordinalWord } from '#ui/attempt/mode-words.ts';
 import { spanText } from '#ui/history/time-words.ts';

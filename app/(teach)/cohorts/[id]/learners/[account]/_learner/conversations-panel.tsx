@@ -1,6 +1,6 @@
 /** The learner's questions and the instructors' comments in this cohort. Nothing if there are none. */
 import { Hourglass, MessageSquareText } from 'lucide-react';
-import { placePath } from '#contract/conversation.ts';
+import { placePath } from '#contract/teaching/conversation.ts';
 import { requireActor } from '#server/account/session.ts';
 import type { LearnerPlace } from '#server/cohort/learner.ts';
 import { listConversationsOf, type ListedConversation } from '#server/conversation/lists.ts';

@@ -2,7 +2,7 @@
 /** Excuses lateness in one kata. The same button takes that back, so it asks no question and keeps the focus. */
 import { useRouter } from 'next/navigation';
 import { useActionState } from 'react';
-import { idle, type FormState } from '#contract/form-state.ts';
+import { idle, type FormState } from '#contract/site/form-state.ts';
 import { setExcuseByForm } from '#server/gradebook/actions.ts';
 import { Button } from '#ui/button.tsx';
 

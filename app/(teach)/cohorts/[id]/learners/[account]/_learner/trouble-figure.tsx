@@ -1,7 +1,7 @@
 'use client';
 /** A counterexample up to the violation: the diagram, and beside it the message and its details. */
 import { useMemo, useState, type ReactNode } from 'react';
-import type { Counterexample } from '#contract/verdict.ts';
+import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { SpaceTime } from '#ui/space-time/space-time.tsx';
 import { CitedSentence } from '#ui/verdict/cited-sentence.tsx';
 import { upToTheBreak } from '#ui/verdict/up-to.ts';

@@ -3,7 +3,7 @@ import { findKata } from '#content/catalogue.ts';
 import { stuckThresholds } from '#content/trouble/stuck.ts';
 import { ofKata } from '#content/words/lookup.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { placePath } from '#contract/conversation.ts';
+import { placePath } from '#contract/teaching/conversation.ts';
 import type { Trouble } from '#server/cohort/trouble.ts';
 import { buttonClass } from '#ui/button.tsx';
 import { Link } from '#ui/link.tsx';

@@ -1,7 +1,7 @@
 'use client';
 /** An execution that breaks a rule, as its learner saw it, but without their name or code. */
 import { useState } from 'react';
-import type { Violation } from '#contract/verdict.ts';
+import type { Violation } from '#contract/verdict/verdict.ts';
 import { CitedSentence } from '#ui/verdict/cited-sentence.tsx';
 import { Execution, useTelling } from '#ui/verdict/execution.tsx';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { TraceEvent } from '#contract/trace.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { framesOf } from './frames.ts';
 
 const event = (kind: TraceEvent['kind'], sent?: TraceEvent['sent']): TraceEvent => ({

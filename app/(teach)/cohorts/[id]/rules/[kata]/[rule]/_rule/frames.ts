@@ -1,7 +1,7 @@
 /**
  * The frames in which a class sees a counterexample: each event in turn, then the question, and only then what broke.
  */
-import type { Trace } from '#contract/trace.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 
 export type Frame =
   /** `shown` counts the events so far, at least one. The frame is about the last of them. */

@@ -1,7 +1,7 @@
 'use client';
 /** Writes, changes and removes a cohort's note on a rule. */
 import { useState } from 'react';
-import { ruleNoteLengthMax, ruleNoteTextSchema } from '#contract/announcements.ts';
+import { ruleNoteLengthMax, ruleNoteTextSchema } from '#contract/teaching/announcements.ts';
 import { setRuleNote } from '#server/announcement/actions.ts';
 import { Told } from '#ui/told.tsx';
 import { AnnounceForm } from '#app/(teach)/cohorts/_announce/announce-form.tsx';

@@ -7,7 +7,7 @@ import { ChevronLeft, ChevronRight, Minus, Plus, SquareDashed } from 'lucide-rea
 import { useMemo, useState, type CSSProperties } from 'react';
 import type { RuleWords } from '#content/kata-files/read-rules.ts';
 import { ofKata } from '#content/words/lookup.ts';
-import type { Violation } from '#contract/verdict.ts';
+import type { Violation } from '#contract/verdict/verdict.ts';
 import { Button } from '#ui/button.tsx';
 import { icon } from '#ui/icon.ts';
 import { WithCode } from '#ui/prose/with-code.tsx';

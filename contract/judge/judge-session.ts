@@ -3,9 +3,9 @@
  * suite (grader/kit). Types only, because both sides are bundled into the judge's script. The suite touches the guest
  * only through `Guest`.
  */
-import type { Replay } from './replay.ts';
-import type { Counterexample, Remark, RuleResult, StageResult, Verdict, Violation } from './verdict.ts';
-import type { Trace } from './trace.ts';
+import type { Replay } from '../verdict/replay.ts';
+import type { Counterexample, Remark, RuleResult, StageResult, Verdict, Violation } from '../verdict/verdict.ts';
+import type { Trace } from '../verdict/trace.ts';
 
 /** The kind of value that a kata's contract requires of an export. */
 export type ExportKind = 'class' | 'function' | 'string' | 'array';

@@ -6,8 +6,8 @@
  * The site and the workers read this order from the queue with the same query, so it holds for any number of workers,
  * even after one dies. A worker that lacks a job's language orders the queue as if that job were not there.
  */
-import { graceMs } from './attempt.ts';
-import { optionalLanguages } from './languages.ts';
+import { graceMs } from '../attempt/attempt.ts';
+import { optionalLanguages } from '../language/languages.ts';
 import { judgingQueue } from './queue.ts';
 
 /** CPU time per person and minute. Beyond it, their jobs wait until nobody else's do. No job is refused. */

@@ -1,9 +1,9 @@
 /** One message of a submission's or run's event stream. */
 import { z } from 'zod';
-import { instructorNoteSchema } from './announcements.ts';
-import { languageSchema } from './languages.ts';
-import { runOutcomeSchema } from './run-report.ts';
-import { ruleOutcomes, verdictSchema } from './verdict.ts';
+import { instructorNoteSchema } from '../teaching/announcements.ts';
+import { languageSchema } from '../language/languages.ts';
+import { runOutcomeSchema } from '../verdict/run-report.ts';
+import { ruleOutcomes, verdictSchema } from '../verdict/verdict.ts';
 
 const queued = z.object({
   kind: z.literal('queued'),

@@ -1,6 +1,6 @@
 /** The settings of single sign-on (docs/sign-on.md). The launcher checks them, and the site reads them again. */
 import { z } from 'zod';
-import { OperatorError } from './command/failure.ts';
+import { OperatorError } from '../command/failure.ts';
 
 export interface SignOnSettings {
   /** Normalised as a URL, because identities are stored under it. */

@@ -1,9 +1,9 @@
 /** What the workbench and the site say to each other about submissions and runs, apart from their event streams. */
 import { z } from 'zod';
-import { languageSchema } from './languages.ts';
+import { languageSchema } from '../language/languages.ts';
 import type { JudgingJob } from './queue.ts';
-import type { ShownOutcome } from './shown-outcome.ts';
-import type { Verdict } from './verdict.ts';
+import type { ShownOutcome } from '../verdict/shown-outcome.ts';
+import type { Verdict } from '../verdict/verdict.ts';
 
 /** Where a job is posted. Its event stream is at `ID/events` below that. */
 export const jobAddresses = {

@@ -3,7 +3,7 @@
  * start, so undoing a move and confirming a win need no state. The kata words each position, and a page only draws it.
  */
 import { z } from 'zod';
-import type { Counterexample } from './verdict.ts';
+import type { Counterexample } from '../verdict/verdict.ts';
 
 export const movesMax = 200;
 

@@ -1,6 +1,6 @@
 /** What passes between the site and the workers: jobs through pg-boss, and news through NOTIFY. */
 import { z } from 'zod';
-import { announcementSchema } from './announcements.ts';
+import { announcementSchema } from '../teaching/announcements.ts';
 
 /** A job judges a submission, which is kept, or runs the visible scenario. */
 export const judgingKinds = ['submission', 'run'] as const;

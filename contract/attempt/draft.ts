@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { ends } from './attempt.ts';
-import { languageSchema } from './languages.ts';
+import { languageSchema } from '../language/languages.ts';
 
 /**
  * The limit for a draft's source and for its prose, each in bytes of UTF-8. It exceeds a submission's, so that code

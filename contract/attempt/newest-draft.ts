@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { attemptNewsSchema } from './attempt-events.ts';
 import { draftSchema, proseSchema } from './draft.ts';
-import { languageSchema } from './languages.ts';
+import { languageSchema } from '../language/languages.ts';
 
 export const newestDraftSchema = z.object({
   /** The newest revision; null before the first. */

@@ -3,9 +3,9 @@
  * server's clock.
  */
 import { z } from 'zod';
-import { heardCohortSchema } from './announcements.ts';
+import { heardCohortSchema } from '../teaching/announcements.ts';
 import { ends } from './attempt.ts';
-import { unreadCommentSchema } from './conversation.ts';
+import { unreadCommentSchema } from '../teaching/conversation.ts';
 
 export const attemptNewsSchema = z.object({
   state: z.discriminatedUnion('kind', [

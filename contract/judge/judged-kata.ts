@@ -1,5 +1,5 @@
-import type { Language } from './languages.ts';
-import type { Wording } from './vocabulary.ts';
+import type { Language } from '../language/languages.ts';
+import type { Wording } from '../language/vocabulary.ts';
 
 /** What the judge needs to know of a kata. */
 export interface JudgedKata {

@@ -1,7 +1,7 @@
 /** Requests to the judge. */
 import { z } from 'zod';
-import { languageSchema } from './languages.ts';
-import { replaySchema } from './replay.ts';
+import { languageSchema } from '../language/languages.ts';
+import { replaySchema } from '../verdict/replay.ts';
 
 /** Seeds fit into 32 bits, so that a person can type one. */
 export const seedSchema = z.number().int().min(0).max(0xffff_ffff);

@@ -1,7 +1,7 @@
 /** What a cohort's instructors write for all its learners: its notice, and notes on rules. All of it is hostile text. */
 import { z } from 'zod';
-import { plainTextOrEmpty } from './text/plain-text.ts';
-import { rulesOf, type Verdict, violationsOf } from './verdict.ts';
+import { plainTextOrEmpty } from '../text/plain-text.ts';
+import { rulesOf, type Verdict, violationsOf } from '../verdict/verdict.ts';
 
 /** A notice travels in a NOTIFY, which holds 8,000 bytes. In JSON, a character takes at most six. */
 export const noticeLengthMax = 500;

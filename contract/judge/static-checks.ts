@@ -3,8 +3,8 @@
  * so they are checked outside the sandbox without running anything. A kata's `suite/static/index.ts` default-exports
  * them.
  */
-import type { Language } from './languages.ts';
-import type { TraceEvent } from './trace.ts';
+import type { Language } from '../language/languages.ts';
+import type { TraceEvent } from '../verdict/trace.ts';
 
 export interface Submitted {
   source: string;
