@@ -12,7 +12,7 @@ export default {
     // Started or bundled by their paths.
     'domain/publication/reading/reader.ts',
     'app/_server/roster/reading/reader.ts',
-    'e2e/harness/steady-nonce.ts',
+    'e2e/harness/installation/steady-nonce.ts',
     'grader/sandbox/child/{child,watch-parent}.ts',
     'grader/exec/{thread/main,testing/programs/*}.ts',
     'grader/sandbox/testing/endless-job.ts',

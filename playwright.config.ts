@@ -20,7 +20,7 @@ const chromiumFlags = [
 
 /** A test's page lives for seconds, so work that pays off over minutes is wasted on it. */
 const thriftyFlags = [
-  // All of a context's pages share one renderer, which e2e/harness/context-pool.ts keeps alive.
+  // All of a context's pages share one renderer, which e2e/harness/browser/context-pool.ts keeps alive.
   '--process-per-site',
   '--renderer-process-limit=1',
   '--disable-site-isolation-trials',

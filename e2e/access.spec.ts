@@ -6,11 +6,11 @@ import { addresses, type Answer } from '#contract/access/addresses.ts';
 import { roles } from '#contract/access/roles.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { makeAccount, removeAccount, sessionCookie, type TestAccount } from './harness/account.ts';
-import { cohortName, makeCohort, removeCohorts, written } from './harness/cohort.ts';
-import { brokenRule, failedVerdict } from './harness/failed-verdict.ts';
-import type { InstallationUnderTest } from './harness/installation.ts';
-import { returnedAnalysis } from './harness/returned-analysis.ts';
+import { makeAccount, removeAccount, sessionCookie, type TestAccount } from './harness/data/account.ts';
+import { cohortName, makeCohort, removeCohorts, written } from './harness/data/cohort.ts';
+import { brokenRule, failedVerdict } from './harness/data/failed-verdict.ts';
+import type { InstallationUnderTest } from './harness/installation/installation.ts';
+import { returnedAnalysis } from './harness/data/returned-analysis.ts';
 import { expect, test } from './harness/test.ts';
 
 const levels = levelSets[0]!;

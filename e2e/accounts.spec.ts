@@ -1,7 +1,7 @@
-import { signIn } from './harness/account.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { signIn } from './harness/data/account.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
-import { Workbench } from './harness/workbench.ts';
+import { Workbench } from './harness/pages/workbench.ts';
 
 // In reviews.spec.ts, too, a learner signs in and comes back to a link.
 test('a visitor who is signed out comes back, after signing in, to the page they asked for @full', async ({

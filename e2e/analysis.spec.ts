@@ -8,11 +8,11 @@ import {
   savedOf,
   startAnalysis,
   writeAnalysis,
-} from './harness/analysis-desk.ts';
-import { findViolations } from './harness/axe.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+} from './harness/pages/analysis-desk.ts';
+import { findViolations } from './harness/browser/axe.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
-import { passMinutes } from './harness/time.ts';
+import { passMinutes } from './harness/data/time.ts';
 
 const incident = 'github-2018-10-21';
 const desk = `/katas/outage-postmortem/${incident}`;

@@ -1,10 +1,10 @@
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { signIn } from './harness/account.ts';
-import { cohortName, makeCohort, removeCohorts } from './harness/cohort.ts';
-import { brokenRule, failedVerdict } from './harness/failed-verdict.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { signIn } from './harness/data/account.ts';
+import { cohortName, makeCohort, removeCohorts } from './harness/data/cohort.ts';
+import { brokenRule, failedVerdict } from './harness/data/failed-verdict.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
-import { Workbench } from './harness/workbench.ts';
+import { Workbench } from './harness/pages/workbench.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));
 

@@ -6,10 +6,10 @@ import { workLimit } from '#contract/access/body-limits.ts';
 import { fitTo } from '#contract/api/testing/fit.ts';
 import { blocksOf } from '#ops/manual/testing/pages.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { makeCohort, removeCohorts } from './harness/cohort.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
-import { correct } from './harness/sources.ts';
-import { openTerminal } from './harness/terminal.ts';
+import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { correct } from './harness/data/sources.ts';
+import { openTerminal } from './harness/installation/terminal.ts';
 import { expect, test } from './harness/test.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));

@@ -1,9 +1,9 @@
 import { byDepth } from '#contract/testing/depth.ts';
-import { newestOf } from './harness/attempts.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { newestOf } from './harness/data/attempts.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
-import { passMinutes } from './harness/time.ts';
-import { Workbench } from './harness/workbench.ts';
+import { passMinutes } from './harness/data/time.ts';
+import { Workbench } from './harness/pages/workbench.ts';
 
 test('kata 3 counts the handler’s lines as one types, and its argument is handed in with the attempt', async ({
   signedIn,

@@ -1,9 +1,9 @@
-import { firstLines, newestOf } from './harness/attempts.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
-import { correct } from './harness/sources.ts';
+import { firstLines, newestOf } from './harness/data/attempts.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { correct } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
-import { passMinutes, tellOf } from './harness/time.ts';
-import { Workbench } from './harness/workbench.ts';
+import { passMinutes, tellOf } from './harness/data/time.ts';
+import { Workbench } from './harness/pages/workbench.ts';
 
 test('a timed attempt is passed in time, says how long it took, and is finished', async ({
   signedIn,

@@ -1,7 +1,7 @@
-import { firstLines, newestOf } from './harness/attempts.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { firstLines, newestOf } from './harness/data/attempts.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
-import { Workbench } from './harness/workbench.ts';
+import { Workbench } from './harness/pages/workbench.ts';
 
 test('two tabs that diverge are compared and merged, both stay in the history, and the other tab follows', async ({
   workbench,

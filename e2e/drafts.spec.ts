@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
-import { signIn } from './harness/account.ts';
-import { firstLines, newestOf } from './harness/attempts.ts';
-import { holdLanguageService } from './harness/language-service.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { signIn } from './harness/data/account.ts';
+import { firstLines, newestOf } from './harness/data/attempts.ts';
+import { holdLanguageService } from './harness/browser/language-service.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
-import { Workbench } from './harness/workbench.ts';
+import { Workbench } from './harness/pages/workbench.ts';
 
 // The next test kills the whole browser, and back-button.spec.ts finds a draft in another one.
 test('a draft is there again after a crash: from the server in another browser, and from this one where the server never got it @full', async ({

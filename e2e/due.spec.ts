@@ -1,8 +1,8 @@
-import { signIn } from './harness/account.ts';
-import { makeCohort, removeCohorts } from './harness/cohort.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { signIn } from './harness/data/account.ts';
+import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
-import { zoneAtNoon } from './harness/time.ts';
+import { zoneAtNoon } from './harness/data/time.ts';
 
 // `account` instructs, `other` learns.
 test.afterEach(({ database }) => removeCohorts(database));

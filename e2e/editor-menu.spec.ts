@@ -1,5 +1,5 @@
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 
 async function savedSource(database: PrismaClient, accountId: string): Promise<string | null> {

@@ -1,4 +1,4 @@
-import { correct } from './harness/sources.ts';
+import { correct } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
 
 test.use({ languageService: true });

@@ -1,6 +1,6 @@
 import { isFull } from '#contract/testing/depth.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
-import { correctInJavaScript, starter } from './harness/sources.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { correctInJavaScript, starter } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
 
 // editor-types.spec.ts tests the language service itself.

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { mutantsOf } from '#content/testing/mutants.ts';
 import { isFull } from '#contract/testing/depth.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
-import { Workbench } from './harness/workbench.ts';
+import { Workbench } from './harness/pages/workbench.ts';
 
 const kata = 'election-on-etcd';
 const correct = readFileSync(new URL(`../content/katas/${kata}/solutions/polling.js`, import.meta.url), 'utf8');

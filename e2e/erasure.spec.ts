@@ -3,10 +3,10 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeBackup } from '#prisma/backup/write.ts';
 import { addToLedger, ledgerIn } from '#domain/erasure/ledger.ts';
-import { signIn } from './harness/account.ts';
-import { bringUp } from './harness/bring-up.ts';
-import { failedAnHourAgo, makeCohort, removeCohorts, written } from './harness/cohort.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { signIn } from './harness/data/account.ts';
+import { bringUp } from './harness/installation/bring-up.ts';
+import { failedAnHourAgo, makeCohort, removeCohorts, written } from './harness/data/cohort.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 
 test.use({ operator: true });

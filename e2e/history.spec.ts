@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
-import { correct, mutant } from './harness/sources.ts';
-import { signIn } from './harness/account.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { correct, mutant } from './harness/data/sources.ts';
+import { signIn } from './harness/data/account.ts';
 import { expect, test } from './harness/test.ts';
-import { moveToZone, zoneAtNoon } from './harness/time.ts';
+import { moveToZone, zoneAtNoon } from './harness/data/time.ts';
 
 const { source: broken, invariant } = mutant('live-vector-in-stamps.ts');
 

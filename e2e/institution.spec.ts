@@ -7,8 +7,8 @@ import { isFull } from '#contract/testing/depth.ts';
 import { choosePort } from '#prisma/free-port.ts';
 import { allRows } from '#prisma/testing/tables.ts';
 import { type MailServer, startMailServer } from '#worker/mail/testing/mail-server.ts';
-import { makeCohort } from './harness/cohort.ts';
-import { makeCertificate, startHttpsProxy } from './harness/https.ts';
+import { makeCohort } from './harness/data/cohort.ts';
+import { makeCertificate, startHttpsProxy } from './harness/installation/https.ts';
 import { follow, press, signInThere } from './harness/sign-on.ts';
 import { expect, test as base } from './harness/test.ts';
 

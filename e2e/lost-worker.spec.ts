@@ -1,4 +1,4 @@
-import { correct, inLocalEvent } from './harness/sources.ts';
+import { correct, inLocalEvent } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
 
 /**

@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { hashInputs } from '#ops/input-hash.ts';
 import { actionSalt, site } from '#ops/products.ts';
 import { choosePort } from '#prisma/free-port.ts';
-import { removeAccount } from './harness/account.ts';
-import { runNpm } from './harness/npm-command.ts';
-import { startPlainProxy } from './harness/plain-proxy.ts';
-import { correct } from './harness/sources.ts';
+import { removeAccount } from './harness/data/account.ts';
+import { runNpm } from './harness/installation/npm-command.ts';
+import { startPlainProxy } from './harness/installation/plain-proxy.ts';
+import { correct } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
-import { Workbench } from './harness/workbench.ts';
+import { Workbench } from './harness/pages/workbench.ts';
 
 const root = join(import.meta.dirname, '..');
 

@@ -1,5 +1,5 @@
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { signIn } from './harness/account.ts';
+import { signIn } from './harness/data/account.ts';
 import { expect, test } from './harness/test.ts';
 
 test('without JavaScript, pages can be read and say what needs it', async ({

@@ -1,4 +1,4 @@
-import { correct } from './harness/sources.ts';
+import { correct } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
 
 test('without a connection, submitting says so and loses nothing, and goes through once it is back', async ({

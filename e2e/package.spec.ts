@@ -14,10 +14,10 @@ import { thisMachine } from '#ops/live/servers/installed.ts';
 import { liveKatas } from '#ops/live/servers/products.ts';
 import { isLeftOut } from '#ops/test-needs.ts';
 import { choosePort } from '#prisma/free-port.ts';
-import { openOperatorFolder } from './harness/operator-folder.ts';
-import { correct } from './harness/sources.ts';
+import { openOperatorFolder } from './harness/installation/operator-folder.ts';
+import { correct } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
-import { Workbench } from './harness/workbench.ts';
+import { Workbench } from './harness/pages/workbench.ts';
 
 const root = join(import.meta.dirname, '..');
 const started = 'Ctrl-C stops everything.';

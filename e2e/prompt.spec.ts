@@ -1,9 +1,9 @@
 import type { Locator, Page } from '@playwright/test';
 import { guidedRules } from '#content/kata-files/markers.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
-import { Workbench } from './harness/workbench.ts';
+import { Workbench } from './harness/pages/workbench.ts';
 
 const kata = 'raft-election';
 

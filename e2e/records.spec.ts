@@ -1,12 +1,12 @@
 import { mkdirSync } from 'node:fs';
 import { isFull } from '#contract/testing/depth.ts';
-import { signIn } from './harness/account.ts';
-import { cohortName, makeCohort, removeCohorts, sentence } from './harness/cohort.ts';
-import { meetAllButOnePass } from './harness/completion.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
-import { correct } from './harness/sources.ts';
+import { signIn } from './harness/data/account.ts';
+import { cohortName, makeCohort, removeCohorts, sentence } from './harness/data/cohort.ts';
+import { meetAllButOnePass } from './harness/data/completion.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { correct } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
-import { Workbench } from './harness/workbench.ts';
+import { Workbench } from './harness/pages/workbench.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));
 

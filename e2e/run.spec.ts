@@ -1,5 +1,5 @@
-import { correct, inLocalEvent } from './harness/sources.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { correct, inLocalEvent } from './harness/data/sources.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 
 test('Run prints fifty events and their concurrent pairs, as often as one likes, and hands nothing in', async ({

@@ -11,7 +11,7 @@ import type { Game } from '#contract/game/steering.ts';
 import { sample } from '#contract/testing/depth.ts';
 import { corners, oddPrograms, rejections, uncertain, usualPrograms } from '#grader/browser/testing/programs.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
-import { runnerIn } from './harness/runner.ts';
+import { runnerIn } from './harness/pages/runner.ts';
 import { expect, test } from './harness/test.ts';
 
 /** Plays the programs in one worker, and compares each report with the judge's. Returns those left to the server. */

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { runnerIn } from './harness/runner.ts';
+import { runnerIn } from './harness/pages/runner.ts';
 import { expect, test } from './harness/test.ts';
 
 /** A worker's script that answers each request with the value of an expression. */

@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { isFull } from '#contract/testing/depth.ts';
 import { makePasswordLink } from '#domain/account/password-link.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { follow, press, signInThere, testWithProvider, whoIsIn } from './harness/sign-on.ts';
 
 const test = testWithProvider({ SIGN_ON_ONLY: '1' }, 'localhost');

@@ -3,7 +3,7 @@ import { introduction } from '#content/spotting/introduction.ts';
 import { newPerDay } from '#content/spotting/next-vignettes.ts';
 import { findVignette } from '#content/spotting/vignettes.ts';
 import { conceptIds } from '#content/concepts/concept-ids.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 
 /** Presses Enter the moment the result appears. Returns whether the answer was right. */

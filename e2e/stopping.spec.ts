@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { choosePort } from '#prisma/free-port.ts';
-import { runNpm } from './harness/npm-command.ts';
-import { expectNothingLeft, started } from './harness/npm-start.ts';
+import { runNpm } from './harness/installation/npm-command.ts';
+import { expectNothingLeft, started } from './harness/installation/npm-start.ts';
 import { expect, test } from './harness/test.ts';
 
 // It starts a second installation. first-start.spec.ts kills npm, which ends the same processes.

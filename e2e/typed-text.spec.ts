@@ -1,6 +1,6 @@
-import { removeAccount } from './harness/account.ts';
-import { cohortName, makeCohort, removeCohorts } from './harness/cohort.ts';
-import { takeScreenshots } from './harness/looks.ts';
+import { removeAccount } from './harness/data/account.ts';
+import { cohortName, makeCohort, removeCohorts } from './harness/data/cohort.ts';
+import { takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { isFull, sample } from '#contract/testing/depth.ts';
-import { expectAccessible, takeScreenshots } from './harness/looks.ts';
-import { atLoad, correct, inLocalEvent, mutant } from './harness/sources.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { atLoad, correct, inLocalEvent, mutant } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
-import type { Workbench } from './harness/workbench.ts';
+import type { Workbench } from './harness/pages/workbench.ts';
 
 const exhausted = {
   'an endless loop while it is loaded ran too long': {

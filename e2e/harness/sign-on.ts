@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { type Member, startProvider, type TestProvider } from '#server/sign-on/testing/provider.ts';
 import { choosePort } from '#prisma/free-port.ts';
-import { makeAccount } from './account.ts';
+import { makeAccount } from './data/account.ts';
 import { test } from './test.ts';
 
 export const testWithProvider = (settings: Record<string, string>, host?: 'localhost') =>

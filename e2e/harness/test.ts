@@ -6,15 +6,15 @@ import { whySkipped } from '#ops/test-needs.ts';
 import { createPrisma } from '#prisma/client.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { makeAccount, removeAccount, signIn, type TestAccount } from './account.ts';
-import { keepPagesAwake } from './awake.ts';
-import { bringUp } from './bring-up.ts';
-import { type ContextPool, createContextPool } from './context-pool.ts';
-import type { InstallationUnderTest } from './installation.ts';
-import { holdLanguageService } from './language-service.ts';
-import { npmStart, type NpmStart, started } from './npm-start.ts';
-import { takeViolations, watchPolicy } from './policy.ts';
-import { Workbench } from './workbench.ts';
+import { makeAccount, removeAccount, signIn, type TestAccount } from './data/account.ts';
+import { keepPagesAwake } from './browser/awake.ts';
+import { bringUp } from './installation/bring-up.ts';
+import { type ContextPool, createContextPool } from './browser/context-pool.ts';
+import type { InstallationUnderTest } from './installation/installation.ts';
+import { holdLanguageService } from './browser/language-service.ts';
+import { npmStart, type NpmStart, started } from './installation/npm-start.ts';
+import { takeViolations, watchPolicy } from './browser/policy.ts';
+import { Workbench } from './pages/workbench.ts';
 
 interface Fixtures {
   /** Whether `account` runs the installation: `test.use({ operator: true })`. */

@@ -7,10 +7,10 @@ import { listWaiting } from '#server/review/waiting.ts';
 import { buttonClass } from '#ui/button.tsx';
 import { Link } from '#ui/link.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
-import { countOf, filterMenus } from './_review/filter-menus.ts';
-import { Choices } from './_review/filter.tsx';
-import { NothingWaits } from './_review/nothing-waits.tsx';
-import { selectQueueFacts } from './_review/select-queue-facts.ts';
+import { countOf, filterMenus } from './_queue/filter-menus.ts';
+import { Choices } from './_queue/filter.tsx';
+import { NothingWaits } from './_queue/nothing-waits.tsx';
+import { selectQueueFacts } from './_queue/select-queue-facts.ts';
 
 export const metadata: Metadata = { title: 'Reviews' };
 

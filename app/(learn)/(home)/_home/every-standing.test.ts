@@ -16,8 +16,8 @@ import {
 } from '#content/testing/standing-records.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { stepsAfterPass } from '../../katas/[slug]/passed/_passed/after-pass.ts';
-import { summariseKata } from './kata-summary.ts';
-import { nextStep } from './next-step.ts';
+import { summariseKata } from './kata/kata-summary.ts';
+import { nextStep } from './next/next-step.ts';
 
 /** A learner's work on one requirement, and the link that each kata then needs. */
 type State = [records: StandingRecord[], needs: Record<string, string>];

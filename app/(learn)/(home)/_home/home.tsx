@@ -9,7 +9,7 @@ import { HomeFrame } from './home-frame.tsx';
 import { listInstallationSteps } from './installation-steps.ts';
 import { KataLists } from './kata-lists.tsx';
 import { loadHome } from './load-home.ts';
-import { NextPanel } from './next-panel.tsx';
+import { NextPanel } from './next/next-panel.tsx';
 import { Notices } from './notices.tsx';
 import { Recent } from './recent.tsx';
 import { RepetitionLine } from './repetition-line.tsx';

@@ -13,8 +13,8 @@ import { now } from '#domain/clock.ts';
 import { selectOwnRecord } from '#server/record/queries.ts';
 import { selectProgress, type CohortStanding } from '#server/standing/progress.ts';
 import { selectOptionalSubmission } from '#server/submission/queries.ts';
-import { type KataSummary, summariseKata } from './kata-summary.ts';
-import { nextRepetition, nextStep, type NextStep } from './next-step.ts';
+import { type KataSummary, summariseKata } from './kata/kata-summary.ts';
+import { nextRepetition, nextStep, type NextStep } from './next/next-step.ts';
 
 export interface Home {
   /** The catalogue, with this learner's own limits. */

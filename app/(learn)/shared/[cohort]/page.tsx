@@ -7,7 +7,7 @@ import { selectLearnerSheet } from '#server/cohort/learner-sheet.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { LearnerView } from '#app/(teach)/cohorts/[id]/learners/[account]/_learner/learner-view.tsx';
-import { readQuery } from '#app/(teach)/cohorts/[id]/learners/[account]/_learner/sheet-address.ts';
+import { readQuery } from '#app/(teach)/cohorts/[id]/learners/[account]/_learner/attempts/sheet-address.ts';
 
 interface SharedPageProps {
   params: Promise<{ cohort: string }>;

@@ -11,16 +11,16 @@ import { countWaitingIn, requireTeacher } from '#server/review/teaching.ts';
 import { NoticeLine } from '#ui/announcement/notice-line.tsx';
 import { Checklist } from '#ui/checklist.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
-import { Board } from '../_cohort/board.tsx';
+import { Board } from '../_board/board.tsx';
 import { CohortDetails } from '../_cohort/cohort-details.tsx';
 import { CohortHead } from '../_cohort/cohort-head.tsx';
 import { cohortTitle } from '../_cohort/cohort-title.ts';
-import { CohortWork } from '../_cohort/cohort-work.tsx';
+import { CohortWork } from '../_activity/cohort-work.tsx';
 import { listFirstSteps } from '../_cohort/first-steps.ts';
 import { LiveCohort } from '../_cohort/live-cohort.tsx';
 import { NoBoard } from '../_cohort/no-board.tsx';
-import { packRows } from '../_cohort/packed-rows.ts';
-import { selectSide } from '../_cohort/select-side.ts';
+import { packRows } from '../_board/packed-rows.ts';
+import { selectSide } from '../_activity/select-side.ts';
 
 interface CohortPageProps {
   params: Promise<{ id: string }>;

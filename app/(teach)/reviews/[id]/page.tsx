@@ -16,7 +16,7 @@ import { writingName } from '#ui/prose/writing-names.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Changes } from '../_review/changes.tsx';
-import { selectQueueView } from '../_review/queue-view.ts';
+import { selectQueueView } from '../_queue/queue-view.ts';
 import { CodeLink, TogetherLink } from '../_review/related.tsx';
 import { ReviewDesk } from '../_review/review-desk.tsx';
 

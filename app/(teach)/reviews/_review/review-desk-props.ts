@@ -7,7 +7,7 @@ import type { SavedRemark } from '#server/review/saved-remarks.ts';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 import type { Quoted } from '#ui/prose/quotation-state.tsx';
 import type { EarlierReview } from './earlier-reviews.tsx';
-import type { QueueView } from './queue-view.ts';
+import type { QueueView } from '../_queue/queue-view.ts';
 
 export interface ReviewDeskProps {
   /** The reviewer's id. */

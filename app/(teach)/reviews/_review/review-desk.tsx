@@ -10,7 +10,7 @@ import { remarksOf, reviewShape } from '#ui/prose/review-prose.ts';
 import { SavedRemarksContext, useSavedRemarks } from '../_remarks/use-saved-remarks.ts';
 import { ActionBar, Decision } from './decision.tsx';
 import { KeyPane } from './key-pane.tsx';
-import { QueuePane } from './queue.tsx';
+import { QueuePane } from '../_queue/queue.tsx';
 import { ReturnDialog } from './return-dialog.tsx';
 import type { ReviewDeskProps } from './review-desk-props.ts';
 import { TextPane } from './text-pane.tsx';

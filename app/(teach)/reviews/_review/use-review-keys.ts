@@ -2,7 +2,7 @@
 /** J and K move through the queue, N writes a remark, A accepts and R returns. */
 import { useRouter } from 'next/navigation';
 import { useKeys } from '#ui/shell/use-keys.ts';
-import type { QueueView } from './queue-view.ts';
+import type { QueueView } from '../_queue/queue-view.ts';
 import type { ReviewState } from './use-review.ts';
 
 /** Calls `onRemark` before it opens a remark's field, so that the desk can show the right pane. */

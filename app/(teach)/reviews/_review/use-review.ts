@@ -7,7 +7,7 @@ import { useLeisureDraft } from '#ui/prose/use-leisure-draft.ts';
 import { useMarkKeys } from '#ui/prose/use-mark-keys.ts';
 import type { ReviewDeskProps } from './review-desk-props.ts';
 import { sendReview } from './send-review.ts';
-import { useRemarks } from './use-remarks.tsx';
+import { useRemarks } from '../_remarks/use-remarks.tsx';
 
 export function useReview({ account, unsent, queue, writing, rubric }: ReviewDeskProps) {
   const router = useRouter();

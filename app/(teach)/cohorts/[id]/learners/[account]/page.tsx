@@ -9,7 +9,7 @@ import { TopBar } from '#ui/shell/top-bar.tsx';
 import { LearnerView } from './_learner/learner-view.tsx';
 import { Pager } from './_learner/pager.tsx';
 import { selectNeighbours } from './_learner/select-neighbours.ts';
-import { cohortHref, neighbourHref, readQuery } from './_learner/sheet-address.ts';
+import { cohortHref, neighbourHref, readQuery } from './_learner/attempts/sheet-address.ts';
 
 interface LearnerPageProps {
   params: Promise<{ id: string; account: string }>;

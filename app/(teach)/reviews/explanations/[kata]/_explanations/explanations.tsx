@@ -9,7 +9,7 @@ import { Desk, Pane, useFront } from '#ui/desk/desk.tsx';
 import { Link } from '#ui/link.tsx';
 import { RubricMarks } from '#ui/prose/rubric-marks.tsx';
 import { useKeys } from '#ui/shell/use-keys.ts';
-import { NothingWaits } from '#app/(teach)/reviews/_review/nothing-waits.tsx';
+import { NothingWaits } from '#app/(teach)/reviews/_queue/nothing-waits.tsx';
 import { AcceptedNote } from './accepted-note.tsx';
 import { Sentences } from './sentences.tsx';
 import { useAcceptance, type Acceptance, type ShownPage } from './use-acceptance.ts';

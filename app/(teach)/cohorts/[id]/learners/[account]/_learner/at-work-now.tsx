@@ -8,7 +8,7 @@ import { grantedText, modeNames, ordinalWord } from '#ui/attempt/mode-words.ts';
 import { spanText } from '#ui/history/time-words.ts';
 import { Moment } from '#ui/moment.tsx';
 import { Held } from '#ui/status.tsx';
-import { GrantMinutes } from '#app/(teach)/cohorts/_cohort/grant-minutes.tsx';
+import { GrantMinutes } from '#app/(teach)/cohorts/_activity/grant-minutes.tsx';
 
 export interface OpenAttempt {
   attempt: string;

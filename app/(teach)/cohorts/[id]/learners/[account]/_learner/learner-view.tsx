@@ -8,7 +8,7 @@ import type { LearnerSheet, SheetAttempt } from '#server/cohort/learner-sheet.ts
 import { HiddenNote } from '#ui/history/hidden-note.tsx';
 import { PrintButton } from '#ui/print-button.tsx';
 import { AtWorkNow } from './at-work-now.tsx';
-import { AttemptsSection } from './attempts-section.tsx';
+import { AttemptsSection } from './attempts/attempts-section.tsx';
 import { ConversationsPanel } from './conversations-panel.tsx';
 import { CoursePanel } from './course-panel.tsx';
 import { ExtraTime } from './extra-time.tsx';
@@ -16,10 +16,10 @@ import { HelpPanel } from './help-panel.tsx';
 import { LearnerHead } from './learner-head.tsx';
 import { NotShared } from './not-shared.tsx';
 import { openAttempts } from './open-attempts.ts';
-import type { SheetQuery } from './sheet-address.ts';
+import type { SheetQuery } from './attempts/sheet-address.ts';
 import { StandingPanel } from './standing-panel.tsx';
 import { TextsPanel } from './texts-panel.tsx';
-import { TroubleView } from './trouble-view.tsx';
+import { TroubleView } from './trouble/trouble-view.tsx';
 import { VariantsPanel } from './variants-panel.tsx';
 import { WinsPanel } from './wins-panel.tsx';
 

@@ -2,9 +2,9 @@
 import type { Actor } from '#server/account/session.ts';
 import { listLearnerNames } from '#server/cohort/learner-names.ts';
 import { selectOptionalTable } from '#server/cohort/select-board.ts';
-import { rowsOf, viewOf } from '#app/(teach)/cohorts/_cohort/board-view.ts';
+import { rowsOf, viewOf } from '#app/(teach)/cohorts/_board/board-view.ts';
 import { neighboursIn, type Neighbours } from './neighbours.ts';
-import type { SheetQuery } from './sheet-address.ts';
+import type { SheetQuery } from './attempts/sheet-address.ts';
 
 interface Place {
   id: string;

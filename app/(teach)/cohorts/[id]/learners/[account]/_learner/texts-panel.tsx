@@ -6,7 +6,7 @@ import { Link } from '#ui/link.tsx';
 import { Moment } from '#ui/moment.tsx';
 import { writingName } from '#ui/prose/writing-names.ts';
 import { Status } from '#ui/status.tsx';
-import { reviewStatus } from './row-outcome.tsx';
+import { reviewStatus } from './attempts/row-outcome.tsx';
 
 /** Older texts are folded away. */
 const shownMax = 6;

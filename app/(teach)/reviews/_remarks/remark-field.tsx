@@ -3,7 +3,7 @@
 import { useEffect, useRef } from 'react';
 import { Button } from '#ui/button.tsx';
 import { isShortcut } from '#ui/shell/shortcut.ts';
-import { RemarkBox } from '../_remarks/remark-box.tsx';
+import { RemarkBox } from './remark-box.tsx';
 
 interface RemarkFieldProps {
   /** A rubric line's id, or '' for the whole text. */

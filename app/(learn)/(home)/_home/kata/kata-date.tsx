@@ -6,7 +6,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { NextDate } from '#server/assignment/next-date.ts';
 import { smallIcon } from '#ui/icon.ts';
 import { Status } from '#ui/status.tsx';
-import { useDateWords } from '../../_course/use-date-words.ts';
+import { useDateWords } from '#app/(learn)/_course/use-date-words.ts';
 
 const calendar = <CalendarClock {...smallIcon} className="text-ink-3" />;
 const late = (word: string) => (

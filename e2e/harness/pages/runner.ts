@@ -5,7 +5,7 @@ import { build } from 'esbuild';
 import type { InPage } from '#ui/runner/testing/in-page.ts';
 import { namesOf } from '#ops/editor-bundle.ts';
 
-const root = join(import.meta.dirname, '../..');
+const root = join(import.meta.dirname, '../../..');
 
 /** Opens an idle page of the site, and returns the runner's functions there. They use the site's files and headers. */
 export async function runnerIn(page: Page): Promise<JSHandle<InPage>> {

@@ -5,10 +5,10 @@ import { readDialect } from '#ops/bench-load/dialect.ts';
 import { createLedger } from '#ops/bench-load/ledger.ts';
 import { recordTour } from '#ops/bench-load/tour.ts';
 import { openWorkbench } from '#ops/bench-load/workbench.ts';
-import { sessionCookie, signIn } from './harness/account.ts';
-import { correct, mutant } from './harness/sources.ts';
+import { sessionCookie, signIn } from './harness/data/account.ts';
+import { correct, mutant } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
-import { Workbench } from './harness/workbench.ts';
+import { Workbench } from './harness/pages/workbench.ts';
 
 test.use({ languageService: true });
 

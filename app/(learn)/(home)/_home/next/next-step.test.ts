@@ -11,7 +11,7 @@ import {
   into,
   submission,
 } from '#content/testing/standing-records.ts';
-import { summariseKata } from './kata-summary.ts';
+import { summariseKata } from '../kata/kata-summary.ts';
 import { nextRepetition, nextStep } from './next-step.ts';
 
 function situation(

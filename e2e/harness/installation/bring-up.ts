@@ -4,7 +4,7 @@ import { mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import type { InstallationUnderTest } from './installation.ts';
 
-const root = join(import.meta.dirname, '../..');
+const root = join(import.meta.dirname, '../../..');
 
 /**
  * Starts a new installation on free ports with its own data, and resolves once its site answers. It logs to
@@ -18,7 +18,7 @@ export async function bringUp(
   const logFile = join(root, `test-results/${name}.log`);
   const log = openSync(logFile, 'w');
   const given = [JSON.stringify(settings), ...(steadyNonce ? ['--steady-nonce'] : [])];
-  const program = fork(join(root, 'e2e/harness/installation.ts'), given, {
+  const program = fork(join(root, 'e2e/harness/installation/installation.ts'), given, {
     // The caller's settings must not leak into this installation.
     env: { ...process.env, DATABASE_URL: '', AUTH_SECRET: '', SIGN_UP: '', TRUST_PROXY: '', HOST: '' },
     execArgv: [],

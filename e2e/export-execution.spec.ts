@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { correct, mutant } from './harness/sources.ts';
+import { correct, mutant } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
 
 test('a learner takes a counterexample along as a picture, a story, data and a log', async ({ workbench }) => {

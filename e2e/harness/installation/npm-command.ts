@@ -15,7 +15,7 @@ export interface NpmCommand {
 }
 
 export const runNpm = (script: string, env: Record<string, string>): NpmCommand =>
-  runProgram('npm', ['run', script], { cwd: join(import.meta.dirname, '../..'), env: { ...process.env, ...env } });
+  runProgram('npm', ['run', script], { cwd: join(import.meta.dirname, '../../..'), env: { ...process.env, ...env } });
 
 export function runProgram(program: 'npm' | 'npx', args: string[], options: SpawnOptions): NpmCommand {
   const npm = spawn(program, args, {

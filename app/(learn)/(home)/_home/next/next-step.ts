@@ -2,7 +2,7 @@
 import type { Kata } from '#content/kata.ts';
 import type { AttemptRecord, StandingRecord, SubmissionRecord } from '#content/standing/standing-record.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
-import type { KataSummary } from './kata-summary.ts';
+import type { KataSummary } from '../kata/kata-summary.ts';
 
 export type NextStep =
   /** A timed attempt is open. */

@@ -1,4 +1,4 @@
-import { correct } from './harness/sources.ts';
+import { correct } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
 
 test('a verdict fetches only the list of submissions, and an end waits for a submission on its way', async ({

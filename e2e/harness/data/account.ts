@@ -7,7 +7,7 @@ import type { BrowserContext } from '@playwright/test';
 import { hash } from '@node-rs/argon2';
 import { encode } from 'next-auth/jwt';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import type { InstallationUnderTest } from './installation.ts';
+import type { InstallationUnderTest } from '../installation/installation.ts';
 
 export interface TestAccount {
   id: string;

@@ -5,7 +5,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { fieldLengthMax } from '#contract/site/form-state.ts';
 import { plainName } from '#server/roster/compare.ts';
 import type { Person } from '#server/roster/person.ts';
-import { Select } from './select.tsx';
+import { Select } from '../_import/select.tsx';
 
 export function CorrectFields({ person }: { person: Person }) {
   const isSettled = person.place === 'learner' && person.account?.email === person.email;

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { mutantsOf } from '#content/testing/mutants.ts';
 
-const katas = join(import.meta.dirname, '../../content/katas');
+const katas = join(import.meta.dirname, '../../../content/katas');
 const read = (path: string, kata = 'logical-clocks'): string => readFileSync(join(katas, kata, path), 'utf8');
 
 export const correct = read('solutions/class-and-loops.ts');

@@ -10,7 +10,7 @@ const sizes = [
   { width: 390, height: 844 },
 ];
 const schemes = ['light', 'dark'] as const;
-const folder = join(import.meta.dirname, '../../test-results/screenshots');
+const folder = join(import.meta.dirname, '../../../test-results/screenshots');
 
 /** `npm run e2e` sets it, for people who look at a page. `npm test` looks at no picture, so it takes none. */
 const wanted = process.env.SCREENSHOTS === '1';
