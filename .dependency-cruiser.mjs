@@ -42,7 +42,7 @@ const e2e = '^e2e/';
 const configs = '^[^/]+[.]config[.](ts|mjs)$';
 
 /** Benchmarks, the demo and the proof of a toolchain, which use mutants and samples as tests do. */
-const trials = '^ops/(bench|demo/|go/prove)';
+const trials = '^ops/(benchmarks/|commands/(demo/|operator/prove))';
 const test = `([.]test[.]tsx?$|/testing/|${kata}mutants/)`;
 /** Templates that a learner fills in. They import a contract by a name that only the editor resolves. */
 const templates = '/(starter|memory)[.]';
@@ -163,9 +163,9 @@ export default {
     // Commands start the site and the worker as processes, and import neither.
     may(ops, contract, prisma, '^grader/', publicContent, domain, '^[^/]+[.]json$'),
     // The one exception: the front is part of the site, and asks it which route is at an address.
-    { from: { path: '^ops/web/' }, to: { path: `${hotRoutes}find-route[.]ts$` } },
+    { from: { path: '^ops/server/front/' }, to: { path: `${hotRoutes}find-route[.]ts$` } },
     // A live run checks arguments, hashes and charges with the judge's own code.
-    may('^ops/live/payments/', world),
+    may('^ops/commands/live/payments/', world),
     may(trials, keys, samples, levels, '^content/testing/'),
     may(e2e, contract, prisma, publicContent, keys, samples, levels, domain, ops, '/testing/'),
     may(configs, ops, e2e),

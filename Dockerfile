@@ -12,7 +12,7 @@ COPY . .
 # Builds Go's toolchain, and proves it. Go itself stays behind in this stage.
 FROM sources AS go-toolchain
 COPY --from=golang:1.26-bookworm /usr/local/go /usr/local/go
-RUN ADDED_LANGUAGES=go node ops/bootstrap.cjs ops/operator.ts add-language go
+RUN ADDED_LANGUAGES=go node ops/bootstrap.cjs ops/commands/operator.ts add-language go
 
 FROM sources
 COPY --from=go-toolchain /opt/quorum-dojo/grader/sandbox/go/generated grader/sandbox/go/generated

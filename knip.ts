@@ -4,11 +4,11 @@ export default {
   entry: [
     'app/**/{page,layout,loading,error,not-found,global-error,route,template,default}.{ts,tsx}',
     'app/_ui/editor/{bundle,python,go,*.worker}.ts',
-    // ops/editor-bundle.ts substitutes it for one of Monaco's modules.
+    // ops/build/editor-bundle.ts substitutes it for one of Monaco's modules.
     'app/_ui/editor/create-worker.ts',
     'worker/main.ts',
     'worker/mail/main.ts',
-    'ops/bench/fresh-process.ts',
+    'ops/benchmarks/judge/fresh-process.ts',
     // Started or bundled by their paths.
     'domain/publication/reading/reader.ts',
     'app/_server/roster/reading/reader.ts',
@@ -18,10 +18,10 @@ export default {
     'grader/sandbox/testing/endless-job.ts',
     'grader/sandbox/static-checks/static-child.ts',
     'grader/sandbox/trials/trial-child.ts',
-    'ops/{doctor,pages}.ts',
-    'ops/live/{election/node,payments/server}/main.ts',
-    'ops/web/testing/toy-page.ts',
-    'ops/testing/{judge-processes,skip-needy}.ts',
+    'ops/server/{front,pages}/main.ts',
+    'ops/commands/live/{election/node,payments/server}/main.ts',
+    'ops/server/pages/testing/toy-page.ts',
+    'ops/**/testing/{judge-processes,skip-needy}.ts',
     'grader/sandbox/python/{image/build-images,transport/index}.ts',
     'grader/sandbox/go/transport/index.ts',
     'grader/browser/runner.ts',
@@ -35,10 +35,12 @@ export default {
     'content/{katas,examples}/*/{rubric-key,wild,words/words}.ts',
     'content/testing/{describe-kata,print-mutant}.ts',
     'grader/sandbox/testing/static-toy.ts',
-    'ops/{start,dev,web,test,e2e,generate,import-text,operator,regrade,seed-demo,bench-load,bench-mutate,bench-pages,bench-steps,bench-turns,write-rules}.ts',
-    'ops/{backup,bench,build,build-site,check-go,check-python,compare-verdicts,example,grade,katas,live,migrate,package,pictures,submit}.ts',
-    // Named to vitest and Playwright by ops/test.ts.
-    'ops/unit-progress.ts',
+    'ops/{start,build}.ts',
+    'ops/{commands,benchmarks}/*.ts',
+    'ops/build/{build-site,generate,package,write-rules}.ts',
+    'ops/checks/{test,e2e,check-go,check-python,compare-verdicts}.ts',
+    // Named to vitest and Playwright by ops/checks/test.ts.
+    'ops/checks/unit-progress.ts',
     'e2e/harness/browser-progress.ts',
     'contract/testing/fresh-start.ts',
     'prisma/testing/{global-setup,template-database}.ts',
@@ -56,7 +58,7 @@ export default {
   ignoreDependencies: [
     '@fontsource-variable/.*', // Fonts and styles, named in CSS.
     'tailwindcss',
-    'browser-basedpyright', // ops/editor-bundle.ts copies its worker by path.
+    'browser-basedpyright', // ops/build/editor-bundle.ts copies its worker by path.
     '@prisma/client', // Imported by what is generated.
   ],
   // System tools, used if the machine has them.

@@ -20,7 +20,7 @@ export default {
   // would be a full reload.
   generateBuildId: () => process.env.INPUTS_HASH?.slice(0, 20) ?? null,
   poweredByHeader: false,
-  // The front does it for less (ops/web/compress-answer.ts).
+  // The front does it for less (ops/server/front/compress-answer.ts).
   compress: false,
   // The development badge would cover the viewer's first button.
   devIndicators: false,

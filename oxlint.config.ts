@@ -33,7 +33,7 @@ export default {
   // TypeScript's own errors are reported too, from the program that the rules need anyway.
   options: { typeAware: true, typeCheck: true },
   plugins: ['typescript', 'react'],
-  jsPlugins: ['./ops/lint-rules.ts'],
+  jsPlugins: ['./ops/checks/lint-rules.ts'],
   categories: { correctness: 'off' },
   ignorePatterns: [
     'grader/sandbox/hostile/**',

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
-import { shareCompiledCode } from './ops/compile-cache.ts';
+import { shareCompiledCode } from './ops/checks/compile-cache.ts';
 
 shareCompiledCode();
 

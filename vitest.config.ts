@@ -1,14 +1,14 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
-import { shareCompiledCode } from './ops/compile-cache.ts';
+import { shareCompiledCode } from './ops/checks/compile-cache.ts';
 
 shareCompiledCode();
 
 const database = '**/*.database.test.ts';
 /** Tests that start processes or keep state for their module's lifetime. */
 const judge = [
-  '{grader,worker,ops/bench,ops/front-door,ops/pictures}/**/*.test.ts',
-  'ops/grade.test.ts',
+  '{grader,worker,ops/benchmarks/judge,ops/commands/pictures}/**/*.test.ts',
+  'ops/{build/judge-example,commands/grade}.test.ts',
   'content/{katas,families}/*/**/*.test.ts',
   'content/examples/recipe.test.ts',
 ];
@@ -23,7 +23,7 @@ const briefOptimising = ['--max-inlined-bytecode-size-cumulative=300', '--invoca
 
 const shared = {
   allowOnly: false,
-  setupFiles: ['ops/testing/skip-needy.ts'],
+  setupFiles: ['ops/checks/testing/skip-needy.ts'],
   // A process per file would take longer to load its packages than most files take to run their tests.
   isolate: false,
   // isolated-vm loads only in its own process, and only if Node starts without its snapshot.

@@ -4,7 +4,7 @@ import { Validator } from '@seriousme/openapi-schema-validator';
 import { someToken } from '#server/token/testing/some-token.ts';
 import { workLimit } from '#contract/access/body-limits.ts';
 import { fitTo } from '#contract/api/testing/fit.ts';
-import { blocksOf } from '#ops/manual/testing/pages.ts';
+import { blocksOf } from '#ops/checks/manual/testing/pages.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';

@@ -1,10 +1,10 @@
 /** The load benchmark imitates the editor, and would go on measuring an old one unless a test compared the two. */
 import { join } from 'node:path';
-import { openBrowser, type Sent } from '#ops/bench-load/browser.ts';
-import { readDialect } from '#ops/bench-load/dialect.ts';
-import { createLedger } from '#ops/bench-load/ledger.ts';
-import { recordTour } from '#ops/bench-load/tour.ts';
-import { openWorkbench } from '#ops/bench-load/workbench.ts';
+import { openBrowser, type Sent } from '#ops/benchmarks/load/people/browser.ts';
+import { readDialect } from '#ops/benchmarks/load/people/dialect.ts';
+import { createLedger } from '#ops/benchmarks/load/people/ledger.ts';
+import { recordTour } from '#ops/benchmarks/load/people/tour.ts';
+import { openWorkbench } from '#ops/benchmarks/load/people/workbench.ts';
 import { sessionCookie, signIn } from './harness/data/account.ts';
 import { correct, mutant } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';

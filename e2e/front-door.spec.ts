@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { example } from '#content/front-door/example.ts';
-import { instructorEmail } from '#ops/demo/names.ts';
+import { instructorEmail } from '#ops/commands/demo/names.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { signIn } from './harness/data/account.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';

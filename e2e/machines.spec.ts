@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { hashInputs } from '#ops/input-hash.ts';
-import { actionSalt, site } from '#ops/products.ts';
+import { hashInputs } from '#ops/build/input-hash.ts';
+import { actionSalt, site } from '#ops/build/products.ts';
 import { choosePort } from '#prisma/free-port.ts';
 import { removeAccount } from './harness/data/account.ts';
 import { runNpm } from './harness/installation/npm-command.ts';

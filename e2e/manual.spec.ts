@@ -2,10 +2,10 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isFull } from '#contract/testing/depth.ts';
-import { commandsToRun } from '#ops/manual/testing/commands.ts';
-import { blocksOf, pages, textOf } from '#ops/manual/testing/pages.ts';
-import { withDatabase } from '#ops/reach-database.ts';
-import { readSettings } from '#ops/settings.ts';
+import { commandsToRun } from '#ops/checks/manual/testing/commands.ts';
+import { blocksOf, pages, textOf } from '#ops/checks/manual/testing/pages.ts';
+import { withDatabase } from '#ops/server/database/reach-database.ts';
+import { readSettings } from '#ops/server/settings.ts';
 import { createPrisma } from '#prisma/client.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';

@@ -8,11 +8,11 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { judgedKatas } from '#content/catalogue.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
-import { NoGo } from '#ops/go/find-go.ts';
-import { tryFindGo } from '#ops/go/try-go.ts';
-import { thisMachine } from '#ops/live/servers/installed.ts';
-import { liveKatas } from '#ops/live/servers/products.ts';
-import { isLeftOut } from '#ops/test-needs.ts';
+import { NoGo } from '#ops/build/find-go.ts';
+import { tryFindGo } from '#ops/build/try-go.ts';
+import { thisMachine } from '#ops/commands/live/servers/installed.ts';
+import { liveKatas } from '#ops/commands/live/servers/products.ts';
+import { isLeftOut } from '#ops/checks/test-needs.ts';
 import { choosePort } from '#prisma/free-port.ts';
 import { openOperatorFolder } from './harness/installation/operator-folder.ts';
 import { correct } from './harness/data/sources.ts';
@@ -22,7 +22,7 @@ import { Workbench } from './harness/pages/workbench.ts';
 const root = join(import.meta.dirname, '..');
 const started = 'Ctrl-C stops everything.';
 
-// It makes a second installation. The tests in ops/package check what the package holds.
+// It makes a second installation. The tests in ops/commands/npx check what the package holds.
 test('an operator installs the package, grades, starts, upgrades and finds the data again @full', async ({
   browser,
 }) => {

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { catalogue } from '#content/catalogue.ts';
-import { canaries, findLeaks } from '#ops/bundle-secrets.ts';
+import { canaries, findLeaks } from '#ops/checks/bundle-secrets.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { signIn, type TestAccount } from './harness/data/account.ts';

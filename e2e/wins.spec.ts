@@ -1,5 +1,5 @@
 import { levelSets } from '#content/levels/sets.ts';
-import { waysToWin } from '#ops/demo/wins.ts';
+import { waysToWin } from '#ops/commands/demo/wins.ts';
 import { signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { passCodingKatas } from './harness/data/completion.ts';

@@ -3,8 +3,8 @@
  */
 import { runCommand } from '#contract/command/failure.ts';
 import { chooseBuild, thisMachine } from '#prisma/embedded/builds/choose-build.ts';
-import { ensurePython } from './build-python.ts';
-import { ensure, ensureGenerated, site } from './products.ts';
+import { ensurePython } from './build/build-python.ts';
+import { ensure, ensureGenerated, site } from './build/products.ts';
 
 await runCommand(async () => {
   await ensureGenerated(console.log);

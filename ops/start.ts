@@ -8,13 +8,13 @@
  */
 import { commandLine } from '#contract/command/command-line.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
-import { requireReachable, startInstallation } from './installation.ts';
-import { ensurePython } from './build-python.ts';
-import { renewAddedGo } from './go/added-go.ts';
-import { ensure, ensureGenerated, site } from './products.ts';
-import { proxyWarning, readSettings, settingWarnings } from './settings.ts';
-import { siteFirst } from './site-first.ts';
-import { stopSignal, untilAborted } from './stop-signal.ts';
+import { requireReachable, startInstallation } from './server/installation/installation.ts';
+import { ensurePython } from './build/build-python.ts';
+import { renewAddedGo } from './server/installation/added-go.ts';
+import { ensure, ensureGenerated, site } from './build/products.ts';
+import { proxyWarning, readSettings, settingWarnings } from './server/settings.ts';
+import { siteFirst } from './server/installation/site-first.ts';
+import { stopSignal, untilAborted } from './server/stop-signal.ts';
 
 const log = (line: string): void => console.log(line);
 
@@ -44,7 +44,7 @@ async function main(): Promise<void> {
     const warning = proxyWarning(settings);
     if (warning !== null) log(`\n${warning}`);
     // Imported late: it needs the generated client.
-    const { createSetUpLink } = await import('./set-up-link.ts');
+    const { createSetUpLink } = await import('./server/installation/set-up-link.ts');
     const link = await createSetUpLink(installation.databaseUrl, settings.publicUrl, new Date());
     if (link) log(`\nNo accounts yet. Create the first one with this link (expires in 30 minutes):\n${link}`);
   }

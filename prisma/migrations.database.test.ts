@@ -11,7 +11,7 @@ import { differenceSql, withSchemaEngine } from './schema-engine.ts';
 import { withTestDatabase } from './testing/database.ts';
 
 const run = promisify(execFile);
-const migrate = join(import.meta.dirname, '../ops/migrate.ts');
+const migrate = join(import.meta.dirname, '../ops/commands/migrate.ts');
 let databaseUrl: string;
 let client: pg.Client;
 

@@ -52,7 +52,7 @@ test('three machines upgrade the data of db15bef at once: one backs up, explains
   const before = await allRows(url);
   const waiting = await query(url, waitingJobs);
   const ended = await Promise.all(
-    [1, 2, 3].map(() => runModule(['ops/migrate.ts'], { DATABASE_URL: url, BACKUP_DIR: folder })),
+    [1, 2, 3].map(() => runModule(['ops/commands/migrate.ts'], { DATABASE_URL: url, BACKUP_DIR: folder })),
   );
   expect(ended).toMatchObject(Array(3).fill({ code: 0, stderr: '' }));
 
@@ -78,7 +78,7 @@ test('the backup that 418128f wrote is intact, and every table keeps its rows th
   expect(Object.values(second).filter(({ rows }) => rows > 0)).toHaveLength(29);
   const url = await releasedDatabase('418128f');
   const waiting = await query(url, waitingJobs);
-  const upgraded = await runModule(['ops/migrate.ts'], { DATABASE_URL: url, BACKUP_DIR: scratchFolder() });
+  const upgraded = await runModule(['ops/commands/migrate.ts'], { DATABASE_URL: url, BACKUP_DIR: scratchFolder() });
   expect(upgraded).toMatchObject({ code: 0, stderr: '' });
 
   expect(await fingerprints(url, second)).toEqual(second);
@@ -99,7 +99,7 @@ test('no released migration has been edited', async () => {
 test('nothing is migrated if the backup fails', async () => {
   const [url, file] = [await releasedDatabase('db15bef'), join(scratchFolder(), 'file')];
   writeFileSync(file, '');
-  const { code, stderr } = await runModule(['ops/migrate.ts'], { DATABASE_URL: url, BACKUP_DIR: file });
+  const { code, stderr } = await runModule(['ops/commands/migrate.ts'], { DATABASE_URL: url, BACKUP_DIR: file });
   expect([code, stderr]).toEqual([1, expect.stringMatching(/^quorum-dojo: the backup .* nothing was migrated;.*\n$/)]);
   expect(await query(url, 'select from _prisma_migrations')).toHaveLength(first._prisma_migrations.rows);
 });

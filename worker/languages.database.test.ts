@@ -6,7 +6,7 @@ import { readQueue } from '#server/installation/queue-figures.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { JudgingJob } from '#contract/job/queue.ts';
-import { someoneWaits } from '#ops/regrade/judge-again.ts';
+import { someoneWaits } from '#ops/commands/regrade/judge-again.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { sendJob } from '#domain/queue.ts';
 import { createHeartbeat, withdrawAfterSeconds } from './heartbeat.ts';

@@ -52,7 +52,7 @@ const environment = z.object({
 });
 
 /**
- * How long a stopping worker waits for its current jobs before it hands them back. ops/supervise.ts waits longer than
+ * How long a stopping worker waits for its current jobs before it hands them back. ops/server/supervise.ts waits longer than
  * this for the worker.
  */
 const graceMs = 5000;

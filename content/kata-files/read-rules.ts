@@ -1,6 +1,6 @@
 /**
  * Reads the descriptions of each kata's rules, for instructors. Server only. The site imports no suite, so
- * ops/write-rules.ts copies them out.
+ * ops/build/write-rules.ts copies them out.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -7,7 +7,7 @@ import type { Trace } from '#contract/verdict/trace.ts';
 import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { createJudge } from '#grader/judge.ts';
 import { complaints, judge } from '#grader/sandbox/testing/shared-judge.ts';
-import { readShortestKnown, timesTheShortest } from '#ops/bench/shortest-known.ts';
+import { readShortestKnown, timesTheShortest } from '#ops/benchmarks/judge/shortest-known.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
 import { suiteFiles } from '../kata-files/suite-files.ts';
 import type { Kata } from '../kata.ts';

@@ -1,6 +1,6 @@
 import { Validator } from '@seriousme/openapi-schema-validator';
 import { expect, test } from 'vitest';
-import { tableOf } from '#ops/manual/testing/pages.ts';
+import { tableOf } from '#ops/checks/manual/testing/pages.ts';
 import { apiRoot, errorStatuses } from './errors.ts';
 import { openApiFile } from './openapi.ts';
 import { operations } from './operations.ts';

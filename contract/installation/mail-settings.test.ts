@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { processEnvironment, readSettings, settingWarnings } from '#ops/settings.ts';
+import { processEnvironment, readSettings, settingWarnings } from '#ops/server/settings.ts';
 import { readSmtpUrl } from './mail-settings.ts';
 
 it.each([

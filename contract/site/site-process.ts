@@ -1,4 +1,4 @@
-/** What the site's front process (ops/web.ts) tells the routes and pages. */
+/** What the site's front process (ops/server/front/main.ts) tells the routes and pages. */
 
 /** `1` or `0`. The front sets it on every request, and overwrites the client's. */
 export const fromThisMachineHeader = 'x-from-this-machine';

@@ -1,6 +1,6 @@
 /**
  * The one-time link through which the first account is made. The database holds only the token's SHA-256
- * (ops/set-up-link.ts writes it).
+ * (ops/server/installation/set-up-link.ts writes it).
  */
 import { createHash } from 'node:crypto';
 

@@ -1,7 +1,7 @@
 /**
  * Erases an account in one transaction. The entry in the ledger is the point of no return: it follows every check and
  * every statement, and precedes the commit. A refusal therefore leaves no entry, and after a crash between the two,
- * ops/backup/keep-erased.ts finishes the erasure.
+ * ops/server/backup/keep-erased.ts finishes the erasure.
  */
 import { reasonOf } from '#prisma/backup/reason.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';

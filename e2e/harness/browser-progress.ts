@@ -1,6 +1,6 @@
 /** Playwright's progress, as `npm test` shows it. */
 import type { FullConfig, Reporter, Suite, TestCase, TestResult } from '@playwright/test/reporter';
-import { TestProgress } from '#ops/progress.ts';
+import { TestProgress } from '#ops/build/progress.ts';
 
 export default class BrowserProgress implements Reporter {
   #total: number | undefined;

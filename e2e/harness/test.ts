@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { type BrowserContext, expect, type Page, test as base } from '@playwright/test';
 import { byDepth, isFull } from '#contract/testing/depth.ts';
-import { whySkipped } from '#ops/test-needs.ts';
+import { whySkipped } from '#ops/checks/test-needs.ts';
 import { createPrisma } from '#prisma/client.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';

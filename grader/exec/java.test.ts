@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { isFull } from '#contract/testing/depth.ts';
 import { violationsOf } from '#contract/verdict/verdict.ts';
-import { shellWord } from '#ops/grade/exec.ts';
+import { shellWord } from '#ops/commands/grade/exec.ts';
 import { judge } from '../sandbox/testing/shared-judge.ts';
 import { kataFile } from './testing/commands.ts';
 import { grade, scratchFile } from './testing/grading.ts';

@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
-import { captures, sectionOf, tableOf, textOf } from '#ops/manual/testing/pages.ts';
+import { captures, sectionOf, tableOf, textOf } from '#ops/checks/manual/testing/pages.ts';
 import { defaultPatience, lineUnitsMax, linesMax, protocolVersion, questions } from './protocol.ts';
 import { kataFile, wrapping } from './testing/commands.ts';
 import { example, framesUnder, headings, page } from './testing/page.ts';

@@ -8,8 +8,8 @@
 const { homedir } = require('node:os');
 const { join, resolve } = require('node:path');
 const { version } = require('../../package.json');
-const { help, readCommand } = require('./commands.cjs');
-const { readyCopy } = require('./copies.cjs');
+const { help, readCommand } = require('../commands/npx/commands.cjs');
+const { readyCopy } = require('../commands/npx/copies.cjs');
 
 const home = resolve(process.env.QUORUM_DOJO_HOME || join(homedir(), '.quorum-dojo'));
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { addPass } from '#ops/regrade/add-pass.ts';
+import { addPass } from '#ops/commands/regrade/add-pass.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { withClock } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';

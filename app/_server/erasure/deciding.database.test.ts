@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
-import { keepErased } from '#ops/backup/keep-erased.ts';
+import { keepErased } from '#ops/server/backup/keep-erased.ts';
 import { withConnection } from '#prisma/connect.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { allRows, query } from '#prisma/testing/tables.ts';

@@ -12,7 +12,7 @@ export interface MigrationGap {
 
 /** Compares the folders in prisma/migrations with the migrations that the database has applied. */
 export async function readMigrationGap(): Promise<MigrationGap> {
-  // The site always runs from the root of its sources (ops/supervise.ts).
+  // The site always runs from the root of its sources (ops/server/supervise.ts).
   const folder = join(/* turbopackIgnore: true */ process.cwd(), 'prisma/migrations');
   const entries = await readdir(folder, { withFileTypes: true });
   const ours = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);

@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { levelSets } from '#content/levels/sets.ts';
 import { puzzleSchema, winSchema } from '#contract/game/level.ts';
 import { movesMax, steeredSchema, offeredIn, type Position } from '#contract/game/steering.ts';
-import { waysToWin } from '#ops/demo/wins.ts';
+import { waysToWin } from '#ops/commands/demo/wins.ts';
 import { withClock } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';

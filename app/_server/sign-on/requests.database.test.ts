@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { blocksOf } from '#ops/manual/testing/pages.ts';
+import { blocksOf } from '#ops/checks/manual/testing/pages.ts';
 import { withClock } from '#domain/clock.ts';
 import { signOutEverywhere } from '../account/actions.ts';
 import { refusalOfProof } from '../account/proof.ts';

@@ -1,5 +1,5 @@
 /**
- * The entry of the editor's bundle, which holds Monaco and everything of ours that imports it. ops/editor-bundle.ts
+ * The entry of the editor's bundle, which holds Monaco and everything of ours that imports it. ops/build/editor-bundle.ts
  * builds it, and pages get it from load-editor.ts. They may import only types from these modules.
  */
 import { addLanguage } from './language-support.ts';

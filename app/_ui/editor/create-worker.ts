@@ -1,5 +1,5 @@
 /**
- * Replaces Monaco's internal/common/workers.js through a plugin in ops/editor-bundle.ts. The original imports every
+ * Replaces Monaco's internal/common/workers.js through a plugin in ops/build/editor-bundle.ts. The original imports every
  * contribution, and the TypeScript mode loads it only after the first editor exists, too late to register their
  * services. Every later editor on the page then complained about unknown services ("ICodeLensCache") and had different
  * contributions from the first. Client only.

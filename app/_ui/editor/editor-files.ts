@@ -1,4 +1,4 @@
-/** The addresses of the files that ops/editor-bundle.ts builds, and which of them each language needs. */
+/** The addresses of the files that ops/build/editor-bundle.ts builds, and which of them each language needs. */
 import type { Language } from '#contract/language/languages.ts';
 import type { WorldFile } from '#contract/judge/runner.ts';
 

@@ -10,10 +10,10 @@ process.env.NODE_OPTIONS = process.env.NODE_OPTIONS?.replace(`--import=${import.
 
 const steadyCrypto = `data:text/javascript,export const randomBytes = (size) => Buffer.alloc(size);`;
 
-if (process.argv[1]?.endsWith('/ops/web.ts'))
+if (process.argv[1]?.endsWith('/ops/server/front/main.ts'))
   registerHooks({
     resolve(specifier, context, next) {
-      const makesNonces = specifier === 'node:crypto' && context.parentURL?.endsWith('/ops/web/front.ts');
+      const makesNonces = specifier === 'node:crypto' && context.parentURL?.endsWith('/ops/server/front/front.ts');
       return next(makesNonces ? steadyCrypto : specifier, context);
     },
   });

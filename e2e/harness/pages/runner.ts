@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import type { JSHandle, Page } from '@playwright/test';
 import { build } from 'esbuild';
 import type { InPage } from '#ui/runner/testing/in-page.ts';
-import { namesOf } from '#ops/editor-bundle.ts';
+import { namesOf } from '#ops/build/editor-bundle.ts';
 
 const root = join(import.meta.dirname, '../../..');
 

@@ -1,6 +1,6 @@
 /** Commands for tests and benchmarks to judge. */
 import { join } from 'node:path';
-import { shellWord } from '#ops/grade/exec.ts';
+import { shellWord } from '#ops/commands/grade/exec.ts';
 
 export const kataFile = (kata: string, file: string): string =>
   join(import.meta.dirname, '../../../content/katas', kata, file);

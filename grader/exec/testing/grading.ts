@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { programRequestOf, shellWord } from '#ops/grade/exec.ts';
-import type { ExecRequest } from '#ops/grade/read-command.ts';
+import { programRequestOf, shellWord } from '#ops/commands/grade/exec.ts';
+import type { ExecRequest } from '#ops/commands/grade/read-command.ts';
 import { gradeProgram } from '../grade-program.ts';
 
 export const grade = (request: ExecRequest, options?: Parameters<typeof gradeProgram>[1]) =>

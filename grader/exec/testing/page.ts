@@ -1,5 +1,5 @@
 /** Reads the frames of docs/protocol.md. */
-import { captures, codeIn, sectionOf, textOf } from '#ops/manual/testing/pages.ts';
+import { captures, codeIn, sectionOf, textOf } from '#ops/checks/manual/testing/pages.ts';
 
 export const page = 'docs/protocol.md';
 

@@ -13,7 +13,7 @@ const canTry = spawnSync('setpriv', [...asInCompose, 'test', '-w', root]).status
 test.runIf(canTry)('a worker with only the rights of compose.yaml judges Go, and leaves no files @go', () => {
   using scratch = mkdtempDisposableSync(join(tmpdir(), 'quorum-dojo-container-'));
   chmodSync(scratch.path, 0o755);
-  const grade = ['ops/grade.ts', 'raft-election', 'content/katas/raft-election/solutions/after-func.go'];
+  const grade = ['ops/commands/grade.ts', 'raft-election', 'content/katas/raft-election/solutions/after-func.go'];
   const { stdout, stderr } = spawnSync('setpriv', [...asInCompose, process.execPath, ...grade, '--schedules', '5'], {
     cwd: root,
     env: { ...process.env, TMPDIR: scratch.path },

@@ -1,0 +1,112 @@
+/**
+ * `npm run bench`: measures the judge on this machine, and prints each figure beside its target.
+ *
+ *     npm run --silent bench -- [--json] [--thorough] [--each] [--shortest] [--against COMMIT] [--kata SLUG]
+ *                               [--only languages|python|go|exec|variants]
+ *
+ * - `--against` measures only what a verdict costs: here, at that commit, and in a fresh `node` process. It takes about
+ *   a quarter of an hour.
+ * - `--each` adds a row for each counterexample of each mutant: its length, and twice the shortest known.
+ * - `--only languages` measures only what Python and Go cost beside JavaScript, in a few minutes per kata.
+ *   `--only python` or `--only go` measures one of them and its mutants, and with `--shortest` searches only those.
+ *   `--only variants` measures only what a variant costs beside its kata, in about a minute each.
+ *   `--only exec` measures only `grade --exec`, which `--only languages` includes, in about a minute.
+ * - `--shortest` measures nothing. It searches for shorter counterexamples for about twenty minutes, and keeps them in
+ *   each kata's mutants folder.
+ * - `--thorough` judges every correct solution over a million schedules, 200,000 with each of five seeds, which takes
+ *   hours.
+ *
+ * It is not a test, because other load on the machine changes the result.
+ */
+import { parseArgs } from 'node:util';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { isGuest } from '#content/testing/solutions.ts';
+import { languages } from '#contract/language/languages.ts';
+import { measureAgainst } from './judge/against.ts';
+import { checkOut } from './judge/check-out.ts';
+import { measureExec } from './judge/exec.ts';
+import { table, type Figure } from './judge/figures.ts';
+import { measuredKatas, type MeasuredKata } from './judge/katas.ts';
+import { measureLanguage } from './judge/languages.ts';
+import { measureVariant } from './judge/variants.ts';
+import { searchShortest } from './judge/shortest-known.ts';
+import { tryBuildGo } from '../build/try-go.ts';
+import { createJudge } from '#grader/judge.ts';
+import * as measure from './judge/measure.ts';
+import * as speed from './judge/speed.ts';
+
+const flag = { type: 'boolean' } as const;
+const text = { type: 'string' } as const;
+const { values } = parseArgs({
+  options: { json: flag, thorough: flag, each: flag, shortest: flag, against: text, kata: text, only: text },
+});
+const children = 2;
+const say = (line: string) => void process.stderr.write(`${line}\n`);
+const print = (figures: readonly Figure[]) =>
+  console.log(values.json ? JSON.stringify(figures, null, 2) : table(figures));
+
+const guests = languages.filter(isGuest);
+const parts = ['languages', ...guests, 'exec', 'variants'];
+if (values.only !== undefined && !parts.includes(values.only)) {
+  say(`There is no part "${values.only}". Use --only with one of these: ${parts.join(', ')}.`);
+  process.exit(2);
+}
+const onlyGuest = guests.find((language) => language === values.only);
+const measuresGuests = values.only !== 'variants' && values.only !== 'exec' && values.against === undefined;
+const wanted = onlyGuest ? [onlyGuest] : measuresGuests ? guests : [];
+const whyNoGo = wanted.includes('go') ? await tryBuildGo(say) : undefined;
+if (whyNoGo !== undefined) say(`Cannot measure Go: ${whyNoGo}`);
+const measured = wanted.filter((language) => language !== 'go' || whyNoGo === undefined);
+if (onlyGuest && measured.length === 0) process.exit(2);
+const katas = (await measuredKatas(measured)).filter(({ slug }) => values.kata === undefined || slug === values.kata);
+if (katas.length === 0) {
+  say(`No open kata is named "${values.kata}".`);
+  process.exit(2);
+}
+const judge = createJudge({ katas: suiteFiles(), children, log: say });
+if (values.shortest) {
+  await searchShortest(judge, katas, onlyGuest !== undefined || values.only === 'languages', say);
+  await judge.close();
+  process.exit(0);
+}
+if (values.against !== undefined) {
+  const earlier = await checkOut(values.against);
+  if (!earlier) {
+    say(`This repository has no commit "${values.against}" that contains a judge.`);
+    process.exit(2);
+  }
+  print(await measureAgainst(earlier, katas, say));
+  process.exit(0);
+}
+
+const figures: Figure[] = [];
+const take = async (what: string, taken: Promise<Figure[]>) => {
+  const startedAt = performance.now();
+  figures.push(...(await taken));
+  say(`${what}: ${Math.round(performance.now() - startedAt)} ms`);
+};
+const ofKata = async (kata: MeasuredKata) => {
+  await take(`${kata.slug}, solutions`, speed.measureSolutions(judge, kata));
+  await take(`${kata.slug}, endurance`, speed.measureEndurance(judge, kata, values.thorough ? 200_000 : 10_000));
+  if (kata.slug === 'raft-election') await take('bare loop', speed.measureBareLoop(judge, kata));
+  await take(`${kata.slug}, mutants`, measure.measureMutants(judge, kata, values.each === true));
+  if (kata.slug === 'logical-clocks') await take('throughput', measure.measureThroughput(judge, kata, children));
+};
+for (const kata of katas)
+  for (const guest of kata.guests) await take(`${kata.slug} in ${guest.language}`, measureLanguage(kata, guest, say));
+if ([undefined, 'languages', 'exec'].includes(values.only) && katas.some(({ slug }) => slug === 'raft-election'))
+  await take('grade --exec', measureExec(say));
+if (values.only === undefined || values.only === 'variants')
+  for (const kata of katas) await take(`${kata.slug}, as a variant`, measureVariant(kata, say));
+if (values.only === undefined) {
+  await judge.warm();
+  for (const kata of katas) await ofKata(kata);
+  await take('memory', measure.measureMemory());
+}
+if (values.only === undefined || onlyGuest)
+  for (const kata of katas)
+    for (const guest of kata.guests)
+      await take(`${kata.slug}, mutants in ${guest.language}`, measure.measureGuestMutants(judge, kata, guest));
+await judge.close();
+
+print(figures);

@@ -1,0 +1,47 @@
+/** What there is to measure: the open code katas, their solutions and their mutants, from content/. */
+import { join } from 'node:path';
+import { judgedKatas } from '#content/catalogue.ts';
+import { mutantsOf, type Mutant } from '#content/testing/mutants.ts';
+import { engineOf, guestsOf, solutionsOf, type Program } from '#content/testing/solutions.ts';
+import type { Suite } from '#contract/judge/judge-session.ts';
+import type { Language } from '#contract/language/languages.ts';
+import { root } from '#ops/build/root.ts';
+
+export type { Program };
+
+export interface MeasuredKata {
+  slug: string;
+  schedules: number;
+  suite: Suite;
+  /** In JavaScript or TypeScript, like `mutants`, so they also run outside the sandbox. */
+  solutions: Program[];
+  mutants: Mutant[];
+  guests: Guest[];
+}
+
+/** A kata's programs in a language that runs only in the sandbox. */
+export interface Guest {
+  language: Language;
+  solutions: Program[];
+  mutants: Mutant[];
+}
+
+const folder = join(root, 'content/katas');
+
+/** `languages` are the guests to include. */
+export async function measuredKatas(languages: readonly Language[] = []): Promise<MeasuredKata[]> {
+  return Promise.all(
+    judgedKatas.map(async (kata) => {
+      const { slug, schedules } = kata;
+      const { default: suite } = (await import(join(folder, slug, 'suite/index.ts'))) as { default: Suite };
+      const wanted = guestsOf(kata).filter((language) => languages.includes(language));
+      const guests = await Promise.all(wanted.map((language) => guestOf(slug, language)));
+      return { slug, schedules, suite, solutions: solutionsOf(slug), mutants: await mutantsOf(slug), guests };
+    }),
+  );
+}
+
+async function guestOf(slug: string, language: Language): Promise<Guest> {
+  const engine = engineOf(language);
+  return { language, solutions: solutionsOf(slug, engine), mutants: await mutantsOf(slug, engine) };
+}

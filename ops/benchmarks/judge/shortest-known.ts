@@ -1,0 +1,92 @@
+/**
+ * The shortest counterexample per mutant that a thorough search has ever found, kept as data in each kata's mutants
+ * folder. Verdicts are measured against it.
+ *
+ * `npm run bench -- --shortest` searches again and keeps any shorter ones. If a change makes counterexamples longer for
+ * a good reason, such as a trace with more detail, delete the file first.
+ */
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { judgedKatas } from '#content/catalogue.ts';
+import { type Mutant, mutantsOf } from '#content/testing/mutants.ts';
+import { engineOf, isGuest } from '#content/testing/solutions.ts';
+import { languages } from '#contract/language/languages.ts';
+import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import type { Judge } from '#grader/judge.ts';
+import { type Violation, violationsOf } from '#contract/verdict/verdict.ts';
+import { grade } from './grade.ts';
+import type { MeasuredKata, Program } from './katas.ts';
+import { inTime } from '#grader/kit/testing/in-time.ts';
+import { root } from '#ops/build/root.ts';
+
+/** Events, by kata, mutant and broken invariant. */
+export type ShortestKnown = Record<string, Record<string, Record<string, number>>>;
+
+const fileOf = (kata: string): string => join(root, 'content/katas', kata, 'mutants/shortest-known.json');
+/** A violation missing from the file came from a static check, whose trace has one event. */
+const elsewhere = 1;
+
+/** Leaves out katas that have never been searched. */
+export function readShortestKnown(): ShortestKnown {
+  const searched = judgedKatas.map(({ slug }) => slug).filter((slug) => existsSync(fileOf(slug)));
+  return Object.fromEntries(
+    searched.map((slug) => [slug, JSON.parse(readFileSync(fileOf(slug), 'utf8')) as ShortestKnown[string]]),
+  );
+}
+
+/** Events that a person steps through until the rule is broken. */
+export const lengthOf = ({ counterexample }: Violation): number => counterexample.trace.events.length;
+
+/** A counterexample's length relative to the shortest known. */
+export const timesTheShortest = (known: ShortestKnown, kata: string, mutant: string, violation: Violation): number =>
+  lengthOf(violation) / (known[kata]?.[mutant]?.[violation.invariant] ?? elsewhere);
+
+/**
+ * Judges each mutant with several seeds and many times the usual effort, and records any new shortest counterexamples.
+ * Guests run only in the sandbox, so their mutants get the usual effort. It keeps the records of the guests that `katas`
+ * leave out, and with `onlyGuests` also JavaScript's.
+ */
+export async function searchShortest(
+  judge: Judge,
+  katas: readonly MeasuredKata[],
+  onlyGuests: boolean,
+  say: (line: string) => void,
+): Promise<void> {
+  const known = readShortestKnown();
+  for (const kata of katas) {
+    const before = known[kata.slug] ?? {};
+    // Mutants that are gone are forgotten.
+    const after: ShortestKnown[string] = {};
+    const wanted = [...(onlyGuests ? [] : kata.mutants), ...kata.guests.flatMap(({ mutants }) => mutants)];
+    for (const mutant of await everyMutantOf(kata)) {
+      const lengths = (after[mutant.file] = { ...before[mutant.file] });
+      if (!wanted.includes(mutant)) continue;
+      for (const seed of seeds) {
+        const found = isGuest(mutant.language)
+          ? violationsOf(await grade(judge, kata, mutant, { seed }))
+          : await searched(kata, mutant, seed);
+        for (const violation of found)
+          lengths[violation.invariant] = Math.min(lengthOf(violation), lengths[violation.invariant] ?? Infinity);
+      }
+      say(`${kata.slug} ${mutant.file}: ${JSON.stringify(lengths)}`);
+    }
+    writeFileSync(fileOf(kata.slug), `${JSON.stringify(after, null, 2)}\n`);
+  }
+}
+
+/** In the file's order: by engine, then by name. */
+async function everyMutantOf({ slug }: MeasuredKata): Promise<Mutant[]> {
+  const engines = [...new Set(languages.map(engineOf))];
+  return (await Promise.all(engines.map((engine) => mutantsOf(slug, engine)))).flat();
+}
+
+const seeds = [1, 2, 3];
+const effort = 5;
+
+async function searched({ suite, schedules }: MeasuredKata, { source }: Program, seed: number): Promise<Violation[]> {
+  const session = suite.open(inProcessGuest(source), { seed, schedules, effort });
+  if (session.exploring) await inTime(session.exploring(Infinity), suite);
+  else session.explore(Infinity);
+  const result = session.concluding ? await inTime(session.concluding(), suite) : session.conclude();
+  return result.kind === 'explored' ? result.violations : [];
+}

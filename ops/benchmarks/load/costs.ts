@@ -1,0 +1,111 @@
+/**
+ * Measures the CPU time of each kind of request. The kernel counts it per process, so the kinds can be told apart only
+ * in batches of one kind.
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { OperatorError } from '#contract/command/failure.ts';
+import { type CpuTime, cpuTimeOf } from './cpu-time.ts';
+import { gather, type TouredSite } from './gather.ts';
+import { type Learner, pagesOf } from './people/learner.ts';
+import { createLedger } from './people/ledger.ts';
+import type { Options } from './options.ts';
+import { openWorkbench, type Workbench } from './people/workbench.ts';
+
+export const requestKinds = ['save', 'page', 'first-visit', 'run', 'submission'] as const;
+export type RequestKind = (typeof requestKinds)[number];
+
+/** Per request, with all that follows from it: an echo, files and prefetches, or a result. */
+export type Costs = Record<RequestKind, { count: number; cpuMs: CpuTime; receivedBytes: number }>;
+
+/** Two for each kata, so that jobs meet a queue. */
+const mostLearners = 6;
+/** The first round only warms up. */
+const rounds = 3;
+/** For echoes and clean-ups that follow the last answer. */
+const settleMs = 150;
+
+type Requests = (() => Promise<unknown>)[];
+
+/** One learner's part of a batch. A round stays well within an account's rate limits. */
+const batches: Record<Exclude<RequestKind, 'first-visit'>, (learner: Learner, bench: Workbench) => Requests> = {
+  save: ({ edit, solution }, bench) =>
+    Array.from({ length: 100 }, () => () => {
+      bench.change(edit(solution));
+      return bench.flush();
+    }),
+  page: (learner, bench) => [...pagesOf(learner, bench), ...pagesOf(learner, bench)],
+  // A run in the browser costs the server only the runner's files, which are part of a first visit.
+  run: ({ edit, solution }, bench) => Array.from({ length: 4 }, () => () => bench.runOnServer(edit(solution))),
+  // The lesson's share of solutions.
+  submission: ({ edit, solution, mistakes, random }, bench) =>
+    [random.pick(mistakes), solution, random.pick(mistakes)].map((work) => () => bench.submit(edit(work), false)),
+};
+
+/** The sites take turns at each batch, so that a busy minute on the machine affects them all. */
+export async function measureCosts(sites: readonly TouredSite[], options: Options): Promise<Costs[]> {
+  const all = await Promise.all(sites.map((site) => openCosting(site, options)));
+  for (let round = 0; round < rounds; round += 1)
+    for (const kind of requestKinds)
+      for (const costing of round % 2 === 0 ? all : all.toReversed()) await costing.batch(kind, round > 0);
+  return all.map((costing) => costing.finish());
+}
+
+/** For a lesson without the costing: a site that has run for a while has loaded and compiled its code. */
+export async function warmUp(site: TouredSite, options: Options): Promise<void> {
+  const costing = await openCosting(site, { ...options, learners: Math.min(options.learners, mostLearners / 2) });
+  for (const kind of requestKinds) await costing.batch(kind, false);
+  costing.finish();
+}
+
+async function openCosting(site: TouredSite, { learners, seed }: Options) {
+  const ledger = createLedger();
+  const newcomers = async () => (await gather(site, Math.min(learners, mostLearners), seed, ledger)).everybody;
+  const seated = await newcomers();
+  const benches = await Promise.all(seated.map(openWorkbench));
+  const measured: { kind: RequestKind; count: number; cpuMs: CpuTime; bytes: number }[] = [];
+  const requireNoErrors = (): void => {
+    const [error] = Object.keys(ledger.errors);
+    if (error !== undefined) throw new OperatorError(`a request to ${site.name} failed before the lesson (${error}).`);
+  };
+
+  async function batch(kind: RequestKind, counts: boolean): Promise<void> {
+    const people = kind === 'first-visit' ? await newcomers() : seated;
+    const lanes = people.map((learner, index): Requests =>
+      kind === 'first-visit' ? [() => openWorkbench(learner)] : batches[kind](learner, benches[index]!),
+    );
+    const received = (): number => people.reduce((sum, { browser }) => sum + browser.receivedBytes(), 0);
+    const bytesBefore = received();
+    // Saves and streams retry for ever, and a batch with retries would give a wrong figure.
+    const watch = setInterval(() => Object.keys(ledger.errors).length > 0 && leave(people), 1000);
+    const cpuMs = await site.meter
+      .during(() => Promise.all(lanes.map(inTurn)).then(() => sleep(settleMs)))
+      .finally(() => {
+        clearInterval(watch);
+        requireNoErrors();
+      });
+    if (counts) measured.push({ kind, count: lanes.flat().length, cpuMs, bytes: received() - bytesBefore });
+    if (people !== seated) leave(people);
+  }
+
+  function costOf(kind: RequestKind): Costs[RequestKind] {
+    const own = measured.filter((batch) => batch.kind === kind);
+    const sum = (of: (batch: (typeof own)[number]) => number): number => own.reduce((all, one) => all + of(one), 0);
+    const count = sum((batch) => batch.count);
+    const cpuMs = cpuTimeOf((part) => Math.round((100 * sum((batch) => batch.cpuMs[part])) / count) / 100);
+    return { count, cpuMs, receivedBytes: Math.round(sum((batch) => batch.bytes) / count) };
+  }
+
+  return {
+    batch,
+    finish(): Costs {
+      leave(seated);
+      return Object.fromEntries(requestKinds.map((kind) => [kind, costOf(kind)])) as Costs;
+    },
+  };
+}
+
+const leave = (people: readonly Learner[]): void => people.forEach(({ browser }) => browser.close());
+
+async function inTurn(requests: Requests): Promise<void> {
+  for (const request of requests) await request();
+}

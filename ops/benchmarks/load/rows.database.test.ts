@@ -1,0 +1,52 @@
+import { randomUUID } from 'node:crypto';
+import { beforeAll, expect, it } from 'vitest';
+import { database } from '#server/database.ts';
+import { withServerDatabase } from '#server/testing/database.ts';
+import { createRecords } from '#worker/records.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { digestOf } from './people/ledger.ts';
+import { enrol, readStored, recordWrites } from './rows.ts';
+import { findFaults } from './people/tally.ts';
+
+withServerDatabase();
+beforeAll(() => recordWrites(database()));
+
+it('the load benchmark sees each time that a worker takes a submission, and does not count its progress', async () => {
+  const { learners } = await enrol(database(), 1);
+  const accountId = learners[0]!;
+  const { id: attemptId, kata } = await someAttempt(database(), accountId);
+  const data = { accountId, attemptId, kata, language: 'typescript', source: new Uint8Array() };
+  const job = { kind: 'submission', id: (await database().submission.create({ data })).id } as const;
+  const worker = createRecords(database(), randomUUID());
+  await worker.take(job);
+  await worker.progress(job, 1, 2);
+  expect((await readStored(database(), learners)).jobs).toEqual([
+    { id: job.id, digest: digestOf(''), outcome: null, taken: 1, finished: 0 },
+  ]);
+  await createRecords(database(), randomUUID()).take(job);
+  expect((await readStored(database(), learners)).jobs).toMatchObject([{ taken: 2 }]);
+});
+
+it('the load benchmark tells a draft that a later one replaced from a draft that was never committed', async () => {
+  const { learners } = await enrol(database(), 1);
+  const { id: attemptId } = await someAttempt(database(), learners[0]!);
+  const row = (revision: number) => ({ revision, source: new TextEncoder().encode(`text ${revision}`) });
+  await database().draft.create({ data: { attemptId, tab: randomUUID(), savedAt: new Date(0), ...row(1) } });
+  const undone = database().$transaction(async (transaction) => {
+    await transaction.draft.updateMany({ where: { attemptId }, data: row(2) });
+    throw new Error('crash');
+  });
+  await expect(undone).rejects.toThrow('crash');
+  await database().draft.updateMany({ where: { attemptId }, data: row(3) });
+
+  const stored = await readStored(database(), learners);
+  const lostOf = (...revisions: number[]): number => {
+    const drafts = revisions.map((revision) => ({
+      attempt: attemptId,
+      revision,
+      digest: digestOf(`text ${revision}`),
+    }));
+    return findFaults({ drafts, jobs: [] }, stored).draftsLost;
+  };
+  expect([lostOf(1, 3), lostOf(1, 2, 3)]).toEqual([0, 1]);
+});

@@ -1,0 +1,85 @@
+/** The benchmark's own use of the database: the class before the lesson, and the records after it. */
+import { randomUUID } from 'node:crypto';
+import { OperatorError } from '#contract/command/failure.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
+import type { DraftEntry, Stored } from './people/tally.ts';
+
+/** The ids of a cohort and its people. */
+export interface Cohort {
+  id: string;
+  instructor: string;
+  learners: string[];
+}
+
+/** Creates a cohort. It uses plain SQL, because an earlier commit's tables lack some of our client's columns. */
+export async function enrol(database: PrismaClient, size: number): Promise<Cohort> {
+  const [id, instructor] = [randomUUID(), randomUUID()];
+  const learners = Array.from({ length: size }, () => randomUUID());
+  const people = [instructor, ...learners];
+  await database.$executeRaw`
+    insert into "Account" (id, email, name, "passwordHash")
+    select id, id || '@example.test', 'Learner ' || n, '' from unnest(${people}::uuid[]) with ordinality as person (id, n)`;
+  await database.$executeRaw`insert into "Cohort" (id, name, "joinCode") values (${id}::uuid, 'A full class', ${id})`;
+  await database.$executeRaw`
+    insert into "Membership" ("cohortId", "accountId", role)
+    select ${id}::uuid, id, (case id when ${instructor}::uuid then 'instructor' else 'learner' end)::"CohortRole"
+    from unnest(${people}::uuid[]) as id`;
+  const sharing = await database.$queryRaw<unknown[]>`
+    select 1 from information_schema.columns where table_name = 'Membership' and column_name = 'sharesSince'`;
+  if (sharing.length > 0)
+    await database.$executeRaw`update "Membership" set "sharesSince" = "joinedAt" where "cohortId" = ${id}::uuid`;
+  return { id, instructor, learners };
+}
+
+/** A database that acknowledges before it has written would flatter the waits, and void the check. */
+export async function requireDurable(database: PrismaClient): Promise<void> {
+  const [off] = await database.$queryRaw<{ name: string }[]>`
+    select name from pg_settings where name in ('fsync', 'synchronous_commit', 'full_page_writes') and setting = 'off'`;
+  if (off) throw new OperatorError(`the benchmark’s PostgreSQL runs with ${off.name} off; switch it on.`);
+}
+
+/**
+ * A row keeps one result and would hide a second judgement, and a later draft replaces an earlier one and would hide its
+ * loss. So triggers record each write, in the transaction that makes it.
+ */
+export async function recordWrites(database: PrismaClient): Promise<void> {
+  const statements = [
+    `create table bench_step (id uuid not null, state text not null)`,
+    `create function bench_note_step() returns trigger language plpgsql
+     as 'begin insert into bench_step values (new.id, new.state::text); return null; end'`,
+    ...['Submission', 'Run'].map(
+      (table) =>
+        `create trigger bench_step after update of state on "${table}" for each row execute function bench_note_step()`,
+    ),
+    `create table bench_draft (attempt uuid not null, revision int not null, digest bytea not null)`,
+    `create function bench_note_draft() returns trigger language plpgsql
+     as 'begin insert into bench_draft values (new."attemptId", new.revision, sha256(new.source)); return null; end'`,
+    `create trigger bench_draft after insert or update of revision, source on "Draft"
+     for each row execute function bench_note_draft()`,
+  ];
+  for (const statement of statements) await database.$executeRawUnsafe(statement);
+}
+
+/** The jobs are those of these accounts. */
+export async function readStored(database: PrismaClient, accounts: readonly string[]): Promise<Stored> {
+  const drafts = await database.$queryRaw<DraftEntry[]>`
+    select "attemptId" as attempt, revision, encode(sha256(source), 'base64') as digest from "Draft"`;
+  const draftWrites = await database.$queryRaw<DraftEntry[]>`
+    select attempt, revision, encode(digest, 'base64') as digest from bench_draft`;
+  const jobs = await database.$queryRaw<Stored['jobs']>`
+    select id, encode(sha256(source), 'base64') as digest, outcome,
+      coalesce(taken, 0)::int as taken, coalesce(finished, 0)::int as finished
+    from (
+      select id, "accountId", source, outcome from "Submission"
+      union all select id, "accountId", source, report ->> 'kind' from "Run"
+    ) as job
+    left join (
+      select id, count(*) filter (where state = 'running') as taken, count(*) filter (where state = 'done') as finished
+      from bench_step group by id
+    ) as steps using (id)
+    where "accountId" = any(${accounts}::uuid[])`;
+  // Without this check, a change to how workers take jobs could blind the triggers and let the benchmark pass.
+  if (jobs.some(({ outcome, finished }) => outcome !== null && finished === 0))
+    throw new Error('A job has a result that the benchmark did not see being written.');
+  return { drafts, draftWrites, jobs };
+}

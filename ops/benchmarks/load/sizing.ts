@@ -1,0 +1,98 @@
+/** Computes from the costs of requests what a class needs, and how two versions compare. */
+import { pageProcessesMax } from '#ops/server/pages/page-process-count.ts';
+import type { Costs } from './costs.ts';
+import { type CpuTime, cpuTimeOf, outsideSandbox, siteOf } from './cpu-time.ts';
+import {
+  habitsByName,
+  type HabitsName,
+  habitsNames,
+  perSecond,
+  shareOfServerRuns,
+  type Step,
+  steps,
+} from './people/habits.ts';
+
+export interface Sizing {
+  learners: number;
+  habits: HabitsName;
+  /** The cores that the work keeps busy, without headroom. */
+  busyCores: number;
+  /** These five are totals over all machines. */
+  cores: number;
+  machines: number;
+  pageProcesses: number;
+  slots: number;
+  memoryGb: number;
+}
+
+/** The most that a core should be busy. The rest is for bursts, arrivals and instructors, and keeps waits short. */
+export const mostBusy = 0.7;
+export const coresPerMachine = 16;
+/** A machine's figure includes its front, one page process, its worker and a database. */
+const memoryGb = { machine: 1.2, pageProcess: 0.4, slot: 0.6 };
+
+export const classSizes = [100, 500, 4000];
+
+/** Milliseconds per second, for one learner who takes these steps, and sends this share of their runs. */
+function demandOf(costs: Costs, habits: HabitsName, taken: readonly Step[], shareOfRuns: number): CpuTime {
+  const rate = (step: Step): number => perSecond(habitsByName[habits], step) * (step === 'run' ? shareOfRuns : 1);
+  return cpuTimeOf((part) => taken.reduce((sum, step) => sum + rate(step) * costs[step].cpuMs[part], 0));
+}
+
+/** Assumes cores as fast as the measured ones, and the saves' full pace. */
+export function sizeFor(costs: Costs, learners: number, habits: HabitsName): Sizing {
+  const demand = demandOf(costs, habits, steps, shareOfServerRuns);
+  const busy = (ms: number): number => (learners * ms) / 1000;
+  const needed = (ms: number): number => Math.max(1, Math.ceil(busy(ms) / mostBusy));
+  const all = outsideSandbox(demand) + demand.sandbox;
+  // A machine has one front and one worker, and each of them can use only one core.
+  const machines = Math.max(
+    needed(demand.front),
+    needed(demand.worker),
+    Math.ceil(needed(demand.pages) / pageProcessesMax),
+    Math.ceil(needed(all) / coresPerMachine),
+  );
+  const perMachine = (ms: number): number => Math.max(machines, needed(ms));
+  const [pageProcesses, slots] = [perMachine(demand.pages), perMachine(demand.sandbox)];
+  // A machine starts one page process for every two cores.
+  const cores = Math.max(needed(all), 2 * pageProcesses);
+  const memory =
+    machines * memoryGb.machine + (pageProcesses - machines) * memoryGb.pageProcess + slots * memoryGb.slot;
+  const busyCores = Math.round(busy(all) * 10) / 10;
+  return {
+    learners,
+    habits,
+    busyCores,
+    cores,
+    machines,
+    pageProcesses,
+    slots,
+    memoryGb: Math.ceil(memory),
+  };
+}
+
+export const sizeClasses = (costs: Costs): Sizing[] =>
+  classSizes.flatMap((learners) => habitsNames.map((habits) => sizeFor(costs, learners, habits)));
+
+export interface Compared {
+  ownMs: number;
+  otherMs: number;
+  ratio: number;
+}
+
+export const compared = (ownMs: number, otherMs: number): Compared => ({ ownMs, otherMs, ratio: ownMs / otherMs });
+
+/**
+ * A save's cost to the site, and a job's cost outside the sandbox. `job` is the mean over busy learners' jobs if the
+ * server plays every run, so that it compares the same work in every version.
+ */
+export function compareCosts(own: Costs, other: Costs): Record<'save' | 'run' | 'submission' | 'job', Compared> {
+  const by = (ms: (costs: Costs) => number): Compared => compared(ms(own), ms(other));
+  const jobsPerSecond = perSecond(habitsByName.busy, 'run') + perSecond(habitsByName.busy, 'submission');
+  return {
+    save: by(({ save }) => siteOf(save.cpuMs)),
+    run: by(({ run }) => outsideSandbox(run.cpuMs)),
+    submission: by(({ submission }) => outsideSandbox(submission.cpuMs)),
+    job: by((costs) => outsideSandbox(demandOf(costs, 'busy', ['run', 'submission'], 1)) / jobsPerSecond),
+  };
+}

@@ -1,0 +1,70 @@
+/**
+ * `npm run bench:mutate`: looks for holes in the suites. It judges mechanical mutants of the solutions, and lists those
+ * that pass although they behave differently. Each of those is right by the prompt, or needs a rule.
+ *
+ *     npm run --silent bench:mutate -- [--kata SLUG] [--count N] [--seed N] [--json]
+ *
+ * `--count` is per kata. Another seed chooses other mutants and other schedules. `--json` lists every mutant's fate.
+ */
+import { availableParallelism } from 'node:os';
+import { parseArgs } from 'node:util';
+import { z } from 'zod';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { OperatorError, runCommand } from '#contract/command/failure.ts';
+import { seedSchema } from '#contract/judge/request.ts';
+import { createJudge, type Judge } from '#grader/judge.ts';
+import { fateOf, fatesText, type KataFates, type Tried } from './mutate/fates.ts';
+import { choose, mutate } from './mutate/mechanical-mutants.ts';
+import { grade } from './judge/grade.ts';
+import { type MeasuredKata, measuredKatas } from './judge/katas.ts';
+
+const usage = 'usage: npm run bench:mutate -- [--kata SLUG] [--count N] [--seed N] [--json]';
+const optionsSchema = z.strictObject({
+  kata: z.string().optional(),
+  count: z.string().transform(Number).pipe(z.int().positive()).default(400),
+  seed: z.string().transform(Number).pipe(seedSchema).default(1),
+  json: z.boolean().default(false),
+});
+type Options = z.infer<typeof optionsSchema>;
+
+function readOptions(): Options {
+  const text = { type: 'string' } as const;
+  const options = { kata: text, count: text, seed: text, json: { type: 'boolean' } } as const;
+  const { values, positionals } = parseArgs({ options, strict: false });
+  const { data } = optionsSchema.safeParse({ ...values });
+  if (data === undefined || positionals.length > 0) throw new OperatorError(usage);
+  return data;
+}
+
+async function fatesOf(judge: Judge, kata: MeasuredKata, { count, seed }: Options): Promise<KataFates> {
+  const all = (await Promise.all(kata.solutions.map(mutate))).flat();
+  const chosen = choose(all, count, seed);
+  const tried: Tried[] = [];
+  for (const solution of kata.solutions) {
+    const own = chosen.filter(({ file }) => file === solution.file);
+    if (own.length === 0) continue;
+    console.error(`Judging ${own.length} mutants of ${kata.slug}/${solution.file} …`);
+    const original = await grade(judge, kata, solution, { seed });
+    if (original.kind !== 'passed') throw new OperatorError(`${solution.file} itself does not pass with seed ${seed}.`);
+    const judged = own.map(async (mutant): Promise<Tried> => {
+      const { file, line, was, becomes } = mutant;
+      return { file, line, was, becomes, fate: fateOf(await grade(judge, kata, mutant, { seed }), original) };
+    });
+    tried.push(...(await Promise.all(judged)));
+  }
+  return { kata: kata.slug, possible: all.length, tried };
+}
+
+await runCommand(async () => {
+  const options = readOptions();
+  const katas = (await measuredKatas()).filter(({ slug }) => (options.kata ?? slug) === slug);
+  if (katas.length === 0) throw new OperatorError(`no open kata is named "${options.kata}".`);
+  const judge = createJudge({ katas: suiteFiles(), children: availableParallelism(), log: console.error });
+  try {
+    const found: KataFates[] = [];
+    for (const kata of katas) found.push(await fatesOf(judge, kata, options));
+    console.log(options.json ? JSON.stringify(found) : found.map(fatesText).join('\n\n'));
+  } finally {
+    await judge.close();
+  }
+});

@@ -1,0 +1,68 @@
+/**
+ * Copies every open kata's rule descriptions into content/generated/rules.json, which the site reads with
+ * content/kata-files/read-rules.ts.
+ */
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { judgedKatas } from '#content/catalogue.ts';
+import { rulesSchema, type RuleWords } from '#content/kata-files/read-rules.ts';
+import { OperatorError, runCommand } from '#contract/command/failure.ts';
+import { writeKataLists } from './write-kata-lists.ts';
+import { root } from './root.ts';
+
+const content = join(root, 'content');
+const suiteFile = (kata: string, file = ''): string => join(content, 'katas', kata, 'suite', file);
+const load = (path: string): Promise<object> => import(path) as Promise<object>;
+
+const described = z.object({ id: z.string(), title: z.string(), explanation: z.string(), source: z.string() });
+const describedIn = (exported: unknown[]) => exported.flatMap((value) => described.safeParse(value).data ?? []);
+/** A suite lists ids, and static checks list the rules themselves. */
+const ruleId = z.union([z.string(), z.object({ id: z.string() }).transform(({ id }) => id)]);
+const listed = z.object({ default: z.object({ invariants: z.array(ruleId) }) });
+
+await runCommand(async () => {
+  // A kata that is still coming may have an unfinished suite, which must not stop the site from starting.
+  const katas = judgedKatas.map(({ slug }) => slug);
+  const rules = await Promise.all(katas.map(async (kata) => [kata, await rulesOf(kata)] as const));
+  mkdirSync(join(content, 'generated'), { recursive: true });
+  writeFileSync(join(content, 'generated/rules.json'), JSON.stringify(rulesSchema.parse(Object.fromEntries(rules))));
+  writeKataLists();
+});
+
+/**
+ * Lists the suite's rules in order, then its static checks, then the bonuses. Throws if a listed rule isn't exported.
+ */
+async function rulesOf(kata: string): Promise<RuleWords[]> {
+  const modules = modulesIn(suiteFile(kata));
+  const [own, shared] = await Promise.all([wordsIn(modules), wordsIn(sharedSuitesOf(modules).flatMap(modulesIn))]);
+
+  const lists = ['index.ts', 'static/index.ts'].filter((file) => existsSync(suiteFile(kata, file)));
+  const loaded = await Promise.all(lists.map(async (file) => listed.parse(await load(suiteFile(kata, file)))));
+  const required = loaded.flatMap(({ default: { invariants } }) => invariants);
+  const bonuses = [...own.keys()].filter((id) => !required.includes(id));
+  return [...required, ...bonuses].map((id) => {
+    const rule = own.get(id) ?? shared.get(id);
+    if (!rule)
+      throw new OperatorError(`${kata}: rule ${id} is not exported. Export it by name from a file in the suite.`);
+    return { ...rule, bonus: bonuses.includes(id) };
+  });
+}
+
+function modulesIn(folder: string): string[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.ts$/.test(file) && !/\.test\.ts$|^testing\b/.test(file))
+    .map((file) => join(folder, file));
+}
+
+/** The folders of the families' suites from which these modules import. */
+function sharedSuitesOf(modules: readonly string[]): string[] {
+  const named = modules.flatMap((path) => readFileSync(path, 'utf8').match(/families\/[\w-]+\/suite(?=\/)/g) ?? []);
+  return [...new Set(named)].map((folder) => join(content, folder));
+}
+
+/** The rules that these modules export, by id. */
+async function wordsIn(modules: readonly string[]): Promise<Map<string, z.infer<typeof described>>> {
+  const exported = await Promise.all(modules.map(async (path) => Object.values(await load(path))));
+  return new Map(describedIn(exported.flat()).map((rule) => [rule.id, rule]));
+}

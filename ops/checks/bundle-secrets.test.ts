@@ -1,0 +1,63 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { canaries, findLeaks, longStrings } from './bundle-secrets.ts';
+import { root } from '../build/root.ts';
+
+describe('canaries', () => {
+  it('are the long strings of a source, templates included', () => {
+    const source =
+      "const a = 'short'; const b = 'a sentence that only the suite knows'; const c = `${x} then a long tail of words ${y}`;";
+    expect(longStrings(source)).toEqual(['a sentence that only the suite knows', 'then a long tail of words']);
+  });
+
+  it('cover a family’s suite, levels and the mistakes in the wild, but no public world', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-canaries-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const sentences = (place: string) =>
+      Array.from({ length: 10 }, (_, at) => `sentence ${at}, known only to ${place}`);
+    const secret = ['content/families/a/suite/rules.ts', 'content/katas/b/wild.ts', 'content/katas/b/levels/a.ts'];
+    const open = [
+      'content/families/a/world/trace.ts',
+      'content/katas/b/world/b.ts',
+      'app/a',
+      'contract/a',
+      'domain/a',
+      'grader/sim/a',
+      'grader/kit/a',
+    ];
+    for (const file of [...secret, ...open]) {
+      mkdirSync(dirname(join(folder, file)), { recursive: true });
+      writeFileSync(join(folder, file), JSON.stringify(sentences(file)));
+    }
+    expect(canaries(folder).toSorted()).toEqual(secret.flatMap(sentences).toSorted());
+  });
+
+  it('come from this repository in numbers', () => {
+    expect(canaries(root).length).toBeGreaterThan(20);
+  });
+});
+
+describe('the search of browser bundles', () => {
+  it('finds a secret however the bundle is folded, and refuses to search nothing', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-bundle-'));
+    try {
+      expect(() => findLeaks(folder, ['secret'])).toThrow('No build output');
+      mkdirSync(join(folder, 'chunks'));
+      writeFileSync(join(folder, 'chunks/a.js'), 'x("a sentence that only the suite knows")');
+      writeFileSync(join(folder, 'b.js'), 'x("public")');
+      expect(findLeaks(folder, ['a sentence that only the suite knows'])).toEqual([
+        { file: 'chunks/a.js', canary: 'a sentence that only the suite knows' },
+      ]);
+      // The search cuts a bundle into pieces, and a secret may begin anywhere in one.
+      for (const secret of ['twenty-four letters long', 'short'])
+        for (let before = 0; before < 24; before += 1) {
+          writeFileSync(join(folder, 'b.js'), 'x'.repeat(before) + secret);
+          expect(findLeaks(folder, [secret])).toEqual([{ file: 'b.js', canary: secret }]);
+        }
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
+});

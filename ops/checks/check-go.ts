@@ -1,0 +1,29 @@
+/**
+ * Checks our own Go with gofmt and vet, for `npm test`. `npm run lint` and `types` pass `--vet`, and `npm run format`
+ * passes `--write`. Without Go it says so, and succeeds.
+ */
+import { globSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+import { runCommand } from '#contract/command/failure.ts';
+import { formatProblems } from './gofmt.ts';
+import { vetProblems } from './vet.ts';
+import { NoGo } from '../build/find-go.ts';
+import { tryFindGo } from '../build/try-go.ts';
+import { root } from '../build/root.ts';
+
+const flag = { type: 'boolean', default: false } as const;
+const { vet, write } = parseArgs({ options: { vet: flag, write: flag } }).values;
+
+await runCommand(async () => {
+  const go = await tryFindGo(console.log);
+  if (go instanceof NoGo) return console.log(`Skipped our Go code: ${go.message}`);
+  // Hostile programs are wrong on purpose.
+  const exclude = ['**/hostile/**', '**/generated/**'];
+  const files = globSync('{app,content,e2e,grader,ops}/**/*.go', { cwd: root, exclude }).sort();
+  const problems = [
+    ...(vet ? [] : formatProblems(go.executable, root, files, write)),
+    ...(write ? [] : await vetProblems(go.executable, root, files)),
+  ];
+  for (const problem of problems) console.log(problem);
+  if (problems.length > 0) process.exitCode = 1;
+});

@@ -1,0 +1,61 @@
+/**
+ * `npm run compare-verdicts -- COMMIT [--seed N]`: judges every solution and mutant here and at that commit. Exits 1 if
+ * a verdict differs in more than its wording. It skips the katas and the languages unknown to that commit, and Go
+ * if it cannot be had.
+ */
+import { parseArgs } from 'node:util';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { OperatorError, runCommand } from '#contract/command/failure.ts';
+import { seedSchema } from '#contract/judge/request.ts';
+import type { Language } from '#contract/language/languages.ts';
+import { createJudge } from '#grader/judge.ts';
+import { checkOut, type EarlierJudge } from '../benchmarks/judge/check-out.ts';
+import { measuredKatas } from '../benchmarks/judge/katas.ts';
+import { compareKata } from './same-verdicts.ts';
+import { ensureGo } from '../build/ensure-go.ts';
+import { NoGo } from '../build/find-go.ts';
+import { tryFindGo } from '../build/try-go.ts';
+
+/** Makes both judges ready for the further languages that both can judge, and names the others. */
+async function commonGuests({ commit, judgesPython, buildGo }: EarlierJudge): Promise<Language[]> {
+  const python: Language[] = judgesPython ? ['python'] : [];
+  if (!judgesPython) console.log(`Skipping Python, which ${commit} cannot judge.`);
+  const go = buildGo && (await tryFindGo(console.log));
+  if (!buildGo || !go || go instanceof NoGo) {
+    console.log(go instanceof NoGo ? `Skipping Go: ${go.message}` : `Skipping Go, which ${commit} cannot judge.`);
+    return python;
+  }
+  await ensureGo(console.log);
+  await buildGo(go.executable);
+  return [...python, 'go'];
+}
+
+await runCommand(async () => {
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    strict: false,
+    options: { seed: { type: 'string', default: '1' } },
+  });
+  const seed = seedSchema.safeParse(Number(values.seed)).data;
+  if (positionals.length !== 1 || seed === undefined || Object.keys(values).length > 1)
+    throw new OperatorError('usage: npm run compare-verdicts -- COMMIT [--seed N]');
+  const earlier = await checkOut(positionals[0]!);
+  if (!earlier) throw new OperatorError(`this repository has no commit "${positionals[0]}" that contains a judge.`);
+
+  const guests = await commonGuests(earlier);
+  const options = { children: 1, log: console.error };
+  const judges = { before: earlier.createJudge(options), now: createJudge({ ...options, katas: suiteFiles() }) };
+  let differing = 0;
+  for (const kata of await measuredKatas(guests)) {
+    if (!earlier.judges(kata.slug)) {
+      console.log(`Skipping ${kata.slug}, which ${earlier.commit} cannot judge.`);
+      continue;
+    }
+    const programs = [kata, ...kata.guests].flatMap(({ solutions, mutants }) => [...solutions, ...mutants]);
+    const { same, reworded, different } = await compareKata(judges, kata, programs, seed, console.log);
+    console.log(`${kata.slug}: ${same} the same, ${reworded} reworded, ${different} different`);
+    differing += different;
+  }
+  await Promise.all([judges.before.close(), judges.now.close()]);
+  if (differing > 0) throw new OperatorError(`${differing} of the verdicts differ from those of ${earlier.commit}.`);
+});

@@ -1,0 +1,22 @@
+/** `npm run e2e [-- playwright's arguments]`: the browser tests alone, on the site as it is built now. */
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { requireChromium } from '../build/chromium.ts';
+import { runCommand } from '#contract/command/failure.ts';
+import { ensurePython } from '../build/build-python.ts';
+import { ensure, ensureGenerated, site } from '../build/products.ts';
+import { whyMissing } from './test-needs.ts';
+import { root } from '../build/root.ts';
+
+await runCommand(async () => {
+  const log = (line: string): void => console.log(line);
+  await ensureGenerated(log);
+  await ensurePython(log);
+  const whyNoGo = await whyMissing('go', log);
+  if (whyNoGo !== undefined) log(`Skipping the tests that need Go: ${whyNoGo}`);
+  await ensure(site(), log);
+  const playwright = join(root, 'node_modules/.bin/playwright');
+  const env = { SCREENSHOTS: '1', ...process.env, CHROMIUM_PATH: requireChromium(log) };
+  const ran = spawnSync(playwright, ['test', ...process.argv.slice(2)], { env, stdio: 'inherit' });
+  process.exit(ran.status ?? 1);
+});

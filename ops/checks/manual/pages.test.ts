@@ -1,0 +1,78 @@
+import { existsSync, globSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { addresses as served } from '#contract/access/addresses.ts';
+import { commandsOf, excused } from './testing/commands.ts';
+import { anchorsOf, captures, codeIn, pages, proseOf, textOf } from './testing/pages.ts';
+import { root } from '#ops/build/root.ts';
+
+const scripts = Object.keys(JSON.parse(textOf('package.json')).scripts);
+const siteFiles = globSync('app/**/*.{ts,tsx}', { cwd: root }).filter((file) => !file.includes('.test.'));
+const siteText = siteFiles.map(textOf).join('\n');
+const routes = Object.keys(served)
+  .map((address) => address.split(' ').at(-1)!)
+  .map((route) => new RegExp(`^${route.replace(/\[.+?\]/g, '[^/]+')}$`));
+
+describe.each(pages)('%s', (page) => {
+  test('links only to files and headings that exist', () => {
+    const targets = captures(proseOf(page), /(?:\]\(|(?:src|href)=")(?!https?:)([^)"\s]+)/g);
+    const broken = targets.filter((target) => {
+      const [path, anchor] = target.split('#');
+      const file = path ? join(dirname(page), path) : page;
+      return !existsSync(join(root, file)) || (anchor !== undefined && !anchorsOf(file).includes(anchor));
+    });
+    expect(broken).toEqual([]);
+  });
+
+  test('names only files that exist', () => {
+    const paths = codeIn(proseOf(page)).filter((code) => /^(app|content|docs|e2e|grader|ops|prisma)\/\S*$/.test(code));
+    // Capitals are placeholders, such as SLUG.
+    const exists = (path: string) =>
+      existsSync(join(root, path)) || globSync(path.replace(/[A-Z]{2,}/g, '*'), { cwd: root }).length > 0;
+    expect(paths.filter((path) => !exists(path))).toEqual([]);
+  });
+
+  test('names only npm scripts that exist', () => {
+    const named = captures(textOf(page), /npm run (?:--silent )?([a-z0-9:-]+)/g);
+    expect(named.filter((name) => !scripts.includes(name))).toEqual([]);
+  });
+
+  test('names only addresses that the site serves', () => {
+    const addresses = codeIn(proseOf(page)).filter((code) => /^\/(?!etc\/|var\/|proc\b)\S*\w$/.test(code));
+    expect(addresses.filter((address) => !routes.some((route) => route.test(address)))).toEqual([]);
+  });
+
+  test('quotes only labels that the interface has', () => {
+    // Bold text that ends in a full stop heads a paragraph.
+    const labels = captures(proseOf(page), /\*\*(.+?)\*\*/g).filter((label) => !label.endsWith('.'));
+    const isShown = (label: string) =>
+      new RegExp(`(^|[>'"\`}]) *${label.replace('?', '[?]')} *($|[<'"\`{])`, 'm').test(siteText);
+    expect(labels.filter((label) => !isShown(label))).toEqual([]);
+  });
+
+  test('leaves no placeholder to fill in', () => {
+    expect(proseOf(page)).not.toMatch(/(^|^- |` )[A-Z]{4,}$/m);
+  });
+
+  test('has at most 200 lines, no date and no issue number', () => {
+    expect(textOf(page).trimEnd().split('\n').length).toBeLessThanOrEqual(200);
+    // An incident's slug may end in its date.
+    expect(textOf(page)).not.toMatch(/(?<![\w-])20\d\d-\d\d-\d\d|\bissue #?\d|\s#\d/i);
+  });
+});
+
+test('the README is short and links to every page', () => {
+  const readme = textOf('README.md');
+  expect(readme.split('\n').length).toBeLessThanOrEqual(55);
+  expect(pages.filter((page) => page !== 'README.md' && !readme.includes(`](${page})`))).toEqual([]);
+});
+
+test('the manual mentions every npm script', () => {
+  const named = captures(pages.map(textOf).join('\n'), /npm (?:run (?:--silent )?)?([a-z0-9:-]+)/g);
+  expect(scripts.filter((name) => !named.includes(name))).toEqual([]);
+});
+
+test('every excuse for not running a command is still needed', () => {
+  const commands = pages.flatMap(commandsOf);
+  expect(excused.filter(({ command }) => !commands.some(({ line }) => command.test(line)))).toEqual([]);
+});

@@ -1,0 +1,143 @@
+/** The manual's tables and lists, compared with the code they describe. */
+import { expect, test } from 'vitest';
+import { keptPerMinute } from '#server/attempt/merging.ts';
+import { dailyBytes } from '#server/attempt/quota.ts';
+import { fileLimitBytes } from '#domain/publication/reading/report.ts';
+import { catalogue } from '#content/catalogue.ts';
+import { standard } from '#content/standing/standard.ts';
+import { stuckRules } from '#content/trouble/stuck-words.ts';
+import { exitCodes } from '#ops/commands/grade/exit-code.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
+import {
+  draftLimit,
+  reportLimit,
+  rosterLimit,
+  sourceLimit,
+  usualLimit,
+  workLimit,
+} from '#contract/access/body-limits.ts';
+import { draftLimitBytes } from '#contract/attempt/draft.ts';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
+import { budgetMs } from '#contract/job/turns.ts';
+import { rejectionReasons, resources, verdictSchema } from '#contract/verdict/verdict.ts';
+import { absentGlobals } from '#grader/sandbox/absent-globals.ts';
+import { defaultLimits } from '#grader/sandbox/limits.ts';
+import { parserAllowance } from '#grader/sandbox/javascript/parser-process.ts';
+import { allowedGlobals } from '#grader/sandbox/realm/harden.ts';
+import { staticAllowance } from '#grader/sandbox/static-checks/static-process.ts';
+import { patience } from '#grader/sandbox/processes/watch-process.ts';
+import { environment, readSettings } from '#ops/server/settings.ts';
+import { captures, codeIn, sectionOf, tableOf, textOf } from './testing/pages.ts';
+
+const seconds = (ms: number) => `${ms / 1000} s`;
+const kib = (bytes: number) => `${bytes / 1024} KiB`;
+const mib = (count: number) => `${count.toLocaleString('en-GB')} MiB`;
+/** The first two columns, without backticks. */
+const pairsOf = (page: string, heading: string) =>
+  Object.fromEntries(tableOf(page, heading).map((row) => row.map((cell) => cell.replaceAll('`', ''))));
+/** Everything that the first column has in backticks. */
+const namesOf = (page: string, heading: string) => tableOf(page, heading).flatMap(([names]) => codeIn(names));
+
+test('the settings table has every setting, with its default', () => {
+  const defaults: Record<string, unknown> = environment.parse({});
+  expect(pairsOf('docs/operating.md', 'Settings')).toEqual({
+    ...Object.fromEntries(Object.keys(environment.shape).map((name) => [name, String(defaults[name] ?? 'none')])),
+    PUBLIC_URL: readSettings({ PORT: '4321' }).publicUrl.replace('4321', 'PORT'),
+    JUDGE_CHILDREN: 'one per core',
+    BACKUP_DIR: readSettings({ DATA_DIR: '/DATA_DIR' }).backupDir.slice(1),
+  });
+});
+
+test('the limits are those that the judge enforces', () => {
+  const { cpuMs, memoryMib, answerKib, consoleKib } = defaultLimits;
+  expect(pairsOf('docs/judge.md', 'Limits')).toEqual({
+    source: kib(sourceLimitBytes),
+    'CPU time in one execution': seconds(cpuMs),
+    'CPU time in total': seconds(cpuMs * patience),
+    memory: mib(memoryMib),
+    'output: the traces in a verdict': mib(answerKib / 1024),
+    'console output kept from a run': `${consoleKib} KiB`,
+  });
+  expect(textOf('README.md')).toContain(
+    `${kib(sourceLimitBytes)}, ${seconds(cpuMs * patience)} of CPU time (${seconds(cpuMs)} for one execution), ${mib(memoryMib)} of memory`,
+  );
+  expect(tableOf('docs/sandbox.md', 'Parsers').map((row) => row.slice(1, 3))).toEqual(
+    [parserAllowance, staticAllowance].map((allowance) => [seconds(allowance.cpuMs), mib(allowance.memoryMib)]),
+  );
+});
+
+test('the quotas and the grace period are those that the site enforces', () => {
+  expect(Object.values(pairsOf('docs/capacity.md', 'Disk space'))).toEqual([
+    kib(sourceLimitBytes),
+    kib(draftLimitBytes),
+    `${keptPerMinute} per minute`,
+    `${mib(dailyBytes / 2 ** 20)} per day`,
+  ]);
+  expect(sectionOf('docs/capacity.md', 'The queue')).toContain(`more than ${seconds(budgetMs)} of CPU time`);
+  expect(sectionOf('docs/learning.md', 'Attempts')).toContain(`grace period of ${seconds(graceMs)}`);
+});
+
+test('the table of request sizes has the limits that the server enforces', () => {
+  const limits = [usualLimit, workLimit, sourceLimit, rosterLimit, draftLimit, reportLimit];
+  expect(tableOf('docs/capacity.md', 'Request sizes').map((row) => row.slice(1))).toEqual(
+    limits.map((limit) => [
+      limit.bytes < 2 ** 20 ? kib(limit.bytes) : mib(limit.bytes / 2 ** 20),
+      limit.kind === 'parsed' ? limit.values.toLocaleString('en-GB') : 'any',
+    ]),
+  );
+});
+
+test('nginx lets through the largest report that the site accepts', () => {
+  const size = fileLimitBytes / 2 ** 20;
+  expect(textOf('docs/reviewing.md')).toContain(`up to ${size} MB`);
+  for (const page of ['ops/deploy/nginx.conf', 'docs/troubleshooting.md'])
+    expect(captures(textOf(page), /client_max_body_size (\w+)/g)).toContain(`${size}m`);
+});
+
+test('the table of verdicts has every kind, resource and reason for rejection', () => {
+  const rows = tableOf('docs/judge.md', 'Kinds of verdict');
+  const details: Record<string, readonly string[]> = { exhausted: resources, rejected: rejectionReasons };
+  expect(rows.map(([kind, meaning]) => codeIn(`${kind} ${meaning}`))).toEqual(
+    verdictSchema.options.map(({ shape: { kind } }) => [kind.value, ...(details[kind.value] ?? [])]),
+  );
+});
+
+test('the verdict format lists every field of every kind', () => {
+  const common = namesOf('docs/records.md', 'Verdict');
+  const rows = tableOf('docs/records.md', 'Verdict', 1);
+  expect(rows.map(([kind, fields]) => [...codeIn(kind), new Set([...common, ...codeIn(fields)])])).toEqual(
+    verdictSchema.options.map(({ shape }) => [shape.kind.value, new Set(Object.keys(shape))]),
+  );
+});
+
+test('the exit codes are those of grade', () => {
+  const rows = tableOf('docs/solutions.md', 'Working in your own editor', 1);
+  expect(rows.map(([code]) => Number(code))).toEqual(Object.values(exitCodes));
+});
+
+test('the sandbox has the globals that the manual promises, and lacks those it warns of', () => {
+  expect(namesOf('docs/solutions.md', 'What the sandbox has').filter((name) => !allowedGlobals.has(name))).toEqual([]);
+  expect(namesOf('docs/solutions.md', 'What it does not have').toSorted()).toEqual(
+    Object.keys(absentGlobals).toSorted(),
+  );
+});
+
+test('the required katas and their variants are listed with their time limits and schedules', () => {
+  const katas = catalogue.filter(({ required, variantOf }) => required || variantOf !== undefined);
+  const [limits, counts] = [pairsOf('docs/learning.md', 'The katas'), pairsOf('docs/judge.md', 'Schedules')];
+  expect(katas.map(({ slug }) => [slug, limits[slug], counts[slug] ?? '0'])).toEqual(
+    katas.map(({ slug, limitMinutes, schedules }) => [slug, `${limitMinutes} min`, schedules.toLocaleString('en-GB')]),
+  );
+});
+
+test('the requirements and the signs of being stuck read as they do on the site', () => {
+  expect(captures(sectionOf('docs/learning.md', 'The completion standard'), /^\d\. (.+)$/gm)).toEqual(
+    standard.map(({ sentence }) => sentence),
+  );
+  expect(captures(sectionOf('docs/teaching.md', 'Who is stuck'), /^- (.+)$/gm)).toEqual(stuckRules);
+});
+
+test('every database table is described', () => {
+  const models = captures(textOf('prisma/schema.prisma'), /^model (\w+)/gm);
+  expect(namesOf('docs/records.md', 'Tables').toSorted()).toEqual(models.toSorted());
+});

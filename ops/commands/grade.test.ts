@@ -1,0 +1,213 @@
+import { execFile, execFileSync } from 'node:child_process';
+import { mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { globSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { mutantOf, mutantsOf } from '#content/testing/mutants.ts';
+import { byDepth, sample } from '#contract/testing/depth.ts';
+import { exitCodeOf } from './grade/exit-code.ts';
+import { verdictSchema } from '#contract/verdict/verdict.ts';
+import { root } from '../build/root.ts';
+
+const cli = fileURLToPath(new URL('./grade.ts', import.meta.url));
+const solutions = globSync(join(root, 'content/katas/logical-clocks/solutions/*.{ts,js}'));
+let folder: string;
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'grade '));
+});
+afterAll(() => rm(folder, { recursive: true }));
+
+function grade(...args: string[]): Promise<{ code: number; stdout: string; stderr: string }> {
+  return new Promise((resolve) => {
+    execFile(process.execPath, ['--no-warnings', cli, ...args], { maxBuffer: 2 ** 26 }, (error, stdout, stderr) =>
+      resolve({ code: error ? Number(error.code) : 0, stdout, stderr }),
+    );
+  });
+}
+
+async function file(name: string, text: string): Promise<string> {
+  const path = join(folder, name);
+  await writeFile(path, text);
+  return path;
+}
+
+/** Each test starts its own processes, and some start two at once. */
+describe('the grade command', () => {
+  test('passes a correct solution and prints what was done', async () => {
+    const { code, stdout, stderr } = await grade('logical-clocks', solutions[0]!);
+    expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
+    expect(stdout).toMatch(/^● Passed: all \d+ rules held\.\n/);
+    expect(stdout).toMatch(/1,000 schedules, [\d,]+ events, \d+ ms · seed \d+ · suite [0-9a-f]{12}\n$/);
+  });
+
+  test('prints the verdict alone with --json, the same for the same seed', async () => {
+    const verdicts = await Promise.all(
+      [1, 2].map(async () => {
+        const { stdout } = await grade('logical-clocks', solutions[0]!, '--json', '--seed', '42', '--schedules', '30');
+        return verdictSchema.parse(JSON.parse(stdout));
+      }),
+    );
+    expect(verdicts[0]).toMatchObject({ kind: 'passed', seed: 42, schedules: 30 });
+    expect({ ...verdicts[0], elapsedMs: 0 }).toEqual({ ...verdicts[1], elapsedMs: 0 });
+  });
+
+  test('judges `Process` alone with --part, replays such a verdict, and refuses a part that the kata lacks', async () => {
+    const { source } = await mutantOf('logical-clocks', 'live-vector-in-stamps');
+    const path = await file('process.ts', source.slice(0, source.indexOf('export function')));
+    const { stdout } = await grade('logical-clocks', path, '--part', 'process', '--schedules', '30', '--json');
+    const verdict = JSON.parse(stdout);
+    expect(verdict).toMatchObject({ kind: 'failed', part: 'process' });
+    const again = await grade(path, '--replay', await file('part.json', stdout), '--json');
+    expect(JSON.parse(again.stdout)).toMatchObject({ kind: 'failed', part: 'process', suite: verdict.suite });
+    expect(await grade('raft-election', path, '--part', 'process')).toMatchObject({
+      code: 2,
+      stderr: 'raft-election has no part "process". Leave out --part.\n',
+    });
+  });
+
+  test('mentions promises if a Raft node fails while a vote waits in one', async () => {
+    const correct = join(root, 'content/katas/raft-election/solutions/votes-as-promises.ts');
+    const source = (await readFile(correct, 'utf8')).replace('this.waiting.get(from)?.();', '{}');
+    const { stdout } = await grade('raft-election', await file('waits.ts', source), '--seed', '1', '--schedules', '30');
+    expect(stdout).toMatch(/^○ Failed.*\n\nYour code uses promises\./);
+  });
+
+  test('names the rule that a wrong solution breaks and the function that broke it, and shows its events', async () => {
+    const mutant = await mutantOf('logical-clocks', 'receive-does-not-tick');
+    const { code, stdout } = await grade('logical-clocks', await file(mutant.file, mutant.source), '--schedules', '30');
+    expect(code).toBe(1);
+    expect(stdout).toMatch(
+      /^○ Failed: \d rules? broken\.\n[^]*\(own-entry-counts-events\) in `receive`\n {2}\S.*\n\n {2} +at {2}node {2}event/,
+    );
+  });
+
+  const replayed = [
+    ['logical-clocks', 'receive-does-not-tick', 'class-and-loops.ts'],
+    ['raft-election', 'duplicate-votes-counted', 'roles.ts'],
+    ['idempotent-payments', 'check-then-act', 'plain.js'],
+    ['idempotent-payments', 'schema-of-an-unknown-type', 'plain.js'],
+  ] as const;
+  // Each kata's from-data.test.ts replays its own schedules, and grader/replay.test.ts a static rule.
+  test.each(sample(replayed, ['receive-does-not-tick'], ([, name]) => name))(
+    'replays a counterexample of %s, %s: the same on the same source, and gone on a right one',
+    async (kata, name, right) => {
+      const mutant = await mutantOf(kata, name);
+      const wrong = await file(mutant.file, mutant.source);
+      const { stdout } = await grade(kata, wrong, '--json', '--seed', '7', ...byDepth(['--schedules', '30'], []));
+      const saved = await file(`${kata}.json`, stdout);
+
+      const again = await grade('--replay', saved, wrong, '--json');
+      const [found, repeated] = [stdout, again.stdout].map((text) => JSON.parse(text).violations[0]);
+      expect({ code: again.code, stderr: again.stderr }).toEqual({ code: 1, stderr: '' });
+      expect(repeated).toEqual({
+        ...found,
+        counterexample: { ...found.counterexample, shrunkFrom: expect.any(Number) },
+      });
+
+      const mended = await grade(kata, join(root, 'content/katas', kata, 'solutions', right), '--replay', saved);
+      expect(mended.code).toBe(0);
+      expect(mended.stdout).toMatch(/^● Replayed: this schedule breaks no required rule\..*\n\n1 schedule, /);
+    },
+  );
+
+  test('judges a .py file with every flag, and replays its verdict', { timeout: 180_000 }, async () => {
+    const [mutant] = await mutantsOf('logical-clocks', 'python');
+    const flags = ['--part', 'process', '--seed', '7', '--schedules', '30', '--json'];
+    const { code, stdout } = await grade('logical-clocks', await file(mutant!.file, mutant!.source), ...flags);
+    expect([code, JSON.parse(stdout)]).toMatchObject([1, { kind: 'failed', part: 'process', seed: 7 }]);
+
+    const right = join(root, 'content/katas/logical-clocks/solutions/counters.py');
+    const mended = await grade(right, '--replay', await file('python.json', stdout));
+    expect(mended).toMatchObject({ code: 0, stderr: '', stdout: expect.stringMatching(/^● Replayed: /) });
+  });
+
+  test(
+    'judges a .go file from Windows with every flag, and replays its verdict @go',
+    { timeout: 180_000 },
+    async () => {
+      const { source } = await mutantOf('logical-clocks', 'struct-copy-shares-its-slice.go');
+      const path = join(folder, 'Solution.GO');
+      await writeFile(path, `\uFEFF${source.replaceAll('\n', '\r\n')}`, 'utf16le');
+      const flags = ['--part', 'process', '--seed', '7', '--schedules', '30', '--json'];
+      const { code, stdout } = await grade('logical-clocks', path, ...flags);
+      expect([code, JSON.parse(stdout)]).toMatchObject([1, { kind: 'failed', part: 'process', seed: 7 }]);
+
+      const right = join(root, 'content/katas/logical-clocks/solutions/structs-and-slices.go');
+      const mended = await grade(right, '--replay', await file('go.json', stdout));
+      expect(mended).toMatchObject({ code: 0, stderr: '', stdout: expect.stringMatching(/^● Replayed: /) });
+    },
+  );
+
+  test('exits 2 for a counterexample that was damaged, and blames no solution', async () => {
+    const execution = { format: 'quorum-dojo-execution', version: 1, kata: 'logical-clocks', suite: '', seed: 1 };
+    const saved = await file('damaged.json', JSON.stringify({ ...execution, schedule: [{ kind: 'flood' }] }));
+    const { code, stdout, stderr } = await grade(solutions[0]!, '--replay', saved);
+    expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
+    expect(stderr).toMatch(/^Cannot replay: .* Try adding --seed N, .*\n$/);
+  });
+
+  test('exits 1 for a verdict of the learner’s making, and names the place', async () => {
+    const { code, stdout } = await grade('logical-clocks', await file('broken.mts', 'export const a: number = ;\n'));
+    expect(code).toBe(1);
+    expect(stdout).toContain('○ Not judged at line 1, column 26: Unexpected ";".');
+  });
+
+  test.each([
+    ['no arguments', [], 'Usage:'],
+    ['an unknown kata', ['paxos', 'x.ts'], 'Cannot grade kata "paxos"'],
+    ['a missing file', ['logical-clocks', 'nowhere.ts'], 'Cannot read nowhere.ts: no such file (ENOENT).'],
+    ['an unknown language', ['logical-clocks', 'solution.rb'], 'Cannot detect the language of solution.rb'],
+    ['a language that the kata lacks', ['election-on-etcd', 'solution.go'], 'Cannot grade election-on-etcd in Go.'],
+    ['a bad seed', ['logical-clocks', cli, '--seed', '-1'], '--seed'],
+    [
+      'a seed beyond 32 bits',
+      ['logical-clocks', cli, '--seed', '4294967296'],
+      '--seed must be a whole number from 0 to 4294967295',
+    ],
+    ['no schedules', ['logical-clocks', cli, '--schedules', '0'], '--schedules must be a whole number'],
+    ['a replay without a source', ['--replay', 'verdict.json'], 'name the file to replay it on'],
+    ['a replay of many schedules', [cli, '--replay', 'verdict.json', '--schedules', '9'], 'takes no --schedules'],
+    ['an unknown flag', ['logical-clocks', cli, '--fast'], "Unknown option '--fast'"],
+  ])('exits 2 for %s, with one line', async (_, args, message) => {
+    const { code, stdout, stderr } = await grade(...args);
+    expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
+    expect(stderr).toContain(message);
+    expect(stderr.trimEnd().split('\n')).toHaveLength(1);
+  });
+
+  test('reads no pipe and no device, which may never end', async () => {
+    const pipe = join(folder, 'pipe.ts');
+    execFileSync('mkfifo', [pipe]);
+    const link = join(folder, 'zero.js');
+    await symlink('/dev/zero', link);
+    for (const odd of [pipe, link]) {
+      const { code, stderr } = await grade('logical-clocks', odd);
+      expect({ code, stderr }).toEqual({ code: 2, stderr: `Cannot read ${odd}: not a regular file.\n` });
+    }
+  });
+
+  test('judges a file with a byte order mark, other line ends, invalid UTF-8 in a comment and 64 KiB exactly', async () => {
+    const bytes = await readFile(solutions.find((name) => name.endsWith('.js'))!);
+    const odd = Buffer.concat([
+      Buffer.from('\ufeff'),
+      Buffer.from(bytes.toString().replaceAll('\n', '\r\n')),
+      Buffer.from('// '),
+      Buffer.from([0xff]),
+    ]);
+    // The invalid byte becomes a three-byte replacement character.
+    const full = Buffer.concat([odd, Buffer.alloc(65_536 - odd.length - 2, 'x')]);
+    const path = join(folder, 'odd.js');
+    await writeFile(path, full);
+    expect((await grade('logical-clocks', path, '--schedules', '20')).code).toBe(0);
+    await writeFile(path, Buffer.concat([full, Buffer.from('x')]));
+    expect((await grade('logical-clocks', path, '--schedules', '20')).stdout).toContain('65,537 bytes long');
+  });
+
+  test('exits 70 where the judge itself fails', () => {
+    expect(
+      (['passed', 'failed', 'crashed', 'exhausted', 'rejected', 'internal-error'] as const).map(exitCodeOf),
+    ).toEqual([0, 1, 1, 1, 1, 70]);
+  });
+});

@@ -1,0 +1,78 @@
+/** `grade KATA --exec COMMAND`: judges a program on this machine, and says what sets its verdict apart. */
+import { join } from 'node:path';
+import { readWording } from '#content/kata-files/read-vocabulary.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import { gradeProgram, type ProgramRequest, type ProgramResult } from '#grader/exec/grade-program.ts';
+import { defaultPatience } from '#grader/exec/protocol.ts';
+import type { Progress } from '#grader/exec/sittings.ts';
+import { stopSignal } from '#ops/server/stop-signal.ts';
+import { shown } from './paint.ts';
+import { type ExecRequest, gradeLine } from './read-command.ts';
+import { UsageError } from './usage-error.ts';
+import { root } from '#ops/build/root.ts';
+
+/** `args` are the command's own. `notes` are the lines that follow the verdict. */
+export async function gradeExec(request: ExecRequest, args: string[]): Promise<{ verdict: Verdict; notes: string[] }> {
+  if (process.platform === 'win32')
+    throw new UsageError('--exec needs Linux or macOS. On Windows, run it in the Windows Subsystem for Linux.');
+  try {
+    const result = await gradeProgram(programRequestOf(request), { signal: stopSignal(), onProgress: show });
+    return { verdict: result.verdict, notes: notesOn(result, request, args) };
+  } finally {
+    overwrite('');
+  }
+}
+
+export function programRequestOf(request: ExecRequest): ProgramRequest {
+  const katas = suiteFiles().filter(({ facadeFile }) => facadeFile !== undefined);
+  const kata = katas.find(({ slug }) => slug === request.kata);
+  if (!kata)
+    throw new UsageError(
+      `--exec cannot judge ${request.kata}. Choose one of: ${katas.map(({ slug }) => slug).join(', ')}.`,
+    );
+  const wording = readWording(join(root, 'content/katas', kata.slug), 'protocol')!;
+  return { ...request, kata, wording };
+}
+
+const stderrLinesMax = 20;
+
+function notesOn(
+  { verdict, unchecked, stderr }: ProgramResult,
+  { seed, replay }: ExecRequest,
+  args: string[],
+): string[] {
+  // After a thousand schedules, the end of a log explains nothing but a crash.
+  const helps = stderr.trim() !== '' && ((verdict.kind === 'crashed' && !verdict.unfinished) || replay !== undefined);
+  const tail = stderr.trimEnd().split(/\r?\n/).slice(-stderrLinesMax);
+  const again = seed === undefined ? [...args, '--seed', String(verdict.seed)] : args;
+  return [
+    ...(helps ? ['The end of its standard error:', ...tail.map((line) => `  ${shown(line)}`), ''] : []),
+    ...unchecked.map(({ id, title }) => `Not checked, because the judge has no source: ${title} (${id}).`),
+    'Your program ran on this machine, without a sandbox. Nothing is recorded, on a site or anywhere else.',
+    `To repeat this run: ${gradeLine(again.map(shellWord).join(' '))}`,
+  ];
+}
+
+/** As a POSIX shell must read it. */
+export const shellWord = (word: string): string =>
+  /^[\w./:,+@-][\w./:,+@=-]*$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+
+function show(progress: Progress): void {
+  switch (progress.kind) {
+    case 'progress':
+      return overwrite(`${progress.schedules.toLocaleString('en')} of ${progress.of.toLocaleString('en')} schedules …`);
+    case 'replaying':
+      return overwrite('Checking that your program is deterministic …');
+    case 'slow-start':
+      overwrite('');
+      console.error(
+        `Waiting up to ${defaultPatience.startMs / 1_000} s for your program to answer \`hello\` and flush its output …`,
+      );
+  }
+}
+
+/** A status line, which only a terminal gets. */
+function overwrite(line: string): void {
+  if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${line}`);
+}

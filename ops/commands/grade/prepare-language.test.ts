@@ -1,0 +1,18 @@
+import { expect, test, vi } from 'vitest';
+import { OperatorError } from '#contract/command/failure.ts';
+import { NoGo } from '#ops/build/find-go.ts';
+import { prepareLanguage } from './prepare-language.ts';
+import { UsageError } from './usage-error.ts';
+
+test('a missing Go is the user’s to mend, a failed build is not, and nothing is downloaded', async () => {
+  const ensureGo = vi
+    .fn()
+    .mockRejectedValueOnce(new NoGo('found no Go.'))
+    .mockRejectedValueOnce(new OperatorError('full'));
+  await prepareLanguage('python', console.log, ensureGo);
+  expect(ensureGo).not.toHaveBeenCalled();
+  const failure = () => prepareLanguage('go', console.log, ensureGo).catch((error: unknown) => error);
+  expect(await failure()).toStrictEqual(new UsageError('Cannot grade Go: found no Go.'));
+  expect(await failure()).toStrictEqual(new OperatorError('full'));
+  expect(ensureGo).toHaveBeenCalledWith(console.log, { fetches: false });
+});

@@ -1,0 +1,19 @@
+/** Go needs a toolchain, which `grade` builds on first use from the machine's own Go. It downloads nothing. */
+import type { Language } from '#contract/language/languages.ts';
+import { ensureGo } from '#ops/build/ensure-go.ts';
+import { NoGo } from '#ops/build/find-go.ts';
+import { UsageError } from './usage-error.ts';
+
+/** Throws a `UsageError` if the machine has no fitting Go, and an `OperatorError` if the build fails. */
+export async function prepareLanguage(
+  language: Language,
+  warn: (line: string) => void,
+  ensure = ensureGo,
+): Promise<void> {
+  if (language !== 'go') return;
+  try {
+    await ensure(warn, { fetches: false });
+  } catch (error) {
+    throw error instanceof NoGo ? new UsageError(`Cannot grade Go: ${error.message}`) : error;
+  }
+}

@@ -1,0 +1,56 @@
+/**
+ * Stores the text of a publisher's page, so that quotations can be checked against it. import-text/arguments.ts has the
+ * usage.
+ */
+import type { PrismaClient } from '#prisma/generated/client.ts';
+import { exitWith, runCommand } from '#contract/command/failure.ts';
+import { parseArguments, usage } from './import-text/arguments.ts';
+import { list, remove, show, store, undo } from './import-text/commands.ts';
+import { readReport } from './import-text/read-report.ts';
+import { openTerminal } from './import-text/terminal.ts';
+import { ensure, prismaClient } from '../build/products.ts';
+import { stopSignal } from '../server/stop-signal.ts';
+
+async function main(): Promise<void> {
+  const command = parseArguments(process.argv.slice(2));
+  switch (command.kind) {
+    case 'help':
+      return console.log(usage);
+    case 'list':
+      return printFromDatabase(list);
+    case 'show':
+    case 'undo':
+    case 'remove':
+      return printFromDatabase((database) => ({ show, undo, remove })[command.kind](database, command.incident.slug));
+    case 'store': {
+      const report = await readReport(command.path);
+      return printFromDatabase((database, signal) => store(database, { ...command, report }, openTerminal(signal)));
+    }
+  }
+}
+
+/** Loads the database's modules late: they are slow to load, and a wrong name or file needs none of them. */
+async function printFromDatabase(
+  work: (database: PrismaClient, signal: AbortSignal) => Promise<string>,
+): Promise<void> {
+  const settings = (await import('../server/settings.ts')).readSettings();
+  const signal = stopSignal();
+  await ensure(prismaClient, (line) => console.error(line), signal);
+  const { createPrisma } = await import('#prisma/client.ts');
+  const { withDatabase } = await import('../server/database/reach-database.ts');
+  await withDatabase(settings, async (databaseUrl) => {
+    const database = createPrisma(databaseUrl);
+    try {
+      console.log(await work(database, signal));
+    } finally {
+      await database.$disconnect();
+    }
+  });
+}
+
+// `--show | head` closes the pipe early.
+process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+  if (error.code !== 'EPIPE') throw error;
+});
+await runCommand(main);
+await exitWith(0); // The migration engine leaves a timer of ten seconds behind.

@@ -1,0 +1,49 @@
+/** The command line of `npm run import-text`. */
+import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
+import { findIncident, incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import { closeAddresses } from '../operator/close-addresses.ts';
+import { OperatorError } from '#contract/command/failure.ts';
+
+const forms = {
+  '': 'lists the incidents and what is stored',
+  'INCIDENT FILE [--yes]': "stores the file's text; --yes skips any question",
+  'INCIDENT --show': 'prints the stored text',
+  'INCIDENT --undo': 'undoes the latest import or removal',
+  'INCIDENT --remove': 'removes the stored text',
+};
+const width = Math.max(...Object.keys(forms).map((args) => commandLine('import-text', args).length));
+
+export const usage = `usage:\n${Object.entries(forms)
+  .map(([args, does]) => `  ${commandLine('import-text', args).padEnd(width)}  ${does}`)
+  .join('\n')}`;
+
+export type Command =
+  | { kind: 'help' | 'list' }
+  | { kind: 'show' | 'undo' | 'remove'; incident: Incident }
+  | { kind: 'store'; incident: Incident; path: string; confirmed: boolean };
+
+/** Throws an OperatorError for a wrong usage or an unknown incident. */
+export function parseArguments(args: readonly string[]): Command {
+  if (args.length === 0) return { kind: 'list' };
+  if (args.includes('--help')) return { kind: 'help' };
+  const [flag, ...moreFlags] = args.filter((arg) => arg.startsWith('--'));
+  const [slug, path, ...morePaths] = args.filter((arg) => !arg.startsWith('--'));
+  if (slug === undefined || moreFlags.length > 0 || morePaths.length > 0) throw new OperatorError(usage);
+  if (path !== undefined && (flag === undefined || flag === '--yes'))
+    return { kind: 'store', incident: incidentNamed(slug), path, confirmed: flag === '--yes' };
+  const kind = (['show', 'undo', 'remove'] as const).find((name) => flag === `--${name}`);
+  if (kind === undefined || path !== undefined) throw new OperatorError(usage);
+  return { kind, incident: incidentNamed(slug) };
+}
+
+function incidentNamed(typed: string): Incident {
+  const incident = findIncident(typed.toLowerCase());
+  if (incident !== undefined) return incident;
+  const close = closeAddresses(
+    typed.toLowerCase(),
+    incidents.map(({ slug }) => slug),
+  );
+  const guess = close.length > 0 ? ` Did you mean ${close.join(' or ')}?` : '';
+  throw new OperatorError(`unknown incident ${typed}.${guess} List the incidents with ${commandLine('import-text')}.`);
+}

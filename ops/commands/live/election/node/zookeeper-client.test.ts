@@ -1,0 +1,45 @@
+/** What only a broken connection shows of the real client. ops/live/same-answers-zookeeper.test.ts tries its calls. */
+import { expect, onTestFinished, test } from 'vitest';
+import { realServers } from '#ops/commands/live/testing/real-servers.ts';
+import { openRelay } from '#ops/commands/live/testing/relay.ts';
+import { createTurns } from './turns.ts';
+import { connectZooKeeper } from './zookeeper-client.ts';
+
+const [installed] = realServers('election-on-zookeeper');
+
+test.runIf(installed)(
+  'a session that reconnects hears what it missed, and one that expired learns it only then',
+  async () => {
+    const server = await installed!.start();
+    onTestFinished(server.remove);
+    const relay = await openRelay(server.address);
+    const turns = createTurns((error) => expect.unreachable(String(error)));
+    const patiently = { timeout: 60_000 };
+    async function open(address: string, timeoutMs: number) {
+      const told: string[] = [];
+      const session = connectZooKeeper({ address, timeoutMs }, turns, (state) => told.push(state));
+      onTestFinished(() => session.close().catch(() => {}));
+      expect(session.sessionId).toBeNull();
+      await expect.poll(() => told, patiently).toEqual(['CONNECTED']);
+      return { session, told };
+    }
+    const { session: other } = await open(server.address, 60_000);
+    const [lasting, brief] = [await open(relay.address, 60_000), await open(relay.address, 3_000)];
+    await other.create('/watched', '', 'EPHEMERAL');
+    await lasting.session.exists('/watched', ({ type }) => lasting.told.push(type));
+    await brief.session.create('/brief', '', 'EPHEMERAL');
+
+    relay.cut();
+    await expect(lasting.session.exists('/')).rejects.toMatchObject({ code: 'CONNECTION_LOSS' });
+    await other.delete('/watched');
+    await expect.poll(() => other.exists('/brief'), patiently).toBeNull();
+    expect(brief.told.at(-1)).toBe('DISCONNECTED');
+
+    relay.mend();
+    await expect
+      .poll(() => lasting.told, patiently)
+      .toEqual(['CONNECTED', 'DISCONNECTED', 'CONNECTED', 'NODE_DELETED']);
+    await expect.poll(() => brief.told.at(-1), patiently).toBe('EXPIRED');
+    await expect(brief.session.exists('/')).rejects.toMatchObject({ code: 'SESSION_EXPIRED' });
+  },
+);

@@ -1,0 +1,127 @@
+/** What the package's command can do, and what a command line asks of it. */
+'use strict';
+const { join, resolve, sep } = require('node:path');
+
+/**
+ * @typedef {'judge' | 'live' | 'site'} Needs
+ * @typedef {{ kind: 'help' | 'version' } | { kind: 'mistake', message: string }
+ *   | { kind: 'run', needs: Needs, args: string[], env: Record<string, string> }} Command
+ */
+
+/** @type {Record<string, { takes: string, does: string, runs: string[], needs?: Needs }>} */
+const commands = {
+  start: { takes: '[web|worker] [--port N]', does: 'runs the site, or one part of it', runs: ['ops/start.ts'] },
+  grade: {
+    takes: 'KATA FILE [--json]',
+    does: "judges a file, or with --exec 'COMMAND' any program; also --seed N, --schedules N, --replay FILE",
+    runs: ['ops/commands/grade.ts'],
+    needs: 'judge',
+  },
+  submit: {
+    takes: 'KATA FILE [--json]',
+    does: 'submits a file as practice to the site at QUORUM_DOJO_URL, with QUORUM_DOJO_TOKEN',
+    runs: ['ops/commands/submit.ts'],
+    needs: 'judge',
+  },
+  live: {
+    takes: 'KATA FILE [--json]',
+    does: 'runs a file on a real etcd, ZooKeeper, PostgreSQL or Redis, without a sandbox; also --keep',
+    runs: ['ops/commands/live.ts'],
+    needs: 'live',
+  },
+  katas: { takes: '', does: 'lists the katas that grade can judge', runs: ['ops/commands/katas.ts'], needs: 'judge' },
+  example: {
+    takes: '',
+    does: 'prints Raft.java, a starter for grade --exec',
+    runs: ['ops/commands/example.ts'],
+    needs: 'judge',
+  },
+  backup: {
+    takes: 'FILE',
+    does: 'writes a backup, even while the site runs',
+    runs: ['ops/commands/backup.ts', 'backup'],
+  },
+  verify: { takes: 'FILE', does: 'checks that a backup is whole', runs: ['ops/commands/backup.ts', 'verify'] },
+  restore: {
+    takes: 'FILE',
+    does: 'restores a backup into an empty place',
+    runs: ['ops/commands/backup.ts', 'restore'],
+  },
+  doctor: { takes: '', does: 'tries each wall of the sandbox on this machine', runs: ['ops/commands/doctor.ts'] },
+  operator: {
+    takes: 'list | ACTION EMAIL',
+    does: 'gets someone back into an account; also add-language go, remove-language go',
+    runs: ['ops/commands/operator.ts'],
+  },
+  regrade: { takes: '[--apply]', does: 'rejudges what an older suite failed', runs: ['ops/commands/regrade.ts'] },
+  'import-text': { takes: '[INCIDENT FILE]', does: 'stores an outage report', runs: ['ops/commands/import-text.ts'] },
+  'seed:demo': { takes: '[--remove]', does: 'adds a demo class to look at', runs: ['ops/commands/seed-demo.ts'] },
+};
+
+/** @param {string} version @param {string} home @returns {string} */
+function help(version, home) {
+  const rows = Object.entries(commands).map(([name, { takes, does }]) => `  ${`${name} ${takes}`.padEnd(32)}${does}`);
+  return `Quorum Dojo ${version}: timed katas in distributed systems.
+
+Usage: npx quorum-dojo COMMAND [--data DIR]
+
+${rows.join('\n')}
+
+Data stay in ${join(home, 'data')} unless you give --data or set DATA_DIR.
+The manual begins at ${resolve(__dirname, '../../../docs/operating.md')}, and protocol.md beside it explains --exec.`;
+}
+
+/**
+ * Takes `--name VALUE` or `--name=VALUE` out of the arguments. The others belong to the command's own module.
+ * @param {string[]} args @param {string} name @returns {{ value?: string, rest: string[] }}
+ */
+function takeFlag(args, name) {
+  const at = args.findIndex((arg) => arg === name || arg.startsWith(`${name}=`));
+  if (at < 0) return { rest: args };
+  const apart = args[at] === name;
+  const value = apart ? (args[at + 1] ?? '') : args[at].slice(name.length + 1);
+  return { value: value.startsWith('--') ? '' : value, rest: [...args.slice(0, at), ...args.slice(at + 1 + +apart)] };
+}
+
+/** @param {string} message @returns {Command} */
+const mistake = (message) => ({ kind: 'mistake', message });
+
+/**
+ * Finds the mistakes that it can before anything is installed, which takes minutes.
+ * @param {string[]} argv @param {{ env: Record<string, string | undefined>, cwd: string, home: string }} place @returns
+ * {Command}
+ */
+function readCommand(argv, { env, cwd, home }) {
+  const data = takeFlag(argv, '--data');
+  const [name, ...given] = data.rest;
+  if (name === undefined || name === 'help' || argv.includes('--help') || argv.includes('-h')) return { kind: 'help' };
+  if (name === '--version' || name === '-v') return { kind: 'version' };
+  if (!Object.hasOwn(commands, name))
+    return mistake(`unknown command ${name}. Choose one of: ${Object.keys(commands).join(', ')}.`);
+  if (data.value === '') return mistake('--data needs a folder.');
+  const isOfThisMachine = ['start', 'doctor'].includes(name) || (name === 'operator' && /-language$/.test(given[0]));
+  if (data.value && env.DATABASE_URL && !isOfThisMachine)
+    return mistake('--data and DATABASE_URL name different databases; leave one of them out.');
+
+  const { value: port, rest } = name === 'start' ? takeFlag(given, '--port') : { rest: given };
+  if (port !== undefined && !(/^\d+$/.test(port) && +port >= 1 && +port <= 65_535))
+    return mistake('--port needs a number from 1 to 65535.');
+  if (name === 'start' && !['', 'web', 'worker'].includes(rest.join(' ')))
+    return mistake(`usage: npx quorum-dojo start ${commands.start.takes} [--data DIR]`);
+
+  // Left relative, they would start at the working copy.
+  const folders = {
+    DATA_DIR: resolve(cwd, data.value || env.DATA_DIR || join(home, 'data')),
+    ...(env.BACKUP_DIR ? { BACKUP_DIR: resolve(cwd, env.BACKUP_DIR) } : {}),
+  };
+  const doomed = Object.values(folders).find(
+    (folder) => folder.split(sep).includes('node_modules') || (folder + sep).startsWith(join(home, 'programs') + sep),
+  );
+  if (doomed) return mistake(`an upgrade would delete ${doomed}; keep your data in another folder.`);
+
+  const { runs, needs = 'site' } = commands[name];
+  const ours = { INIT_CWD: cwd, QUORUM_DOJO_COMMAND: 'npx quorum-dojo', ...(port ? { PORT: port } : {}) };
+  return { kind: 'run', needs, args: [...runs, ...rest], env: { ...folders, ...ours } };
+}
+
+module.exports = { commands, help, readCommand };

@@ -1,0 +1,107 @@
+/** Every picture in the manual, and the way to it through the site. */
+import type { Locator, Page } from '@playwright/test';
+import { requestFor } from '#ops/build/judge-example.ts';
+import { tutorialCode } from './tutorial-code.ts';
+
+interface Tour {
+  as: 'instructor' | 'newcomer';
+  /** By the picture's name. Each goes on from the one before, and may return the part of the page to show. */
+  stops: Record<string, (page: Page) => Promise<Locator | void>>;
+}
+
+const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();
+const untilMoves = (page: Page, moves: number) => page.locator(`[data-moves="${moves}"]`).waitFor();
+
+async function paste(page: Page, source: string): Promise<void> {
+  await page.locator('[data-editor=ready]').waitFor();
+  await page.evaluate((text) => navigator.clipboard.writeText(text), source);
+  for (const key of ['2', 'A', 'V', 'Home']) await page.keyboard.press(`ControlOrMeta+${key}`);
+  await page.locator('[data-types=ready]').waitFor();
+}
+
+async function submit(page: Page, untilText: string): Promise<Locator> {
+  await press(page, /^Submit/);
+  await page.locator('[data-verdict]', { hasText: untilText }).waitFor();
+  return page.locator('[data-verdict]');
+}
+
+/** Returns the answer alone, because the editor now holds a solution. */
+async function tryFix(page: Page, source: string): Promise<Locator> {
+  await paste(page, source);
+  await press(page, 'Did my fix help?');
+  await page.locator('[data-run]', { hasText: 'It no longer breaks here' }).waitFor();
+  return page.locator('[data-run]');
+}
+
+async function follow(page: Page, link: Locator): Promise<void> {
+  await page.goto((await link.first().getAttribute('href'))!);
+}
+
+export const tours: readonly Tour[] = [
+  {
+    as: 'instructor',
+    stops: {
+      async cohort(page) {
+        await page.goto('/cohorts');
+        await follow(page, page.getByRole('link', { name: 'mornings' }));
+      },
+      rule: (page) => follow(page, page.locator('a[href*="/rules/raft-election/"]')),
+    },
+  },
+  {
+    as: 'newcomer',
+    stops: {
+      async 'tutorial-start'(page) {
+        await page.goto('/katas/logical-clocks');
+      },
+      async 'tutorial-run'(page) {
+        await press(page, 'Start practice');
+        await paste(page, tutorialCode().wrong);
+        await press(page, /^Run/);
+        await page.locator('[data-run]').waitFor();
+      },
+      'tutorial-verdict': (page) => submit(page, 'Step through'),
+      async 'tutorial-stage'(page) {
+        await tryFix(page, tutorialCode().fixed);
+        return submit(page, 'Right so far');
+      },
+    },
+  },
+  {
+    as: 'newcomer',
+    stops: {
+      async viewer(page) {
+        await page.goto('/katas/raft-election');
+        await press(page, 'Start practice');
+        await paste(page, requestFor('wrong').source);
+        const verdict = await submit(page, 'Step through');
+        await verdict.getByText('Step through').first().click();
+        await page.locator('.picture-sheet').waitFor();
+      },
+      async replay(page) {
+        await page.getByText('Back to my code').click();
+        return tryFix(page, requestFor('fixed').source);
+      },
+    },
+  },
+  {
+    as: 'instructor',
+    stops: {
+      async 'break-it'(page) {
+        // Everyone can read Help, so the program must not show. In a small window it is behind a tab.
+        await page.setViewportSize({ width: 1200, height: 860 });
+        await page.goto('/break-it/raft-election/2');
+        // Two candidates and a crash, which spoil nothing of the win.
+        const keys = ['0', 'Enter', '2', 'Shift+Digit1'];
+        await untilMoves(page, 0);
+        for (const [made, key] of keys.entries()) {
+          await page.keyboard.press(key);
+          await untilMoves(page, made + 1);
+        }
+        await page.locator('.game-source').waitFor({ state: 'hidden' });
+      },
+    },
+  },
+];
+
+export const pictureNames = tours.flatMap(({ stops }) => Object.keys(stops));

@@ -1,0 +1,105 @@
+/**
+ * Judges again the submissions that an older suite failed, and adds any passes, dated at submission. It never removes a
+ * pass.
+ *
+ *     npm run regrade                            shows who would gain a pass, and why; changes nobody's record
+ *     npm run regrade -- --apply                 shows the same, then adds the passes
+ *     npm run regrade -- --kata raft-election --since 2026-11-01 --json
+ *
+ * It may run beside the site. After Ctrl-C, the next run continues where this one stopped.
+ */
+import { constants, setPriority } from 'node:os';
+import { parseArgs } from 'node:util';
+import { judgedKatas } from '#content/catalogue.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
+import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
+import { ensure, prismaClient } from '../build/products.ts';
+import { withExistingDatabase } from '../server/database/reach-database.ts';
+import { readSettings } from '../server/settings.ts';
+import { stopSignal } from '../server/stop-signal.ts';
+
+interface Flags {
+  apply: boolean;
+  json: boolean;
+  katas: readonly string[];
+  since: Date | null;
+}
+
+const slugs = judgedKatas.map(({ slug }) => slug);
+const log = (line: string): void => console.error(line);
+
+async function main(): Promise<void> {
+  const flags = readFlags();
+  const settings = readSettings();
+  const signal = stopSignal();
+  await ensure(prismaClient, log, signal);
+  // Imported late: it needs the generated client.
+  const { createPrisma } = await import('#prisma/client.ts');
+  await withExistingDatabase(settings, async (databaseUrl) => {
+    const database = createPrisma(databaseUrl);
+    try {
+      await requireTable(database);
+      await regrade(database, flags, signal);
+    } finally {
+      await database.$disconnect();
+    }
+  });
+}
+
+async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags, signal: AbortSignal): Promise<void> {
+  // The judge's processes inherit this priority, so all other work on the machine goes first.
+  setPriority(constants.priority.PRIORITY_LOW);
+  const [{ createJudge }, { readSeedKey }, { findGains }, { addPass }, { passesOf, reportText }] = await Promise.all([
+    import('#grader/judge.ts'),
+    import('#domain/seed-key.ts'),
+    import('./regrade/regrade.ts'),
+    import('./regrade/add-pass.ts'),
+    import('./regrade/report.ts'),
+  ]);
+  const judge = createJudge({ katas: suiteFiles(), children: 1, log, seedKey: () => readSeedKey(database) });
+  const report = await findGains({ ...scope, database, judge, signal, log }).finally(() => judge.close());
+  if (!json) console.log(reportText(report));
+  let added = 0;
+  // An interrupted run has not shown everything yet.
+  if (apply && !signal.aborted) for (const { id } of report.gains) if (await addPass(database, id)) added += 1;
+  if (json) console.log(JSON.stringify({ ...report, added }, null, 2));
+  else if (added > 0) console.log(`Added ${passesOf(added)}, backdated to when the work was submitted.`);
+  else if (report.gains.length > 0)
+    console.log(`Nothing was changed. To add these passes: ${commandLine('regrade', '--apply')}`);
+}
+
+function readFlags(): Flags {
+  const usage = `usage: ${commandLine('regrade', '[--apply]')} [--json] [--kata ${slugs.join('|')}] [--since YYYY-MM-DD]`;
+  try {
+    const { values } = parseArgs({
+      options: {
+        apply: { type: 'boolean', default: false },
+        json: { type: 'boolean', default: false },
+        kata: { type: 'string' },
+        since: { type: 'string' },
+      },
+    });
+    const { apply, json, kata } = values;
+    const since = values.since === undefined ? null : new Date(values.since);
+    if ((kata !== undefined && !slugs.includes(kata)) || (since !== null && !isDay(values.since!, since)))
+      throw new OperatorError(usage);
+    return { apply, json, katas: kata === undefined ? slugs : [kata], since };
+  } catch {
+    throw new OperatorError(usage);
+  }
+}
+
+/** JavaScript reads 31 February as a day in March, and 1 as a year. */
+const isDay = (text: string, day: Date): boolean =>
+  !Number.isNaN(day.getTime()) && day.toISOString().slice(0, 10) === text;
+
+/** A running site has migrated the database only to its own version, which may be older. */
+async function requireTable(database: PrismaClient): Promise<void> {
+  const [row] = await database.$queryRaw<{ there: boolean }[]>`select to_regclass('"Regrade"') is not null as there`;
+  if (!row!.there) throw new OperatorError('the site is running an older version. Restart it with this version first.');
+}
+
+await runCommand(main);
+await exitWith(0); // The migration engine leaves a timer of ten seconds behind.

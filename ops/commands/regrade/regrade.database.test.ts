@@ -1,0 +1,228 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import type { Actor } from '#server/account/actor.ts';
+import { end } from '#server/attempt/end.ts';
+import { listAttempts } from '#server/attempt/history.ts';
+import { readPasses } from '#server/cohort/learner-rows.ts';
+import { readVersions } from '#server/cohort/rows-by-learner.ts';
+import { withClock } from '#domain/clock.ts';
+import { database } from '#server/database.ts';
+import { selectStanding } from '#server/standing/queries.ts';
+import { selectSurroundings } from '#server/submission/history.ts';
+import { listSubmissions, selectOptionalSubmission } from '#server/submission/queries.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { after, kata, started, startedAt, submitted } from '#server/testing/attempt.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import { judgingQueue } from '#contract/job/queue.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import type { Judge } from '#grader/judge.ts';
+import { addPass } from './add-pass.ts';
+import { someoneWaits } from './judge-again.ts';
+import { findGains } from './regrade.ts';
+import type { Report } from './report.ts';
+import { judge as sharedJudge } from '#grader/sandbox/testing/shared-judge.ts';
+import { root } from '#ops/build/root.ts';
+
+withServerDatabase();
+/** Plays few schedules, because these programs are either right or plainly wrong. */
+const judge: Pick<Judge, 'grade'> = { grade: (request) => sharedJudge.grade({ ...request, schedules: 30 }) };
+
+const minuteMs = 60_000;
+const right = readFileSync(join(root, 'content/katas', kata, 'solutions/class-and-loops.ts'), 'utf8');
+const wrong = 'export class Process {}';
+
+const find = (over: { judge?: Pick<Judge, 'grade'>; signal?: AbortSignal } = {}): Promise<Report> =>
+  findGains({
+    ...{ database: database(), judge, katas: [kata], since: null, log: () => undefined },
+    ...{ signal: new AbortController().signal, ...over },
+  });
+/** As `npm run regrade -- --apply` does. */
+async function regrade(): Promise<Report> {
+  const report = await find();
+  for (const { id } of report.gains) await addPass(database(), id);
+  return report;
+}
+
+const oldVerdict = {
+  ...{
+    kata,
+    suite: 'older',
+    seed: 1,
+    schedules: 1,
+    events: 1,
+    elapsedMs: 1,
+    traceHash: '',
+    coverage: {},
+    invariants: 1,
+  },
+  ...{ kind: 'crashed', error: 'a rule that was wrong' },
+} satisfies Verdict;
+
+/** Submitted five minutes after the start, and judged by an older suite. */
+async function failed(actor: Actor, source: string, verdict: object = oldVerdict): Promise<string> {
+  const { id } = await submitted(actor, after(startedAt, 5 * minuteMs), { source });
+  await database().submission.update({ where: { id }, data: { state: 'done', verdict } });
+  return id;
+}
+const outcomeOf = async (id: string) =>
+  (await database().submission.findUniqueOrThrow({ where: { id }, select: { outcome: true } })).outcome;
+const clocksStanding = async (actor: Actor) => (await selectStanding(actor)).requirements[0]!.evidence[0];
+
+it('a right program that an older suite failed gains a pass, counted from when it was handed in', async () => {
+  const actor = await someActor();
+  const { id: attempt } = await started(actor, 'timed');
+  const id = await failed(actor, right);
+  await withClock(after(startedAt, 6 * minuteMs), () => end(actor, { attempt, as: 'handed-in' }));
+  const told = { id, email: actor.email, kata, outcome: 'crashed', said: 'a rule that was wrong', worth: 'counts' };
+
+  expect(await find()).toMatchObject({ judged: 1, left: 0, gains: [told] });
+  expect(await outcomeOf(id)).toBe('crashed');
+
+  expect(await regrade()).toMatchObject({ judged: 0, gains: [told] });
+  expect(await clocksStanding(actor)).toMatchObject({
+    counting: { kind: 'counts' },
+    submission: { id, outcome: 'passed', usedMs: 5 * minuteMs },
+  });
+  // Both verdicts are kept, and the learner reads that there were two.
+  expect(await database().regrade.findUnique({ where: { submissionId: id } })).toMatchObject({
+    earlierVerdict: oldVerdict,
+    pass: null,
+  });
+  const submission = await selectOptionalSubmission(actor, id);
+  expect((await selectSurroundings(actor, submission!)).regraded).toMatchObject({
+    outcome: 'crashed',
+    said: 'a rule that was wrong',
+  });
+  expect(await listSubmissions(actor, { limit: 2 })).toMatchObject([{ id, outcome: 'passed', regraded: true }]);
+  expect(await regrade()).toMatchObject({ judged: 0, gains: [] });
+});
+
+const processAlone = right.slice(0, right.indexOf('export function'));
+
+it('a failure from memory gains a pass of `Process`, which the part’s own suite judges once', async () => {
+  const [remembering, timed] = [await someActor(), await someActor()];
+  await started(remembering, 'from-memory');
+  await started(timed, 'timed');
+  const id = await failed(remembering, processAlone);
+  await failed(timed, processAlone);
+  expect(await regrade()).toMatchObject({ judged: 2, gains: [{ id, part: 'process', worth: 'counts' }] });
+  expect(await clocksStanding(remembering)).toMatchObject({ submission: { id, outcome: 'passed', part: 'process' } });
+  expect(await listAttempts(remembering, { limit: 1 })).toMatchObject([{ passed: { part: 'process' } }]);
+  const passes = await readPasses(await readVersions([remembering.id]));
+  expect(passes.get(remembering.id)).toMatchObject([{ id, part: 'process' }]);
+  expect(await find()).toMatchObject({ judged: 0 });
+});
+
+it('a pass of `Process` never replaces a whole pass from memory', async () => {
+  const actor = await someActor();
+  await started(actor, 'from-memory');
+  await failed(actor, processAlone);
+  const whole = await failed(actor, right, { ...oldVerdict, kind: 'passed' });
+  expect(await regrade()).toMatchObject({ judged: 0, gains: [] });
+  expect(await clocksStanding(actor)).toMatchObject({ submission: { id: whole, part: null } });
+});
+
+it('a program that is still wrong keeps its old verdict, and is judged once by each suite', async () => {
+  const actor = await someActor();
+  await started(actor, 'timed');
+  const id = await failed(actor, wrong);
+  expect(await regrade()).toMatchObject({ judged: 1, gains: [] });
+  expect(await database().submission.findUniqueOrThrow({ where: { id } })).toMatchObject({ verdict: oldVerdict });
+  expect(await find()).toMatchObject({ judged: 0 });
+  await database().regrade.update({ where: { submissionId: id }, data: { suite: 'yesterday’s' } });
+  expect(await find()).toMatchObject({ judged: 1 });
+});
+
+it('a pass of an older suite stays, even if the program would fail today', async () => {
+  const actor = await someActor();
+  await started(actor, 'timed');
+  const passed = { ...oldVerdict, kind: 'passed', bonus: [], bonusViolations: [], sample: { nodes: 1, events: [] } };
+  const id = await failed(actor, wrong, passed);
+  expect(await regrade()).toMatchObject({ judged: 0, gains: [] });
+  expect(await database().submission.findUniqueOrThrow({ where: { id } })).toMatchObject({ verdict: passed });
+  expect(await addPass(database(), id)).toBe(false);
+});
+
+it('an attempt that was given up after a wrong verdict counts, and one that was given up after a pass does not', async () => {
+  const giveUp = async (passedBefore: boolean) => {
+    const actor = await someActor();
+    const { id: attempt } = await started(actor, 'timed');
+    if (passedBefore) await failed(actor, wrong, { ...oldVerdict, kind: 'passed' });
+    await failed(actor, right);
+    // Released versions let a learner give up after a pass.
+    const givenUp = { endedAt: after(startedAt, 7 * minuteMs), end: 'abandoned' } as const;
+    await database().attempt.update({ where: { id: attempt }, data: givenUp });
+    return actor;
+  };
+  const [misled, deliberate] = [await giveUp(false), await giveUp(true)];
+  expect((await regrade()).gains.map(({ email, worth }) => [email, worth])).toEqual(
+    expect.arrayContaining([
+      [misled.email, 'counts'],
+      [deliberate.email, 'is-earlier'],
+    ]),
+  );
+  expect(await clocksStanding(misled)).toMatchObject({ counting: { kind: 'counts' } });
+  expect(await clocksStanding(deliberate)).toMatchObject({ counting: { kind: 'does-not-count', why: 'given-up' } });
+});
+
+it('a failure of the judge itself changes nothing, is told, and is tried again', async () => {
+  const actor = await someActor();
+  await started(actor, 'timed');
+  const id = await failed(actor, right);
+  const broken: Pick<Judge, 'grade'> = {
+    grade: async (request) =>
+      request.source === '' ? judge.grade(request) : (internalErrorVerdict({ id, kata }) as Verdict),
+  };
+  expect(await find({ judge: broken })).toMatchObject({ judged: 1, unjudged: [id], gains: [] });
+  expect(await find()).toMatchObject({ judged: 1, unjudged: [], gains: [{ id }] });
+  await addPass(database(), id);
+});
+
+it('a regrade that is stopped goes on with what is left, where a pass counts first', async () => {
+  const [practising, competing] = [await someActor(), await someActor()];
+  await started(practising, 'practice');
+  await started(competing, 'timed');
+  const [later, first] = [await failed(practising, right), await failed(competing, right)];
+  const stopping = new AbortController();
+  const stoppingJudge: Pick<Judge, 'grade'> = {
+    grade: (request) => {
+      if (request.source !== '') stopping.abort();
+      return judge.grade(request);
+    },
+  };
+  expect(await find({ judge: stoppingJudge, signal: stopping.signal })).toMatchObject({
+    judged: 1,
+    left: 1,
+    gains: [{ id: first }],
+  });
+  const rest = await regrade();
+  expect(rest).toMatchObject({ judged: 1, left: 0 });
+  expect(rest.gains.map(({ id }) => id)).toContain(later);
+});
+
+it('a regrade waits while a worker has somebody’s work to judge', async () => {
+  // The earlier tests' submissions are still queued, and no worker is there to judge them.
+  expect(await someoneWaits(database())).toBe(false);
+  const { id } = await database().worker.create({ data: { id: crypto.randomUUID() } });
+  expect(await someoneWaits(database())).toBe(true);
+  await database().$executeRaw`delete from pgboss.job where name = ${judgingQueue}`;
+  expect(await someoneWaits(database())).toBe(false);
+  await database().worker.delete({ where: { id } });
+});
+
+it('a failure in Python is judged again only when Python’s own suite has changed', async () => {
+  const id = await failed(await someActor(), 'pass', { ...oldVerdict, suite: 'python-1' });
+  await database().submission.update({ where: { id }, data: { language: 'python' } });
+  const sources: string[] = [];
+  const judgeWith = (suite: string): Pick<Judge, 'grade'> => ({
+    grade: async ({ language, source }) => (
+      sources.push(source),
+      { ...oldVerdict, suite: language === 'python' ? suite : 'other' }
+    ),
+  });
+  await find({ judge: judgeWith('python-1') });
+  expect(sources).not.toContain('pass');
+  await find({ judge: judgeWith('python-2') });
+  expect(sources).toContain('pass');
+});

@@ -1,9 +1,0 @@
-import { join } from 'node:path';
-
-/**
- * Lets the Node processes that this one starts share compiled code. Tests start hundreds, and each would spend most of
- * its short life on stripping types and compiling the same modules. Node checks each entry against its source.
- */
-export function shareCompiledCode(): void {
-  process.env.NODE_COMPILE_CACHE ??= join(import.meta.dirname, '../.data-compiled');
-}

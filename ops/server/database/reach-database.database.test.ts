@@ -1,0 +1,87 @@
+/** Commands and starts on a copy of a data directory, which has the original's port and password. */
+import { execFileSync } from 'node:child_process';
+import { readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { scratchFolder } from '#prisma/testing/scratch.ts';
+import { query } from '#prisma/testing/tables.ts';
+import { openDatabase } from './database.ts';
+import { withUnchangedDatabase } from './reach-database.ts';
+import { readSettings } from '../settings.ts';
+
+async function start(dataDir: string) {
+  const database = await openDatabase(readSettings({ DATA_DIR: dataDir }), () => {});
+  onTestFinished(() => database.close());
+  return database;
+}
+
+/** Adds a note as a command would, and returns all the notes in the database that it reached. */
+const note = (dataDir: string, text: string): Promise<string[]> =>
+  withUnchangedDatabase(readSettings({ DATA_DIR: dataDir }), async (url) => {
+    await query(
+      url,
+      `create table if not exists notes (n serial, text text); insert into notes (text) values ('${text}')`,
+    );
+    return (await query<{ text: string }>(url, 'select text from notes order by n')).map((row) => row.text);
+  });
+
+const copyFolder = (from: string, to: string) => execFileSync('cp', ['-Rp', from, to]);
+
+function rewrite(file: string, edit: (text: string) => string): void {
+  writeFileSync(file, edit(readFileSync(file, 'utf8')));
+}
+
+test('commands and starts act on the folder they are given, whether it is a copy, a link or moved', async () => {
+  const folder = scratchFolder();
+  const at = (name: string) => join(folder, name);
+  await (await start(at('original'))).close();
+  copyFolder(at('original'), at('stopped'));
+  const original = await start(at('original'));
+  copyFolder(at('original'), at('running'));
+  copyFolder(at('original'), at('released'));
+  // The lock of 418128f names no folder.
+  rewrite(at('released/lock'), (text) => JSON.stringify({ ...JSON.parse(text), folder: undefined }));
+
+  expect(await note(at('original'), 'first')).toEqual(['first']);
+  for (const copy of ['stopped', 'released']) expect(await note(at(copy), copy)).toEqual([copy]);
+  const second = await start(at('running'));
+  expect(second.url).not.toBe(original.url);
+  expect(await note(at('running'), 'running')).toEqual(['running']);
+
+  symlinkSync(at('original'), at('link'));
+  expect(await note(at('link'), 'linked')).toEqual(['first', 'linked']);
+  renameSync(at('original'), at('moved'));
+  expect(await note(at('moved'), 'moved')).toEqual(['first', 'linked', 'moved']);
+  await expect(start(at('moved'))).rejects.toThrow('is in use by another Quorum Dojo');
+  renameSync(at('moved'), at('original'));
+  expect(await query(original.url, 'select from notes')).toHaveLength(3);
+});
+
+test('a command refuses a copy whose link leads to the original’s running database', async () => {
+  const folder = scratchFolder();
+  const at = (name: string) => join(folder, name);
+  await (await start(at('original'))).close();
+  renameSync(at('original/postgres'), at('elsewhere'));
+  symlinkSync(at('elsewhere'), at('original/postgres'));
+  copyFolder(at('original'), at('stopped'));
+  await start(at('original'));
+  copyFolder(at('original'), at('running'));
+  for (const copy of ['stopped', 'running']) await expect(note(at(copy), copy)).rejects.toThrow('is a link');
+  expect(await note(at('original'), 'first')).toEqual(['first']);
+});
+
+test('a command reaches a server whose process it cannot see, but not one that took a crashed server’s port', async () => {
+  const dataDir = join(scratchFolder(), 'data');
+  await start(dataDir);
+  const pidFile = join(dataDir, 'postgres/postmaster.pid');
+  const real = readFileSync(pidFile, 'utf8');
+  try {
+    // A container numbers its processes by itself. PostgreSQL reads this file once a minute, and stops if it is wrong.
+    rewrite(pidFile, (text) => text.replace(/^\d+/, String(2 ** 30)));
+    expect(await note(dataDir, 'hidden')).toEqual(['hidden']);
+    rewrite(pidFile, (text) => text.split('\n').with(2, '1000000000').join('\n'));
+    await expect(note(dataDir, 'crashed')).rejects.toThrow('is in use');
+  } finally {
+    writeFileSync(pidFile, real);
+  }
+});

@@ -1,0 +1,95 @@
+/**
+ * The site's only public server. It guards every request, answers hot routes and static files itself, and passes the
+ * rest on to a page process, so that a save never waits for a page to render.
+ *
+ * `next start` could not take its place: it trusts a client's X-Forwarded-For, so a client could claim any address and
+ * evade the per-address rate limits, and it parses a body before anything has limited it.
+ */
+import { randomBytes } from 'node:crypto';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import { resolve } from 'node:path';
+import { collectDefaultMetrics, Registry } from 'prom-client';
+import { findRoute } from '#server/hot/find-route.ts';
+import { OperatorError } from '#contract/command/failure.ts';
+import { fromThisMachineHeader, type Front } from '#contract/site/site-process.ts';
+import { normaliseForwarding, pathOf, prepareForPage } from './request-headers.ts';
+import { readSettings, type Settings } from '../settings.ts';
+import { answerFailure, answerHot } from './answer-hot.ts';
+import { isFromThisMachine } from './from-this-machine.ts';
+import type { PageProcesses } from '../pages/page-processes.ts';
+import { passOn, passOnUpgrade } from './pass-on.ts';
+import { contentSecurityPolicy, runnerPolicy, securityHeaders, webAssemblyPolicy } from './security-headers.ts';
+import { siteMetrics } from './site-metrics.ts';
+import { isDevelopment, openSiteLog, stopWhenTold } from '../site-process.ts';
+import { staticFiles } from './static-files.ts';
+import { turnAway } from './turn-away.ts';
+import { checkEveryMs, watchPages } from '../pages/watch-pages.ts';
+import { watchRequests } from '../watch-requests.ts';
+import { root } from '#ops/build/root.ts';
+
+/**
+ * How long an idle connection stays open: longer than proxies keep theirs (nginx and AWS load balancers: 60 s). A form
+ * that a proxy sends down a connection just being closed is lost, because proxies do not retry a POST.
+ */
+const keepAliveMs = 75_000;
+
+const inRepository = (path: string): string => resolve(root, path);
+
+/** Resolves once the port is open. */
+export async function startFront(pages: PageProcesses): Promise<void> {
+  const settings = readSettings();
+  const { host, port } = settings;
+  const registry = new Registry();
+  collectDefaultMetrics({ register: registry });
+  const watch = watchRequests(openSiteLog(), registry);
+  const answer = answerer(settings, pages, registry);
+
+  const server = createServer((request, response) =>
+    watch(request, response, () => void answer(request, response).catch((error) => answerFailure(error, response))),
+  );
+  server.keepAliveTimeout = keepAliveMs;
+  if (isDevelopment) server.on('upgrade', (request, socket, head) => passOnUpgrade(pages, request, socket, head));
+  await new Promise<void>((listening, reject) => {
+    server.once('error', (error: NodeJS.ErrnoException) => {
+      reject(new OperatorError(`cannot listen on ${host}:${port} (${error.code}).`));
+    });
+    server.listen(port, host, listening);
+  });
+  // In development, a compiler or a debugger may hold a page process up.
+  if (!isDevelopment) setInterval(watchPages(pages, console.error), checkEveryMs).unref();
+  // As in Next: one request's stray error must not end everyone else's.
+  process.on('uncaughtException', (error) => console.error(error));
+  stopWhenTold(server, pages.stop);
+}
+
+function answerer(settings: Settings, pages: PageProcesses, registry: Registry) {
+  const front: Front = { servesPages: () => pages.running().length > 0, processMetrics: siteMetrics(registry, pages) };
+  const secure = securityHeaders(settings, isDevelopment);
+  // In development the files change, and Next compiles them on demand.
+  const serveFile = isDevelopment
+    ? null
+    : staticFiles({ build: inRepository(process.env.NEXT_DIST_DIR ?? '.next'), public: inRepository('public') });
+
+  return async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
+    response.setHeaders(secure);
+    request.headers[fromThisMachineHeader] = isFromThisMachine(request, settings) ? '1' : '0';
+    normaliseForwarding(request, settings);
+    const body = await turnAway(request, response);
+    if (body === null) return;
+    const exchange = { request, body, response };
+
+    const path = pathOf(request.url!);
+    const route = path === null ? null : findRoute(path);
+    if (route !== null) return answerHot((asked) => route(asked, front), exchange);
+    const forRunner = runnerPolicy(path ?? '');
+    const forWorker = forRunner ?? webAssemblyPolicy(path ?? '');
+    if (forWorker !== null) response.setHeader('Content-Security-Policy', forWorker);
+    if (path !== null && (await serveFile?.(decodeURIComponent(path), request, response))) return;
+
+    const policy = contentSecurityPolicy(randomBytes(16).toString('base64'), isDevelopment);
+    // In development, Next serves the runner's frame.
+    if (!isDevelopment || forRunner === null) response.setHeader('Content-Security-Policy', policy);
+    prepareForPage(request, { policy, requestId: String(response.getHeader('X-Request-Id')) });
+    await passOn(pages, exchange);
+  };
+}

@@ -1,0 +1,46 @@
+/** Reports the front and its page processes to Prometheus as one site. */
+import { request } from 'node:http';
+import { json } from 'node:stream/consumers';
+import { AggregatorRegistry, type MetricObjectWithValues, type MetricValue, type Registry } from 'prom-client';
+import type { PageProcess, PageProcesses } from '../pages/page-processes.ts';
+import { metricsMethod } from '../pages/page-socket.ts';
+
+type Metrics = MetricObjectWithValues<MetricValue<string>>[];
+
+/** A page process that is too busy to answer within this time counts with its previous figures. */
+const patienceMs = 1000;
+
+/** Adds up memory and CPU time, and combines the event loops' delays as prom-client does for a cluster. */
+export function siteMetrics(
+  own: Registry,
+  pages: Pick<PageProcesses, 'running'>,
+  ask = askProcess,
+): () => Promise<string> {
+  const latest = new Map<PageProcess, Metrics>();
+  /** The totals of processes that have died. Without them a counter would fall, which Prometheus takes for a reset. */
+  let past: Metrics = [];
+  return async () => {
+    await Promise.allSettled(pages.running().map(async (page) => latest.set(page, await ask(page))));
+    for (const [page, metrics] of latest) {
+      if (pages.running().includes(page)) continue;
+      latest.delete(page);
+      past = [...past, ...metrics.filter(({ type }) => String(type) !== 'gauge')];
+    }
+    const ofFront = await own.getMetricsAsJSON();
+    const all = [ofFront, past, ...latest.values()].map((metrics) => metrics.map(keepingStartTime));
+    return AggregatorRegistry.aggregate(all).metrics();
+  };
+}
+
+/** A cluster has no start time, but the site has the front's. */
+const keepingStartTime = (metric: Metrics[number]): Metrics[number] =>
+  metric.aggregator === 'omit' ? { ...metric, aggregator: 'first' } : metric;
+
+const askProcess = ({ socketPath, agent }: PageProcess): Promise<Metrics> =>
+  new Promise((resolve, reject) => {
+    request({ socketPath, agent, method: metricsMethod, signal: AbortSignal.timeout(patienceMs) }, (answer) =>
+      resolve(json(answer) as Promise<Metrics>),
+    )
+      .on('error', reject)
+      .end();
+  });

@@ -1,0 +1,140 @@
+/**
+ * What `npm start`, `npm run dev` and the browser tests share: a database with its records, the site and a worker, up
+ * and down in order.
+ */
+import { availableParallelism, totalmem } from 'node:os';
+import { createLog } from '#contract/log/log.ts';
+import { whyNoJudge } from '#grader/sandbox/why-no-judge.ts';
+import { tryPort } from '#prisma/free-port.ts';
+import { applyMigrations, requireDatabase } from '#prisma/migrate.ts';
+import { startDailyBackups } from '../backup/daily.ts';
+import { keepErased } from '../backup/keep-erased.ts';
+import { precautions } from '../backup/precautions.ts';
+import { writeNote } from '../data-directory.ts';
+import { openDatabase } from '../database/database.ts';
+import { OperatorError } from '#contract/command/failure.ts';
+import { processEnvironment, type Settings } from '../settings.ts';
+import { supervise, type Supervised } from '../supervise.ts';
+import { pageProcessCount } from '../pages/page-process-count.ts';
+
+export interface Installation {
+  databaseUrl: string;
+  authSecret: string;
+  /** Resolves with one line when something has ended that cannot be started again. */
+  failed: Promise<string>;
+  stop(): Promise<void>;
+}
+
+export interface InstallationOptions {
+  settings: Settings;
+  /** `production` serves an existing build. `development` compiles on demand. */
+  mode: 'production' | 'development';
+  parts: readonly ('web' | 'worker')[];
+  log(line: string): void;
+  /** By default, as many as suit this machine. Development always has one. */
+  pageProcesses?: number;
+  /** Called each time that the worker or the site's front starts. The page processes are the front's children. */
+  onProcess?(part: 'web' | 'worker', pid: number): void;
+}
+
+/** Starts an installation, and resolves once the site answers. If that fails, it stops everything and throws. */
+export async function startInstallation({
+  settings,
+  mode,
+  parts,
+  log,
+  pageProcesses = pageProcessesHere(settings, parts),
+  onProcess,
+}: InstallationOptions): Promise<Installation> {
+  // Later events go to the real log. `log` is for the person watching the start.
+  const later = createLog('start', { level: settings.logLevel });
+  const note = (line: string, level: 'info' | 'warn' | 'error' = 'error'): void => later[level](line);
+  const database = await openDatabase(settings, note);
+  for (const line of database.passedOver) log(line);
+  log(`Database: ${database.description}.`);
+  const running: Partial<Record<'web' | 'worker' | 'mail', Supervised>> = {};
+  let backups: { stop(): Promise<void> } | undefined;
+  let erasures: Disposable | undefined;
+  const stop = async () => {
+    erasures?.[Symbol.dispose]();
+    await Promise.all([running.web?.stop(), running.worker?.stop(), running.mail?.stop(), backups?.stop()]);
+    await database.close();
+  };
+  try {
+    const applied = await applyMigrations(database.url, precautions(settings, log));
+    if (applied.length > 0) log(`Applied ${applied.length} ${applied.length === 1 ? 'migration' : 'migrations'}.`);
+    // A worker by itself shows nobody anything, and may have no folder of its own.
+    if (parts.includes('web'))
+      erasures = await keepErased({ settings, databaseUrl: database.url, log }, (line) => note(line, 'warn'));
+    const ours = processEnvironment(settings, {
+      databaseUrl: database.url,
+      authSecret: database.authSecret,
+      builtInDatabase: database.builtIn,
+    });
+    const env = { ...process.env, NEXT_TELEMETRY_DISABLED: '1', NODE_ENV: mode, ...ours };
+    // The worker signs nothing, so it gets neither the secret nor the key derived from it.
+    const secrets = {
+      AUTH_SECRET: undefined,
+      METRICS_TOKEN: undefined,
+      NEXTAUTH_SECRET: undefined,
+      NEXT_SERVER_ACTIONS_ENCRYPTION_KEY: undefined,
+      SIGN_ON_CLIENT_SECRET: undefined,
+    };
+    const workerEnv = { ...env, ...secrets };
+    const begin = (part: 'web' | 'worker', name: string, program: string[], environment: NodeJS.ProcessEnv) =>
+      (running[part] = supervise({
+        name,
+        arguments: program,
+        env: environment,
+        log: note,
+        onStart: (pid) => onProcess?.(part, pid),
+      }));
+    if (parts.includes('worker')) begin('worker', 'The worker', ['worker/main.ts'], workerEnv);
+    if (parts.includes('web') && settings.smtpUrl !== undefined)
+      running.mail = supervise({
+        name: 'The mail worker',
+        arguments: ['worker/mail/main.ts'],
+        env: { ...workerEnv, SMTP_URL: settings.smtpUrl },
+        log: note,
+      });
+    const front = ['ops/server/front/main.ts', String(mode === 'development' ? 1 : pageProcesses)];
+    if (parts.includes('web')) await begin('web', 'The site', front, env).ready;
+    // For commands that print links to the site (operator.ts). With an external database there may be no data
+    // directory.
+    if (parts.includes('web') && database.builtIn) writeNote(settings.dataDir, 'site-address', settings.publicUrl);
+    if (parts.includes('web')) backups = startDailyBackups({ settings, databaseUrl: database.url, log: note });
+    const { url: databaseUrl, authSecret, ended: failed } = database;
+    return { databaseUrl, authSecret, failed, stop };
+  } catch (error) {
+    await stop();
+    throw error;
+  }
+}
+
+/** Both figures respect a container's limits. */
+const pageProcessesHere = (settings: Settings, parts: InstallationOptions['parts']): number =>
+  pageProcessCount({
+    cores: availableParallelism(),
+    memoryBytes: Math.min(totalmem(), process.constrainedMemory() || Infinity),
+    judgeSlots: parts.includes('worker') ? settings.judgeChildren : 0,
+  });
+
+/** Checks early for problems that would fail the start later, and throws an OperatorError. */
+export async function requireReachable(settings: Settings, parts: InstallationOptions['parts']): Promise<void> {
+  const noJudge = parts.includes('worker') ? whyNoJudge() : undefined;
+  if (noJudge !== undefined) throw new OperatorError(noJudge);
+  if (parts.includes('web')) await requirePort(settings);
+  if (settings.databaseUrl !== undefined) await requireDatabase(settings.databaseUrl);
+}
+
+async function requirePort({ host, port }: Settings): Promise<void> {
+  const tried = await tryPort(port, host);
+  if ('port' in tried) return;
+  const reasons: Record<string, string> = {
+    EADDRINUSE: `port ${port} on ${host} is in use by another program; stop it, or set PORT.`,
+    EACCES: `this user is not allowed to listen on port ${port}; set PORT to 1024 or higher.`,
+    EADDRNOTAVAIL: `this machine has no address ${host}; set HOST to one of its addresses.`,
+    ENOTFOUND: `cannot resolve HOST ${host}; set it to one of this machine’s addresses.`,
+  };
+  throw new OperatorError(reasons[tried.code] ?? `cannot listen on ${host}:${port} (${tried.code}).`);
+}

@@ -1,0 +1,39 @@
+/**
+ * A page process: Next, behind the site's front (ops/server/front/main.ts), which starts it. It trusts its requests' headers, so it
+ * listens only on a socket that no other user of the machine can reach.
+ */
+import { createServer } from 'node:http';
+import next from 'next';
+import { collectDefaultMetrics, Registry } from 'prom-client';
+import { runCommand } from '#contract/command/failure.ts';
+import { headerBytesMax, listenForFront, metricsMethod } from './page-socket.ts';
+import { isDevelopment, openSiteLog, stopWhenTold } from '../site-process.ts';
+import { duringRequest } from '../watch-requests.ts';
+import { root } from '#ops/build/root.ts';
+
+async function main(): Promise<void> {
+  openSiteLog();
+  const registry = new Registry();
+  collectDefaultMetrics({ register: registry });
+  // The front limits slow clients, and alone closes idle connections, so that it never uses one that is closing.
+  const patient = { headersTimeout: 0, requestTimeout: 0, keepAliveTimeout: 0 };
+  const server = createServer({ ...patient, maxHeaderSize: headerBytesMax });
+  stopWhenTold(server);
+
+  // After a form's redirect, Next fetches the next page from this address, which is the front's.
+  const front = { hostname: process.env.HOST, port: Number(process.env.PORT) };
+  // With the first request, Next starts to take this server's WebSockets, which hot reloading uses.
+  const site = next({ dev: isDevelopment, dir: root, turbopack: true, ...front });
+  await site.prepare();
+  // Not earlier, because Next has only just emptied the folder that the editor goes into.
+  if (isDevelopment) await (await import('#ops/build/editor-bundle.ts')).watchEditor();
+  const handle = site.getRequestHandler();
+  server.on('request', (request, response) => {
+    if (request.method === metricsMethod)
+      void registry.getMetricsAsJSON().then((metrics) => response.end(JSON.stringify(metrics)));
+    else duringRequest(String(request.headers['x-request-id']), response, () => void handle(request, response));
+  });
+  await listenForFront(server);
+}
+
+await runCommand(main);

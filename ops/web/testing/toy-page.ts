@@ -1,8 +1,0 @@
-/** Stands in for ops/pages.ts, without Next. It answers every request with its process id. */
-import { createServer } from 'node:http';
-import { listenForFront } from '../page-socket.ts';
-import { stopWhenTold } from '../site-process.ts';
-
-const server = createServer((_request, response) => response.end(String(process.pid)));
-stopWhenTold(server);
-await listenForFront(server);
