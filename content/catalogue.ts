@@ -1,5 +1,5 @@
 /** Every kata, in learning order. This is a list rather than a directory scan, because adding a kata is a decision. */
-import type { Kata } from './kata.ts';
+import type { Kata } from './kata-definition/kata.ts';
 import { kata as electionOnEtcd } from './katas/election-on-etcd/kata.ts';
 import { kata as electionOnZooKeeper } from './katas/election-on-zookeeper/kata.ts';
 import { kata as idempotentPayments } from './katas/idempotent-payments/kata.ts';

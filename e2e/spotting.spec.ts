@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { introduction } from '#content/spotting/introduction.ts';
-import { newPerDay } from '#content/spotting/next-vignettes.ts';
-import { findVignette } from '#content/spotting/vignettes.ts';
+import { newPerDay } from '#content/spotting/next-stories.ts';
+import { findStory } from '#content/spotting/stories/stories.ts';
 import { conceptIds } from '#content/concepts/concept-ids.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
@@ -35,7 +35,7 @@ test('a learner reads a story, misses its concept, is told why, and is asked aga
   await page.goto('/spotting');
   await page.waitForLoadState('networkidle');
   const id = (await story.getAttribute('data-vignette'))!;
-  const { concepts, why } = findVignette(id)!;
+  const { concepts, why } = findStory(id)!;
 
   await test.step('Concepts stays in the bar, and the answer is not in the page', async () => {
     const bar = page.getByRole('navigation', { name: 'Main' });
@@ -58,7 +58,7 @@ test('a learner reads a story, misses its concept, is told why, and is asked aga
     await expect(story).not.toHaveAttribute('data-vignette', id);
     const own = { where: { accountId: account.id } };
     await database.spotting.updateMany({ ...own, data: { answeredAt: new Date(Date.now() - 11 * 60_000) } });
-    await press(findVignette((await story.getAttribute('data-vignette'))!)!.concepts);
+    await press(findStory((await story.getAttribute('data-vignette'))!)!.concepts);
     const right = enterOnceAnswered(page);
     await page.keyboard.press('Enter');
     expect(await right).toBe('true');
@@ -135,7 +135,7 @@ test('a learner who opens the glossary in the middle of a story comes back to th
   });
 
   await test.step('an answer that is being read stays, too, until the next story', async () => {
-    const needed = findVignette(id)!.concepts.length;
+    const needed = findStory(id)!.concepts.length;
     if (needed === 2) await page.keyboard.press('3');
     await page.keyboard.press('Enter');
     const answer = page.getByRole('region', { name: 'Answer', exact: true });

@@ -6,7 +6,7 @@ import type { ConceptId } from './concept-ids.ts';
 
 export interface ConceptAccuracy {
   concept: ConceptId;
-  /** Answers to vignettes that show it. */
+  /** Answers to stories that show it. */
   asked: number;
   /** How many of those answers named it. */
   right: number;

@@ -1,6 +1,6 @@
 /** The glossary, in order. Like the catalogue of katas, it is an explicit list. */
 import { catalogue } from '../catalogue.ts';
-import type { Kata } from '../kata.ts';
+import type { Kata } from '../kata-definition/kata.ts';
 import { blastRadius } from './blast-radius.ts';
 import type { Concept } from './concept.ts';
 import type { ConceptId } from './concept-ids.ts';

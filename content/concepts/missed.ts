@@ -3,7 +3,7 @@ import type { ConceptId } from './concept-ids.ts';
 
 export interface MissedConcept {
   concept: ConceptId;
-  /** Answers to vignettes that show it, and how many of them did not name it. */
+  /** Answers to stories that show it, and how many of them did not name it. */
   answers: number;
   missed: number;
   /** How many learners missed it at least once. */

@@ -1,7 +1,7 @@
 /** What a cohort's instructors have set. It decides points and lateness, but never a learner's standing. Pure. */
 import { languages, type Language } from '#contract/language/languages.ts';
 import { catalogue } from '../catalogue.ts';
-import type { StandingRecord } from '../standing/standing-record.ts';
+import type { WorkItem } from '../standing/work.ts';
 
 export interface SetKata {
   kata: string;
@@ -50,7 +50,7 @@ export function courseOf(stored: StoredCourse): Course {
 export const hasPoints = ({ katas }: Course): boolean => katas.some(({ points }) => points !== usualTerms.points);
 
 /** Drops code in other languages and analyses of other incidents. */
-export const inCourse = (records: readonly StandingRecord[], course: Course): StandingRecord[] =>
+export const inCourse = (records: readonly WorkItem[], course: Course): WorkItem[] =>
   records.filter((record) =>
     record.kind === 'submission'
       ? (course.languages?.includes(record.language) ?? true)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { StandingRecord } from '../standing/standing-record.ts';
+import type { WorkItem } from '../standing/work.ts';
 import {
   accepted,
   analysis,
@@ -10,7 +10,7 @@ import {
   returned,
   submission,
   waiting,
-} from '../testing/standing-records.ts';
+} from '../testing/work-items.ts';
 import { courseOf, usualTerms, type StoredCourse } from './course.ts';
 import { creditsOf, latenessOf, partsOf } from './credit.ts';
 
@@ -19,7 +19,7 @@ const [payments, outage] = ['idempotent-payments', 'outage-postmortem'];
 const untouched: StoredCourse = { languages: [], incidents: [], assignments: [] };
 const dayMs = 86_400_000;
 
-function creditFor(kata: string, records: StandingRecord[], more: Partial<StoredCourse> = {}) {
+function creditFor(kata: string, records: WorkItem[], more: Partial<StoredCourse> = {}) {
   const assignments = [{ ...usualTerms, kata, isSet: true, points: 20 }];
   return creditsOf(records, courseOf({ ...untouched, assignments, ...more })).find((one) => one.kata === kata)!;
 }
@@ -91,7 +91,7 @@ test('no review makes a learner late who submitted in time', () => {
 test('a learner stays late after the work is done, until an instructor excuses it', () => {
   const pass = submission(attempt(raft, 'timed'));
   const dueMs = pass.at.getTime() - dayMs;
-  const lateness = (records: StandingRecord[], nowMs: number, excused = false) =>
+  const lateness = (records: WorkItem[], nowMs: number, excused = false) =>
     latenessOf(partsOf(creditFor(raft, records)), { dueMs, excused }, nowMs);
   expect(lateness([explained(raft)], dueMs + 59_999)).toBe('not-late');
   expect(lateness([explained(raft)], dueMs + 60_000)).toBe('overdue');

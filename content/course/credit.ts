@@ -1,8 +1,8 @@
 /** What a learner has earned in a course, and whether they were late. Pure. */
 import { findKata } from '../catalogue.ts';
-import type { StandingRecord } from '../standing/standing-record.ts';
+import type { WorkItem } from '../standing/work.ts';
 import { hasPoints, inCourse, type Course } from './course.ts';
-import { sentenceOf, workOf, type HandedIn } from './handed-in.ts';
+import { sentenceOf, workOf, type HandedIn } from './submitted.ts';
 
 export interface Credit {
   kata: string;
@@ -17,7 +17,7 @@ export interface Credit {
 }
 
 /** One credit per set kata. `records` must be as a cohort counts them (standing/cohort-count.ts). */
-export function creditsOf(records: readonly StandingRecord[], course: Course): Credit[] {
+export function creditsOf(records: readonly WorkItem[], course: Course): Credit[] {
   const counted = inCourse(records, course);
   return course.katas.map(({ kata, points }) => {
     const { requirement, explanation } = findKata(kata)!;

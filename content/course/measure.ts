@@ -3,7 +3,7 @@ import { catalogue } from '../catalogue.ts';
 import { isOwed } from '../standing/next-best-step.ts';
 import { passesThatCount } from '../standing/evidence.ts';
 import { standingOn } from '../standing/standard.ts';
-import type { StandingRecord } from '../standing/standing-record.ts';
+import type { WorkItem } from '../standing/work.ts';
 import type { RequirementStanding } from '../standing/standing.ts';
 import type { TryInLanguage } from '../trouble/rule-language.ts';
 import { isSetAside, stuckOn, type OpenAttempt, type Stuck } from '../trouble/stuck.ts';
@@ -25,7 +25,7 @@ export interface Tried {
 /** What a learner has done and is doing. */
 export interface Activity {
   /** Their passes with a clock and their texts, as a cohort counts them. */
-  records: readonly StandingRecord[];
+  records: readonly WorkItem[];
   katas: readonly Tried[];
   open: readonly OpenAttempt[];
   /** When their work last reached the server. Null if they haven't started. */
@@ -69,7 +69,7 @@ export function measure(activity: Activity, syllabus: Syllabus, locked: readonly
 }
 
 /** The part that does not depend on the time. */
-const assess = remembered((all: readonly StandingRecord[], { course, requirements, optional }: Syllabus) => {
+const assess = remembered((all: readonly WorkItem[], { course, requirements, optional }: Syllabus) => {
   const records = inCourse(all, course);
   const standings = [...requirements, ...optional].map((requirement) => standingOn(requirement, records, catalogue));
   return { records, standings, credits: creditsOf(records, course) };

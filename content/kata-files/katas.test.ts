@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { catalogue } from '../catalogue.ts';
-import { isVariant, kataFamily, numberOf } from '../variants.ts';
+import { isVariant, kataFamily, numberOf } from '../kata-definition/variants.ts';
 import { readKataTexts } from './read-kata.ts';
 
 test('slugs are unique and every summary fits', () => {

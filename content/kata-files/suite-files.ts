@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { GoKata, JudgedKata } from '#contract/judge/judged-kata.ts';
 import { judgedKatas } from '../catalogue.ts';
-import { pythonModuleOf } from '../kata.ts';
+import { pythonModuleOf } from '../kata-definition/kata.ts';
 import { readWording } from './read-vocabulary.ts';
 
 /** Every kata that accepts code, as `createJudge` takes them. */

@@ -1,6 +1,6 @@
 /** One-sentence explanations. The task is public; its rubric is in the kata's rubric-key.ts. */
 import { findKata } from '../catalogue.ts';
-import type { ExplanationTask } from '../kata.ts';
+import type { ExplanationTask } from '../kata-definition/kata.ts';
 import { countSentences, countWords } from './prose.ts';
 
 /** Undefined unless the kata is open and asks for an explanation. */

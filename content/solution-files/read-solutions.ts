@@ -5,7 +5,7 @@
 import { readFile } from 'node:fs/promises';
 import { join, parse } from 'node:path';
 import { z } from 'zod';
-import type { Kata } from '../kata.ts';
+import type { Kata } from '../kata-definition/kata.ts';
 import { type Language, languageOfFile, languageRecords } from '#contract/language/languages.ts';
 
 /** A kata's solutions.json. Solutions that only test the suite's fairness are left out of it. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { conceptIds } from '../concepts/concept-ids.ts';
 import { accuracyByConcept, type PickedAnswer } from './accuracy.ts';
-import { findVignette } from './vignettes.ts';
+import { findStory } from './stories/stories.ts';
 
 /** Shows quorums. */
 const single = 'room-b';
@@ -13,8 +13,8 @@ const answers = (...given: [string, ...string[]][]): PickedAnswer[] =>
 const of = (id: string, given: PickedAnswer[]) => accuracyByConcept(given).find(({ concept }) => concept === id);
 
 test('the examples show what they are said to show', () => {
-  expect(findVignette(single)?.concepts).toEqual(['quorums']);
-  expect(findVignette(pair)?.concepts).toEqual(['quorums', 'replication']);
+  expect(findStory(single)?.concepts).toEqual(['quorums']);
+  expect(findStory(pair)?.concepts).toEqual(['quorums', 'replication']);
 });
 
 test('all fifteen are listed before anything was answered', () => {

@@ -1,7 +1,7 @@
 /** Computes spotting accuracy per concept from a learner's answers. */
 import type { ConceptAccuracy } from '../concepts/accuracy.ts';
 import { conceptIds, type ConceptId } from '../concepts/concept-ids.ts';
-import { findVignette } from './vignettes.ts';
+import { findStory } from './stories/stories.ts';
 
 /** The parts of an answer that accuracy needs. */
 export interface PickedAnswer {
@@ -18,7 +18,7 @@ export interface PickedAnswer {
 export function accuracyByConcept(answers: readonly PickedAnswer[]): ConceptAccuracy[] {
   const tried = new Map<ConceptId, boolean[]>(conceptIds.map((id) => [id, []]));
   for (const { vignette, picked } of [...answers].sort((a, b) => a.answeredAt - b.answeredAt)) {
-    const shown = findVignette(vignette)?.concepts ?? [];
+    const shown = findStory(vignette)?.concepts ?? [];
     for (const id of shown) tried.get(id)?.push(picked.includes(id) && new Set(picked).size <= shown.length);
   }
   return [...tried].map(([concept, named]) => ({

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { conceptIds } from '../concepts/concept-ids.ts';
 import { introduction, introductionOf } from './introduction.ts';
-import { findVignette, vignettes } from './vignettes.ts';
+import { findStory, stories } from './stories/stories.ts';
 
-const shown = (id: string): readonly string[] => findVignette(id)?.concepts ?? [];
+const shown = (id: string): readonly string[] => findStory(id)?.concepts ?? [];
 
 test('every vignette is introduced once', () => {
-  expect([...introduction].sort()).toEqual(vignettes.map(({ id }) => id).sort());
+  expect([...introduction].sort()).toEqual(stories.map(({ id }) => id).sort());
 });
 
-test('the order is that of no file, and the same however the vignettes are listed', () => {
-  expect(introduction).not.toEqual(vignettes.map(({ id }) => id));
-  expect(introductionOf([...vignettes].reverse())).toEqual(introduction);
+test('the order is that of no file, and the same however the stories are listed', () => {
+  expect(introduction).not.toEqual(stories.map(({ id }) => id));
+  expect(introductionOf([...stories].reverse())).toEqual(introduction);
 });
 
 test('every concept is met within the first two dozen', () => {

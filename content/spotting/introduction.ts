@@ -1,13 +1,13 @@
 /**
- * The order in which learners first meet the vignettes. It is the same for everyone, mixes the concepts, spaces out
- * vignettes with the same concept, and reaches every concept early.
+ * The order in which learners first meet the stories. It is the same for everyone, mixes the concepts, spaces out
+ * stories with the same concept, and reaches every concept early.
  */
 import { encodeText } from '#contract/text/codec.ts';
 import type { ConceptId } from '../concepts/concept-ids.ts';
-import type { Vignette } from './vignette.ts';
-import { vignettes } from './vignettes.ts';
+import type { SpottingStory } from './stories/story.ts';
+import { stories } from './stories/stories.ts';
 
-/** The minimum number of vignettes between two that show the same concept, while others remain. */
+/** The minimum number of stories between two that show the same concept, while others remain. */
 const apartMin = 6;
 /**
  * How far a concept may be ahead of the least seen one. Without a lead, the last vignette of each round would give
@@ -15,21 +15,21 @@ const apartMin = 6;
  */
 const leadMax = 1;
 
-export const introduction: readonly string[] = introductionOf(vignettes);
+export const introduction: readonly string[] = introductionOf(stories);
 
 /**
  * Returns the ids of `all`, shuffled and then spread out. The shuffle hashes only the id, so a new vignette hardly
  * moves the others.
  */
-export function introductionOf(all: readonly Vignette[]): string[] {
+export function introductionOf(all: readonly SpottingStory[]): string[] {
   const left = [...all].sort((a, b) => hash(a.id) - hash(b.id));
-  const order: Vignette[] = [];
+  const order: SpottingStory[] = [];
   while (left.length > 0) {
     const recent = new Set(order.slice(-apartMin).flatMap(({ concepts }) => concepts));
-    const isFresh = ({ concepts }: Vignette) => !concepts.some((id) => recent.has(id));
+    const isFresh = ({ concepts }: SpottingStory) => !concepts.some((id) => recent.has(id));
     const met = (id: ConceptId) => order.filter(({ concepts }) => concepts.some((one) => one === id)).length;
     const metLeast = Math.min(...left.flatMap(({ concepts }) => concepts).map(met));
-    const isNext = (one: Vignette) => isFresh(one) && one.concepts.every((id) => met(id) <= metLeast + leadMax);
+    const isNext = (one: SpottingStory) => isFresh(one) && one.concepts.every((id) => met(id) <= metLeast + leadMax);
     const at = [left.findIndex(isNext), left.findIndex(isFresh), 0].find((index) => index >= 0) ?? 0;
     order.push(...left.splice(at, 1));
   }

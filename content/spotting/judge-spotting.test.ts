@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { conceptIds } from '../concepts/concept-ids.ts';
 import { judgeSpotting } from './judge-spotting.ts';
-import type { Vignette } from './vignette.ts';
-import { vignettes } from './vignettes.ts';
+import type { SpottingStory } from './stories/story.ts';
+import { stories } from './stories/stories.ts';
 
-const one: Vignette = {
+const one: SpottingStory = {
   id: 'one',
   text: '',
   concepts: ['quorums'],
   tempting: [{ id: 'partitions', why: 'Every link was up.' }],
   why: '',
 };
-const two: Vignette = { ...one, id: 'two', concepts: ['quorums', 'replication'] };
+const two: SpottingStory = { ...one, id: 'two', concepts: ['quorums', 'replication'] };
 
 describe('a vignette that shows one concept', () => {
   test('is right when that one is picked, and nothing else', () => {
@@ -70,7 +70,7 @@ test('a repeated pick counts once, and an unknown id is wrong', () => {
 });
 
 test('every pick in every vignette is judged with a reason', () => {
-  for (const vignette of vignettes) {
+  for (const vignette of stories) {
     expect(judgeSpotting(vignette, vignette.concepts).right).toBe(true);
     for (const { why } of judgeSpotting(vignette, conceptIds).wrong) expect(why).toMatch(/^[A-Z“].*[.?]$/);
   }

@@ -1,7 +1,7 @@
 /** Judges one answer of the spotting drill. */
 import { isConceptId, type ConceptId } from '../concepts/concept-ids.ts';
 import { conceptOf } from '../concepts/concepts.ts';
-import type { Vignette } from './vignette.ts';
+import type { SpottingStory } from './stories/story.ts';
 
 export interface SpottingVerdict {
   /** True if the answer names every concept shown and no others. */
@@ -13,7 +13,7 @@ export interface SpottingVerdict {
 }
 
 /** `picked` holds unchecked ids. An unknown id is simply wrong, and a repeated one counts once. */
-export function judgeSpotting(vignette: Vignette, picked: readonly string[]): SpottingVerdict {
+export function judgeSpotting(vignette: SpottingStory, picked: readonly string[]): SpottingVerdict {
   const picks = new Set(picked);
   const met = vignette.concepts.filter((id) => picks.has(id));
   const missed = vignette.concepts.filter((id) => !picks.has(id));
@@ -24,7 +24,7 @@ export function judgeSpotting(vignette: Vignette, picked: readonly string[]): Sp
 }
 
 /** The author's reason if the author foresaw this pick, otherwise what the story would need to contain. */
-function whyWrong(vignette: Vignette, id: string): string {
+function whyWrong(vignette: SpottingStory, id: string): string {
   if (!isConceptId(id)) return 'There is no such concept.';
   const foreseen = vignette.tempting.find((tempting) => tempting.id === id);
   return foreseen?.why ?? `It applies when ${conceptOf(id).atWorkWhere}. That isn’t the main issue in this story.`;

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { accuracyByConcept } from './accuracy.ts';
 import { missedConcepts } from './missed.ts';
-import { vignettes } from './vignettes.ts';
+import { stories } from './stories/stories.ts';
 
-const one = vignettes.find(({ concepts }) => concepts.length === 1)!;
-const two = vignettes.find(({ concepts }) => concepts.length === 2)!;
+const one = stories.find(({ concepts }) => concepts.length === 1)!;
+const two = stories.find(({ concepts }) => concepts.length === 2)!;
 const [shown] = one.concepts;
 const other = one.tempting[0]!.id;
 
@@ -28,7 +28,7 @@ it('counts each concept of a story that shows two for itself', () => {
 });
 
 it('misses exactly what each learner’s own accuracy does not count as right', () => {
-  const answers = vignettes.flatMap((vignette, index) => [
+  const answers = stories.flatMap((vignette, index) => [
     { vignette: vignette.id, picked: [...vignette.concepts], answeredAt: index },
     { vignette: vignette.id, picked: [vignette.tempting[index % vignette.tempting.length]!.id], answeredAt: index },
   ]);

@@ -1,7 +1,7 @@
 /** Finds the concepts that a group misses in the drill, from all its answers. */
 import type { MissedConcept } from '../concepts/missed.ts';
 import { conceptIds, isConceptId, type ConceptId } from '../concepts/concept-ids.ts';
-import { findVignette } from './vignettes.ts';
+import { findStory } from './stories/stories.ts';
 
 /** One answer to one vignette, with how often it was given and by which learners. */
 export interface AlikeAnswers {
@@ -22,7 +22,7 @@ export function missedConcepts(alike: readonly AlikeAnswers[]): MissedConcept[] 
     { answers: number; missed: number; by: Set<string>; for: Map<ConceptId, number> }
   >();
   for (const { vignette, picked, answers, learners } of alike) {
-    const shown: readonly ConceptId[] = findVignette(vignette)?.concepts ?? [];
+    const shown: readonly ConceptId[] = findStory(vignette)?.concepts ?? [];
     const others = [...new Set(picked)].filter(isConceptId).filter((id) => !shown.includes(id));
     for (const concept of shown) {
       const count = counts.get(concept) ?? { answers: 0, missed: 0, by: new Set(), for: new Map() };

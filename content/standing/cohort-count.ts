@@ -2,14 +2,14 @@
  * What a cohort counts. A learner's own standing counts their self-assessments too, but a cohort counts an analysis or
  * an explanation only once an instructor has accepted it. Pure.
  */
-import type { ReviewState, StandingRecord, WritingRecord } from './standing-record.ts';
+import type { ReviewState, WorkItem, WritingItem } from './work.ts';
 import type { Standing } from './standing.ts';
 
 /** An argument counts without a review, so a self-assessment of one gives an instructor nothing to confirm. */
-export const needsInstructor = (kind: WritingRecord['kind']): boolean => kind !== 'argument';
+export const needsInstructor = (kind: WritingItem['kind']): boolean => kind !== 'argument';
 
 /** A learner's records as their cohorts see them. Apply the standard to these to get the cohort's count. */
-export const forCohort = (records: readonly StandingRecord[]): StandingRecord[] =>
+export const forCohort = (records: readonly WorkItem[]): WorkItem[] =>
   records.map((record) => (record.kind === 'submission' ? record : { ...record, review: cohortReview(record) }));
 
 /** Whether a cohort counts less towards any requirement than the learner's own standing does. */
@@ -17,7 +17,7 @@ export const countsLess = (cohort: Standing, own: Standing): boolean =>
   cohort.requirements.some(({ have }, index) => have < own.requirements[index]!.have);
 
 /** A text that its writer marked as needing work stays returned, because they owe a new version. */
-function cohortReview({ kind, review }: WritingRecord): ReviewState {
+function cohortReview({ kind, review }: WritingItem): ReviewState {
   if (review.kind !== 'accepted' || review.by.kind === 'instructor') return review;
   if (review.laterReturn) return { kind: 'returned', ...review.laterReturn };
   return needsInstructor(kind) ? { kind: 'waiting', for: 'instructor', selfAssessed: true } : review;

@@ -1,9 +1,9 @@
 /** Measures a learner's records against each kind of demand that a requirement can make. Pure. */
-import type { Kata } from '../kata.ts';
+import type { Kata } from '../kata-definition/kata.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
 import { analysesOf, attemptsOf, attemptsWithArgument, explanationsOf, isWhole } from './evidence.ts';
-import type { Requirement } from './requirement.ts';
-import type { StandingRecord } from './standing-record.ts';
+import type { Requirement } from '../kata-definition/requirement.ts';
+import type { WorkItem } from './work.ts';
 import { awaited, type Evidence, type RequirementStanding } from './standing.ts';
 
 interface Progress extends Pick<RequirementStanding, 'have' | 'need' | 'evidence'> {
@@ -11,7 +11,7 @@ interface Progress extends Pick<RequirementStanding, 'have' | 'need' | 'evidence
   missing: () => string;
 }
 
-type Records = readonly StandingRecord[];
+type Records = readonly WorkItem[];
 
 /** `katas` supplies the titles that `missing` names. */
 export function progressTowards(requirement: Requirement, records: Records, katas: readonly Kata[]): Progress {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { distinctionsOf, secondWayFor } from './distinctions.ts';
-import type { Kata } from '../kata.ts';
+import type { Kata } from '../kata-definition/kata.ts';
 import { staleClaimRecovered } from '../families/payments/suite/rules/takeovers.ts';
 import { partitionMajorityElects } from '../katas/raft-election/suite/rules/live.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
-import type { AttemptRecord, StandingRecord } from './standing-record.ts';
-import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/standing-records.ts';
+import type { AttemptItem, WorkItem } from './work.ts';
+import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/work-items.ts';
 
-const distinction = (id: string, ...records: StandingRecord[]) =>
+const distinction = (id: string, ...records: WorkItem[]) =>
   distinctionsOf(records, allOpen).find((one) => one.id === id)!;
 const pass = (kata: string, more: Parameters<typeof submission>[1] = {}) => submission(attempt(kata, 'timed'), more);
 const analysed = (incident: string) =>
@@ -57,7 +57,7 @@ describe('Fluent', () => {
   });
   it('names a kata’s open variants, until one of them is passed', () => {
     const [raft, etcd] = ['raft-election', 'election-on-etcd'].map((slug) => allOpen.find((one) => one.slug === slug)!);
-    const offered = (records: StandingRecord[], katas: Kata[] = allOpen) =>
+    const offered = (records: WorkItem[], katas: Kata[] = allOpen) =>
       secondWayFor(records, raft!, katas)?.variants.map(({ shortTitle }) => shortTitle);
     const onlyEtcd = allOpen.map((kata) => (kata === etcd ? kata : { ...kata, status: 'coming' as const }));
     expect(offered(everyKataTwice)).toEqual(['etcd', 'ZooKeeper']);
@@ -65,7 +65,7 @@ describe('Fluent', () => {
     expect(offered([...everyKataTwice, pass('election-on-etcd')])).toBeUndefined();
     expect(secondWayFor([pass('election-on-etcd')], etcd!, allOpen)).toBeNull();
   });
-  const etcd = (...how: [Mode, Partial<AttemptRecord>?]) => submission(attempt('election-on-etcd', ...how));
+  const etcd = (...how: [Mode, Partial<AttemptItem>?]) => submission(attempt('election-on-etcd', ...how));
   it.each([
     ['Raft and etcd in one language', 'earned', [pass('raft-election'), etcd('timed')]],
     ['Raft and etcd from memory', 'earned', [pass('raft-election'), etcd('from-memory')]],

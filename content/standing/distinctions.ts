@@ -1,13 +1,13 @@
 /** Distinctions go beyond the standard, under the same rule: only whole passes within a time limit count. Pure. */
 import { type Language, languageRecords } from '#contract/language/languages.ts';
 import { analysesOf, attemptsOf, passesThatCount } from './evidence.ts';
-import type { Kata } from '../kata.ts';
-import { kataFamily, variantsOf } from '../variants.ts';
-import type { StandingRecord, SubmissionRecord } from './standing-record.ts';
+import type { Kata } from '../kata-definition/kata.ts';
+import { kataFamily, variantsOf } from '../kata-definition/variants.ts';
+import type { WorkItem, SubmissionItem } from './work.ts';
 import type { Distinction } from './standing.ts';
 
 /** Fluent comes first, if it is on offer, then each open kata's own distinctions. */
-export function distinctionsOf(records: readonly StandingRecord[], katas: readonly Kata[]): Distinction[] {
+export function distinctionsOf(records: readonly WorkItem[], katas: readonly Kata[]): Distinction[] {
   const open = katas.filter(({ status }) => status === 'open');
   return [
     ...(canBeFluent(katas) ? [fluency(records, katas)] : []),
@@ -15,21 +15,21 @@ export function distinctionsOf(records: readonly StandingRecord[], katas: readon
   ];
 }
 
-const bonusesOf = (records: readonly StandingRecord[], { slug, distinctions = [] }: Kata): Distinction[] =>
+const bonusesOf = (records: readonly WorkItem[], { slug, distinctions = [] }: Kata): Distinction[] =>
   distinctions.map(({ id, invariant, title, text }) => {
     const submission = inTime(records, slug).find(({ bonus }) => bonus.includes(invariant));
     return { id, title, text, state: submission ? { kind: 'earned', submission } : { kind: 'open' } };
   });
 
 /** Every pass that counts, not just each attempt's first: a later pass in the same attempt may earn the bonus. */
-const inTime = (records: readonly StandingRecord[], kata: string): SubmissionRecord[] =>
+const inTime = (records: readonly WorkItem[], kata: string): SubmissionItem[] =>
   records
-    .filter((record): record is SubmissionRecord => record.kind === 'submission' && record.kata === kata)
+    .filter((record): record is SubmissionItem => record.kind === 'submission' && record.kata === kata)
     .filter((record) => attemptsOf([record], kata)[0]?.counting.kind === 'counts' && record.part === null)
     .toSorted((a, b) => a.at.getTime() - b.at.getTime());
 
 /** The families of languages in which the kata has a pass that counts. */
-const familiesPassed = (records: readonly StandingRecord[], kata: string): Set<string> =>
+const familiesPassed = (records: readonly WorkItem[], kata: string): Set<string> =>
   new Set(inTime(records, kata).map(({ language }) => languageRecords[language].family));
 
 /** What one more pass could differ in. At least one of the two is on offer. */
@@ -40,7 +40,7 @@ export interface SecondWay {
 }
 
 /** How one more pass brings Fluent closer. Null unless the kata is required, and passed in exactly one way. */
-export function secondWayFor(records: readonly StandingRecord[], kata: Kata, katas: readonly Kata[]): SecondWay | null {
+export function secondWayFor(records: readonly WorkItem[], kata: Kata, katas: readonly Kata[]): SecondWay | null {
   if (!kata.required || waysPassed(records, kata, katas) !== 1) return null;
   const passed = familiesPassed(records, kata.slug);
   const language = kata.languages.find((one) => !passed.has(languageRecords[one].family)) ?? null;
@@ -49,7 +49,7 @@ export function secondWayFor(records: readonly StandingRecord[], kata: Kata, kat
 }
 
 /** Counts the kata's languages and its variants that have a pass. Variants count only once the kata itself has one. */
-function waysPassed(records: readonly StandingRecord[], kata: Kata, katas: readonly Kata[]): number {
+function waysPassed(records: readonly WorkItem[], kata: Kata, katas: readonly Kata[]): number {
   const languages = familiesPassed(records, kata.slug).size;
   return languages && languages + variantsOf(kata, katas).filter(({ slug }) => inTime(records, slug).length > 0).length;
 }
@@ -67,7 +67,7 @@ const canBeFluent = (katas: readonly Kata[]): boolean =>
  * Needs two attempts that count in each required kata's family, one of them of the kata itself. For code, two passes
  * must differ in language or in service. TypeScript and JavaScript count as one.
  */
-function fluency(records: readonly StandingRecord[], katas: readonly Kata[]): Distinction {
+function fluency(records: readonly WorkItem[], katas: readonly Kata[]): Distinction {
   const timesOf = ({ slug, languages }: Kata): number =>
     languages.length > 0
       ? passesThatCount(records, slug).length

@@ -3,7 +3,7 @@
  */
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
-import type { AttemptRecord, StandingRecord, SubmissionRecord, WritingRecord } from './standing-record.ts';
+import type { AttemptItem, WorkItem, SubmissionItem, WritingItem } from './work.ts';
 import {
   countingOf,
   type AnalysisEvidence,
@@ -21,7 +21,7 @@ const not = (why: WhyNot): Counting => ({ kind: 'does-not-count', why });
  * A given-up attempt affects nothing: not the standing, the counts, the best time or the next repetition. Practice is
  * never given up, although it ends as `abandoned` whenever the learner starts the clock.
  */
-export const isGivenUp = ({ mode, end }: Pick<AttemptRecord, 'mode' | 'end'>): boolean =>
+export const isGivenUp = ({ mode, end }: Pick<AttemptItem, 'mode' | 'end'>): boolean =>
   mode !== 'practice' && end === 'abandoned';
 
 /** False for an attempt that was judged on a part of its kata. That sets no best time, and earns no distinction. */
@@ -29,13 +29,13 @@ export const isWhole = (evidence: Evidence): boolean =>
   evidence.kind !== 'attempt' || evidence.submission.part === null;
 
 /** Why work submitted in this attempt at `at` can't count. Null if it can. */
-function barOf(attempt: AttemptRecord, at: Date): WhyNot | null {
+function barOf(attempt: AttemptItem, at: Date): WhyNot | null {
   if (attempt.mode === 'practice') return 'practice';
   if (isGivenUp(attempt)) return 'given-up';
   return arrivedInTime(attempt.deadlineAt, at) ? null : 'overtime';
 }
 
-function countingOfSubmission({ attempt, at, outcome }: SubmissionRecord): Counting {
+function countingOfSubmission({ attempt, at, outcome }: SubmissionItem): Counting {
   if (isGivenUp(attempt)) return not('given-up');
   switch (outcome) {
     case 'passed': {
@@ -56,9 +56,9 @@ function countingOfSubmission({ attempt, at, outcome }: SubmissionRecord): Count
 }
 
 /** One piece of evidence per attempt of the kata that has a submission. Two passes in one attempt count once. */
-export function attemptsOf(records: readonly StandingRecord[], kata: string): AttemptEvidence[] {
+export function attemptsOf(records: readonly WorkItem[], kata: string): AttemptEvidence[] {
   const submissions = records.filter(
-    (record): record is SubmissionRecord => record.kind === 'submission' && record.kata === kata,
+    (record): record is SubmissionItem => record.kind === 'submission' && record.kata === kata,
   );
   if (submissions.length === 0) return [];
   return sorted(
@@ -73,14 +73,12 @@ export function attemptsOf(records: readonly StandingRecord[], kata: string): At
 }
 
 /** The attempts of the kata whose whole pass counts, fastest first. */
-export const passesThatCount = (records: readonly StandingRecord[], kata: string): AttemptEvidence[] =>
+export const passesThatCount = (records: readonly WorkItem[], kata: string): AttemptEvidence[] =>
   attemptsOf(records, kata).filter((one) => one.counting.kind === 'counts' && isWhole(one));
 
 /** Like `attemptsOf`, but a pass counts only if the same attempt submitted an argument in time. */
-export function attemptsWithArgument(records: readonly StandingRecord[], kata: string): AttemptEvidence[] {
-  const written = records.filter(
-    (record): record is WritingRecord => record.kind === 'argument' && record.kata === kata,
-  );
+export function attemptsWithArgument(records: readonly WorkItem[], kata: string): AttemptEvidence[] {
+  const written = records.filter((record): record is WritingItem => record.kind === 'argument' && record.kata === kata);
   return sorted(
     attemptsOf(records, kata).map((evidence) => {
       const own = inTimeOrder(written.filter(({ attempt }) => attempt?.id === evidence.attempt.id));
@@ -97,7 +95,7 @@ export function attemptsWithArgument(records: readonly StandingRecord[], kata: s
   );
 }
 
-function countingOfArgument(attempt: AttemptRecord, argument: WritingRecord | null): Counting {
+function countingOfArgument(attempt: AttemptItem, argument: WritingItem | null): Counting {
   if (argument === null) return not('no-argument');
   if (!arrivedInTime(attempt.deadlineAt, argument.at)) return not('argument-in-overtime');
   return argument.words >= argumentLeastWords ? counts : not('argument-too-short');
@@ -107,9 +105,9 @@ function countingOfArgument(attempt: AttemptRecord, argument: WritingRecord | nu
  * One piece of evidence per attempt on an incident. The first complete version decides whether it was in time. A
  * revision of returned work belongs to the same attempt and has no deadline.
  */
-export function analysesOf(records: readonly StandingRecord[], kata: string): AnalysisEvidence[] {
+export function analysesOf(records: readonly WorkItem[], kata: string): AnalysisEvidence[] {
   const written = records.filter(
-    (record): record is WritingRecord & { attempt: AttemptRecord; incident: string } =>
+    (record): record is WritingItem & { attempt: AttemptItem; incident: string } =>
       record.kind === 'analysis' && record.kata === kata && record.attempt !== null && record.incident !== null,
   );
   if (written.length === 0) return [];
@@ -142,10 +140,10 @@ export function analysesOf(records: readonly StandingRecord[], kata: string): An
 }
 
 /** One piece of evidence per kata, even if nothing was written, in the order of `katas`. */
-export const explanationsOf = (records: readonly StandingRecord[], katas: readonly string[]): ExplanationEvidence[] =>
+export const explanationsOf = (records: readonly WorkItem[], katas: readonly string[]): ExplanationEvidence[] =>
   katas.map((kata) => {
     const written = inTimeOrder(
-      records.filter((record): record is WritingRecord => record.kind === 'explanation' && record.kata === kata),
+      records.filter((record): record is WritingItem => record.kind === 'explanation' && record.kata === kata),
     );
     if (written.length === 0) return { kind: 'explanation', counting: not('not-written'), kata, writing: null };
     const writing = best(written);
@@ -156,7 +154,7 @@ export const explanationsOf = (records: readonly StandingRecord[], katas: readon
  * An accepted version stays accepted despite later submissions, and an instructor's acceptance beats the writer's own.
  * Otherwise the latest version decides.
  */
-const best = <T extends WritingRecord>(inOrder: readonly T[]): T =>
+const best = <T extends WritingItem>(inOrder: readonly T[]): T =>
   inOrder.find(({ review }) => review.kind === 'accepted' && review.by.kind === 'instructor') ??
   inOrder.find(({ review }) => review.kind === 'accepted') ??
   inOrder.at(-1)!;
@@ -179,7 +177,7 @@ const sorted = <T extends Exclude<Evidence, ExplanationEvidence>>(evidence: T[])
 const usedMsOf = (evidence: Exclude<Evidence, ExplanationEvidence>): number =>
   evidence.kind === 'attempt' ? evidence.submission.usedMs : evidence.usedMs;
 
-const inTimeOrder = <T extends StandingRecord>(records: T[]): T[] =>
+const inTimeOrder = <T extends WorkItem>(records: T[]): T[] =>
   sortedBy(records, (a, b) => a.at.getTime() - b.at.getTime());
 
 /** A cohort's page sorts tens of thousands of lists, most with one item, and even those cost an allocation or two. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { nextSteps } from './next-best-step.ts';
 import { requirementsOf, standingOf } from './standard.ts';
-import type { StandingRecord } from './standing-record.ts';
+import type { WorkItem } from './work.ts';
 import {
   accepted,
   allOpen,
@@ -12,9 +12,9 @@ import {
   returned,
   selfAssessed,
   submission,
-} from '../testing/standing-records.ts';
+} from '../testing/work-items.ts';
 
-const next = (...records: StandingRecord[]) => standingOf(records, allOpen).next;
+const next = (...records: WorkItem[]) => standingOf(records, allOpen).next;
 const pass = (kata: string, mode: 'timed' | 'from-memory' = 'timed') => submission(attempt(kata, mode));
 const paid = () => {
   const started = attempt('idempotent-payments', 'timed');

@@ -1,10 +1,10 @@
 /** Chooses the step that advances a standing most. Pure. */
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { findExplanationTask } from '../prose/explanations.ts';
-import type { Kata } from '../kata.ts';
+import type { Kata } from '../kata-definition/kata.ts';
 import { countInWords } from './count-in-words.ts';
 import { isGivenUp } from './evidence.ts';
-import type { WritingRecord } from './standing-record.ts';
+import type { WritingItem } from './work.ts';
 import { awaitsWriter, type NextBestStep, type RequirementStanding } from './standing.ts';
 
 /** A step, and the requirement that it belongs to. */
@@ -113,7 +113,7 @@ function assessArgument({ evidence }: RequirementStanding): NextBestStep[] {
   return [assessStep(best.argument, 'Optional: it already counts. Compare it with the key to see what it misses.')];
 }
 
-const assessStep = ({ id, kind, kata }: WritingRecord, text: string): NextBestStep => ({
+const assessStep = ({ id, kind, kata }: WritingItem, text: string): NextBestStep => ({
   kind: 'assess',
   kata,
   title: `Assess your ${kind}`,

@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { catalogue, findKata } from '../catalogue.ts';
-import type { Kata } from '../kata.ts';
+import type { Kata } from '../kata-definition/kata.ts';
 import { requiredKatas } from './required-katas.ts';
 import { standard, standingOf } from './standard.ts';
-import { accepted, analysis, argument, attempt, explanation, submission } from '../testing/standing-records.ts';
+import { accepted, analysis, argument, attempt, explanation, submission } from '../testing/work-items.ts';
 
 const payments = attempt('idempotent-payments', 'timed');
 const completed = [

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { standard, standingOf } from './standard.ts';
-import type { StandingRecord } from './standing-record.ts';
+import type { WorkItem } from './work.ts';
 import {
   accepted,
   afterDeadline,
@@ -16,7 +16,7 @@ import {
   selfAssessed,
   submission,
   waiting,
-} from '../testing/standing-records.ts';
+} from '../testing/work-items.ts';
 
 const [clocks, raft, payments, postmortem] = [
   'logical-clocks',
@@ -25,14 +25,14 @@ const [clocks, raft, payments, postmortem] = [
   'outage-postmortem',
 ];
 
-const requirement = (number: 1 | 2 | 3 | 4 | 5, ...records: StandingRecord[]) =>
+const requirement = (number: 1 | 2 | 3 | 4 | 5, ...records: WorkItem[]) =>
   standingOf(records, allOpen).requirements[number - 1]!;
-const state = (number: 1 | 2 | 3 | 4 | 5, ...records: StandingRecord[]) => {
+const state = (number: 1 | 2 | 3 | 4 | 5, ...records: WorkItem[]) => {
   const { state, have, need } = requirement(number, ...records);
   return `${state}, ${have} of ${need}`;
 };
 /** Why each piece of evidence does not count, or that it does. */
-const countings = (number: 1 | 2 | 3 | 4 | 5, ...records: StandingRecord[]) =>
+const countings = (number: 1 | 2 | 3 | 4 | 5, ...records: WorkItem[]) =>
   requirement(number, ...records).evidence.map(({ counting }) =>
     counting.kind === 'does-not-count' ? counting.why : counting.kind,
   );

@@ -1,12 +1,12 @@
 /** The completion standard, assembled from the required katas, and a learner's standing against it. Pure. */
 import { catalogue } from '../catalogue.ts';
-import type { Kata } from '../kata.ts';
+import type { Kata } from '../kata-definition/kata.ts';
 import { progressTowards } from './demands.ts';
 import { distinctionsOf } from './distinctions.ts';
 import { nextBestStep } from './next-best-step.ts';
 import { requiredKatas } from './required-katas.ts';
-import type { Requirement } from './requirement.ts';
-import type { StandingRecord } from './standing-record.ts';
+import type { Requirement } from '../kata-definition/requirement.ts';
+import type { WorkItem } from './work.ts';
 import type { RequirementStanding, Standing } from './standing.ts';
 
 /** The only requirement that belongs to no single kata. */
@@ -36,7 +36,7 @@ export const standard: readonly Requirement[] = [...kataRequirements, everyExpla
 /** A learner's standing on one requirement. `records` may be in any order, and need only each attempt's first pass. */
 export function standingOn(
   requirement: Requirement,
-  records: readonly StandingRecord[],
+  records: readonly WorkItem[],
   katas: readonly Kata[],
 ): RequirementStanding {
   const { have, need, evidence, missing } = progressTowards(requirement, records, katas);
@@ -47,12 +47,12 @@ export function standingOn(
 
 /** A learner's standing on each requirement of the standard. */
 export const requirementsOf = (
-  records: readonly StandingRecord[],
+  records: readonly WorkItem[],
   katas: readonly Kata[] = catalogue,
 ): RequirementStanding[] => standard.map((requirement) => standingOn(requirement, records, katas));
 
 /** A learner's whole standing. `katas` says which katas they can start today. */
-export function standingOf(records: readonly StandingRecord[], katas: readonly Kata[] = catalogue): Standing {
+export function standingOf(records: readonly WorkItem[], katas: readonly Kata[] = catalogue): Standing {
   const requirements = requirementsOf(records, katas);
   const distinctions = distinctionsOf(records, katas);
   const waiting = requirements.flatMap(({ evidence }) => evidence.filter(({ counting }) => counting.kind === 'waits'));

@@ -1,6 +1,6 @@
 /** A learner's standing against the completion standard, as `standingOf` (standard.ts) returns it. */
-import type { Requirement } from './requirement.ts';
-import type { AttemptRecord, ReviewState, SubmissionRecord, WritingRecord } from './standing-record.ts';
+import type { Requirement } from '../kata-definition/requirement.ts';
+import type { AttemptItem, ReviewState, SubmissionItem, WritingItem } from './work.ts';
 
 /** Why a piece of work is shown but not counted. */
 export type WhyNot =
@@ -24,20 +24,20 @@ export type Counting = { kind: 'counts' } | { kind: 'waits' } | { kind: 'does-no
 export interface AttemptEvidence {
   kind: 'attempt';
   counting: Counting;
-  attempt: AttemptRecord;
-  submission: SubmissionRecord;
+  attempt: AttemptItem;
+  submission: SubmissionItem;
   /** The argument submitted with it, if the requirement asks for one. */
-  argument: WritingRecord | null;
+  argument: WritingItem | null;
 }
 
 /** An attempt on an incident, covering every version submitted for it. */
 export interface AnalysisEvidence {
   kind: 'analysis';
   counting: Counting;
-  attempt: AttemptRecord;
+  attempt: AttemptItem;
   incident: string;
   /** The version to show: the accepted one, or else the latest. */
-  writing: WritingRecord;
+  writing: WritingItem;
   /** From the start of the attempt to its first submission. */
   usedMs: number;
 }
@@ -47,7 +47,7 @@ export interface ExplanationEvidence {
   counting: Counting;
   kata: string;
   /** The accepted version, or else the latest. Null if none was written. */
-  writing: WritingRecord | null;
+  writing: WritingItem | null;
 }
 
 export type Evidence = AttemptEvidence | AnalysisEvidence | ExplanationEvidence;
@@ -73,7 +73,7 @@ export interface Distinction {
   /** How to earn it, or the progress so far. */
   text: string;
   /** The submission that earned it; fluency and wins have no single one. */
-  state: { kind: 'earned'; submission: SubmissionRecord | null } | { kind: 'open' };
+  state: { kind: 'earned'; submission: SubmissionItem | null } | { kind: 'open' };
 }
 
 /** The step that advances a standing most, with its button's label and link. A link never starts the clock. */
@@ -113,8 +113,7 @@ export function countingOf(review: ReviewState): Counting {
 }
 
 /** No instructor will review it, so its writer has to assess it. */
-export const awaitsWriter = ({ review }: WritingRecord): boolean =>
-  review.kind === 'waiting' && review.for === 'writer';
+export const awaitsWriter = ({ review }: WritingItem): boolean => review.kind === 'waiting' && review.for === 'writer';
 
 /** Whether the waiting prose in `evidence` needs an instructor or only its writer. */
 export const awaited = (evidence: readonly Evidence[]): 'review' | 'self-assessment' =>

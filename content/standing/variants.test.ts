@@ -2,22 +2,22 @@
 import { expect, test } from 'vitest';
 import { modes } from '#contract/attempt/attempt.ts';
 import { randomOf } from '#grader/sim/random.ts';
-import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/standing-records.ts';
-import { isVariant } from '../variants.ts';
+import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/work-items.ts';
+import { isVariant } from '../kata-definition/variants.ts';
 import { analysesOf, attemptsOf, isWhole } from './evidence.ts';
 import { requiredKatas } from './required-katas.ts';
 import { standingOf } from './standard.ts';
-import type { StandingRecord } from './standing-record.ts';
+import type { WorkItem } from './work.ts';
 
 const withoutVariants = allOpen.filter((kata) => !isVariant(kata));
 
 /** Several attempts per kata, in every mode, language and ending, some of them in overtime. */
-function someHistory(seed: number): StandingRecord[] {
+function someHistory(seed: number): WorkItem[] {
   const random = randomOf(seed);
   const some = <T>(most: number, make: (index: number) => T[]): T[] =>
     Array.from({ length: random.between(1, most) }, (_, index) => make(index)).flat();
   return allOpen.flatMap(({ slug, languages, limitMinutes, variantOf }) =>
-    some<StandingRecord>(variantOf ? 2 : 9, (index) => {
+    some<WorkItem>(variantOf ? 2 : 9, (index) => {
       const end = random.chance(0.1) ? 'abandoned' : 'handed-in';
       const incident = languages.length === 0 ? `incident ${index}` : null;
       const started = attempt(slug, random.pick(modes), { end, incident });
@@ -34,7 +34,7 @@ function someHistory(seed: number): StandingRecord[] {
 }
 
 /** Fluent without variants: every required kata twice, and its code in two of JavaScript, Python and Go. */
-const isFluentByLanguage = (records: readonly StandingRecord[]): boolean =>
+const isFluentByLanguage = (records: readonly WorkItem[]): boolean =>
   requiredKatas.every((kata) => {
     const counted = [...attemptsOf(records, kata), ...analysesOf(records, kata)].filter(
       (one) => one.counting.kind === 'counts' && isWhole(one),
@@ -46,7 +46,7 @@ const isFluentByLanguage = (records: readonly StandingRecord[]): boolean =>
     return counted.length >= 2 && (kata === 'outage-postmortem' || new Set(families).size >= 2);
   });
 
-const isFluent = (records: readonly StandingRecord[]): boolean =>
+const isFluent = (records: readonly WorkItem[]): boolean =>
   standingOf(records, allOpen).distinctions.find(({ id }) => id === 'fluent')!.state.kind === 'earned';
 
 const histories = Array.from({ length: 200 }, (_, seed) => {

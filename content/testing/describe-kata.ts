@@ -5,7 +5,7 @@ import { katasDrilling } from '../concepts/concepts.ts';
 import { findExplanationTask } from '../prose/explanations.ts';
 import { standingOf } from '../standing/standard.ts';
 import { wordsOfKata } from '../words/lookup.ts';
-import { attempt, submission } from './standing-records.ts';
+import { attempt, submission } from './work-items.ts';
 
 const kata = process.argv[2]!;
 const afterOnePass = standingOf([submission(attempt(kata, 'timed'))]);

@@ -10,7 +10,7 @@ import { complaints, judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { readShortestKnown, timesTheShortest } from '#ops/benchmarks/judge/shortest-known.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
 import { suiteFiles } from '../kata-files/suite-files.ts';
-import type { Kata } from '../kata.ts';
+import type { Kata } from '../kata-definition/kata.ts';
 import { javaScriptIn } from './javascript-words.ts';
 import { killsEarly } from './kills-early.ts';
 import { troubleSeeing, troubleSeeingSample } from './legible.ts';

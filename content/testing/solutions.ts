@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type EngineChoice, type Language, languageOfFile, languageRecords } from '#contract/language/languages.ts';
-import type { Kata } from '../kata.ts';
+import type { Kata } from '../kata-definition/kata.ts';
 
 export interface Program {
   file: string;

@@ -3,8 +3,8 @@
  * worker if time runs out.
  */
 import { findKata } from '#content/catalogue.ts';
-import { leftToHandIn, type LeftToHandIn } from '#content/attempt/left-to-hand-in.ts';
-import type { Kata } from '#content/kata.ts';
+import { leftToHandIn, type LeftToHandIn } from '#content/attempt/left-to-submit.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import type { JudgingJob } from '#contract/job/queue.ts';

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, globSync, mkdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { pythonModuleOf } from '#content/kata.ts';
+import { pythonModuleOf } from '#content/kata-definition/kata.ts';
 
 /** Python imports a contract by its kata's name, so each `api.pyi` gets a copy of that name. Editors use them too. */
 function writeStubs(root: string): void {

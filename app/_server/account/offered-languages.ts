@@ -1,5 +1,5 @@
 /** Which languages the site offers. An optional one needs an operator to add it to a worker. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { languageRecords, type Language } from '#contract/language/languages.ts';
 import type { Actor } from './actor.ts';
 

@@ -1,7 +1,7 @@
 /** Accepts code from outside the site's editor. It only ever joins a practice attempt. */
 import { randomUUID } from 'node:crypto';
 import { findKata, judgedKatas } from '#content/catalogue.ts';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { type Practice, sourceTooLarge } from '#contract/api/submissions.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { byteLength, decodeText } from '#contract/text/codec.ts';

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { catalogue, findKata } from '#content/catalogue.ts';
 import { nextBestStep, stepForKata } from '#content/standing/next-best-step.ts';
 import { requirementsOf } from '#content/standing/standard.ts';
-import type { StandingRecord } from '#content/standing/standing-record.ts';
-import { accepted, attempt, explanation, submission, waiting } from '#content/testing/standing-records.ts';
+import type { WorkItem } from '#content/standing/work.ts';
+import { accepted, attempt, explanation, submission, waiting } from '#content/testing/work-items.ts';
 import { agendaOf } from './agenda.ts';
 import { courseProgressOf } from './course-progress.ts';
 import { bestLanguages, languageWarnings } from './earning-languages.ts';
@@ -22,7 +22,7 @@ const done = [pass, { ...sentence, review: accepted }];
 const daysOn = (days: number) => pass.at.getTime() + days * 86_400_000;
 const wall = (days: number) => wallAt(daysOn(days), 'UTC');
 
-function see(courses: OwnCourse[], records: StandingRecord[] = [], nowMs = daysOn(0)) {
+function see(courses: OwnCourse[], records: WorkItem[] = [], nowMs = daysOn(0)) {
   const course = courseProgressOf(courses, records, nowMs);
   const { requirements, katas } = agendaOf(courses, course, records, catalogue);
   return { ...course, requirements, katas, step: nextBestStep(requirements, katas), date: course.dates[raft]?.kind };

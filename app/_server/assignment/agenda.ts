@@ -1,11 +1,11 @@
 /** Turns a learner's courses into what content/standing/next-best-step.ts chooses a step from. Pure. */
 import { inCourse } from '#content/course/course.ts';
 import { kataOf, onePass, syllabusOf } from '#content/course/syllabus.ts';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { isOwed } from '#content/standing/next-best-step.ts';
-import type { Requirement } from '#content/standing/requirement.ts';
+import type { Requirement } from '#content/kata-definition/requirement.ts';
 import { standard, standingOn } from '#content/standing/standard.ts';
-import type { StandingRecord } from '#content/standing/standing-record.ts';
+import type { WorkItem } from '#content/standing/work.ts';
 import type { RequirementStanding } from '#content/standing/standing.ts';
 import type { CourseProgress } from './course-progress.ts';
 import { earningWords } from './earning-languages.ts';
@@ -23,7 +23,7 @@ export interface Agenda {
 export function agendaOf(
   courses: readonly OwnCourse[],
   { set, dates }: CourseProgress,
-  records: readonly StandingRecord[],
+  records: readonly WorkItem[],
   katas: readonly Kata[],
 ): Agenda {
   const measure = (requirement: Requirement): RequirementStanding => {

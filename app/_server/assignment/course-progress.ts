@@ -2,8 +2,8 @@
 import { catalogue } from '#content/catalogue.ts';
 import { hasPoints } from '#content/course/course.ts';
 import { creditsOf, duePartsOf, latenessOf, partsOf, totalOf, type Credit } from '#content/course/credit.ts';
-import type { Kata } from '#content/kata.ts';
-import type { StandingRecord } from '#content/standing/standing-record.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import type { WorkItem } from '#content/standing/work.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { bestLanguages } from './earning-languages.ts';
 import { lockedUntil } from './lock.ts';
@@ -44,7 +44,7 @@ export interface CourseProgress {
 /** `records` must be as a cohort counts them. `katas` have the languages on offer. */
 export function courseProgressOf(
   courses: readonly OwnCourse[],
-  records: readonly StandingRecord[],
+  records: readonly WorkItem[],
   nowMs: number,
   katas: readonly Kata[] = catalogue,
 ): CourseProgress {

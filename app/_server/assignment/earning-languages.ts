@@ -1,5 +1,5 @@
 /** Which of a kata's languages earn a learner's points. Pure. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageRecords, type Language } from '#contract/language/languages.ts';
 import { setting, type OwnCourse } from './own-course.ts';

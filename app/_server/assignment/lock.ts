@@ -1,5 +1,5 @@
 /** Whether a learner's cohorts let them start an attempt at a kata. An attempt that is open never asks. Pure. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { wallWords } from '#domain/cohort/wall-time.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { wallAt } from './moment-of.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isOwed } from '#content/standing/next-best-step.ts';
 import { requirementsOf } from '#content/standing/standard.ts';
-import { attempt, submission } from '#content/testing/standing-records.ts';
+import { attempt, submission } from '#content/testing/work-items.ts';
 import {
   inOrderOfDates,
   nextDateOf,

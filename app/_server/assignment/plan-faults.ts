@@ -1,5 +1,5 @@
 /** Why a plan cannot be saved. Pure: the form shows a fault at once, and the server refuses with the same words. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { languageRecords, type Language } from '#contract/language/languages.ts';
 import type { KataDates, KataTerms, Plan } from './plan.ts';
 

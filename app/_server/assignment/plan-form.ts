@@ -1,7 +1,7 @@
 /** The form for a cohort's course: its field names and how to parse them. plan-faults.ts checks what they mean. */
 import { z } from 'zod';
 import { catalogue } from '#content/catalogue.ts';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { languages, languageSchema } from '#contract/language/languages.ts';
 import { readPoints } from './plan-faults.ts';
 import { dateRoles, usualTimes, type KataDates, type KataTerms, type PartialPlan } from './plan.ts';

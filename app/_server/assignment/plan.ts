@@ -3,7 +3,7 @@
  * with the browser, so it must not import server code.
  */
 import { usualTerms } from '#content/course/course.ts';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { languages, type Language } from '#contract/language/languages.ts';
 
 export const dateRoles = ['opens', 'due'] as const;

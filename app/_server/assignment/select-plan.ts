@@ -1,6 +1,6 @@
 /** Reads a cohort's plan for its managers, with the effects of clock changes. */
 import { courseOf } from '#content/course/course.ts';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { languages, type Language } from '#contract/language/languages.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../account/actor.ts';

@@ -1,5 +1,5 @@
 /** What a learner's courses mean for starting one kata. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
 import type { Actor } from '../account/actor.ts';

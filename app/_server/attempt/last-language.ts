@@ -1,5 +1,5 @@
 /** The language that a learner's next attempt opens in, unless they choose another. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Actor } from '../account/actor.ts';
 import { database } from '../database.ts';

@@ -1,5 +1,5 @@
 /** Opens an attempt, either on request or implicitly when work arrives outside one. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { closesAt, settleMs, type Mode } from '#contract/attempt/attempt.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';

@@ -1,5 +1,5 @@
 /** Access rules for attempts, as pure functions. Every action and query checks them. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { argumentLeastWords } from '#content/prose/argument.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Actor } from '../account/actor.ts';

@@ -1,7 +1,7 @@
 /** Starts an attempt. Two concurrent starts create one attempt. */
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { modes } from '#contract/attempt/attempt.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import type { Prisma } from '#prisma/generated/client.ts';

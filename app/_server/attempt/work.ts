@@ -1,5 +1,5 @@
 /** The initial content of an editor that has no local copy. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { KataTexts } from '#content/kata-files/read-kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';

@@ -2,7 +2,7 @@
 import type { Activity, Tried } from '#content/course/measure.ts';
 import { remembered } from '#content/course/remembered.ts';
 import { forCohort } from '#content/standing/cohort-count.ts';
-import type { AttemptRecord, ReviewState, StandingRecord } from '#content/standing/standing-record.ts';
+import type { AttemptItem, ReviewState, WorkItem } from '#content/standing/work.ts';
 import type { OpenAttempt } from '#content/trouble/stuck.ts';
 import { isAtWork, usedMs } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
@@ -71,14 +71,14 @@ function openAttempt(row: UnendedRow, katas: readonly Tried[], at: Date): OpenAt
   return { kata: row.kata, startedAt, deadlineAt, workedAt: last !== null && last >= startedAt ? last : null };
 }
 
-function attemptRecord(row: AttemptColumns): AttemptRecord {
+function attemptRecord(row: AttemptColumns): AttemptItem {
   const { attemptId: id, kata, incident, mode, number, end } = row;
   const [startedAt, deadlineAt, endedAt] = [new Date(row.startedMs), dateOf(row.deadlineMs), dateOf(row.endedMs)];
   return { id, kata, incident, mode, number, startedAt, deadlineAt, endedAt, end };
 }
 
 /** Fills in only what a requirement needs from a pass. The verdict's other fields are not read and stay empty. */
-function passRecord(row: PassRow): StandingRecord {
+function passRecord(row: PassRow): WorkItem {
   const { id, kata, language, pastedPercent, part } = row;
   const [at, attempt] = [new Date(row.atMs), attemptRecord(row)];
   return {
@@ -100,7 +100,7 @@ function passRecord(row: PassRow): StandingRecord {
   };
 }
 
-function writingRecord(row: WritingRow): StandingRecord {
+function writingRecord(row: WritingRow): WorkItem {
   const { kind, id, kata, incident, words } = row;
   const [at, attempt] = [new Date(row.atMs), row.attemptId === null ? null : attemptRecord(row)];
   const used = attempt && usedMs(attempt, at);

@@ -2,13 +2,13 @@
  * Reads many learners at once, in one query per kind of row. It reads no sources or traces, and only the columns that a
  * cohort's page needs. No query checks a policy. Moments are in ms since 1970.
  */
-import type { AttemptRecord, SubmissionRecord, WritingRecord } from '#content/standing/standing-record.ts';
+import type { AttemptItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { ms, uuids } from './bulk-sql.ts';
 import { rowsByLearner } from './rows-by-learner.ts';
 
-export type AttemptColumns = Pick<AttemptRecord, 'kata' | 'end' | 'mode' | 'number' | 'incident'> & {
+export type AttemptColumns = Pick<AttemptItem, 'kata' | 'end' | 'mode' | 'number' | 'incident'> & {
   attemptId: string;
   startedMs: number;
   deadlineMs: number | null;
@@ -19,7 +19,7 @@ const attemptColumns = Prisma.sql`a.id as "attemptId", a."end"::text, a.mode::te
   ${ms('a."startedAt"')} as "startedMs", ${ms('a."deadlineAt"')} as "deadlineMs", ${ms('a."endedAt"')} as "endedMs"`;
 
 export type PassRow = AttemptColumns &
-  Pick<SubmissionRecord, 'id' | 'language' | 'pastedPercent' | 'part'> & { accountId: string; atMs: number };
+  Pick<SubmissionItem, 'id' | 'language' | 'pastedPercent' | 'part'> & { accountId: string; atMs: number };
 
 /** Reads the first pass per language of each attempt that has a clock, because a course may count only some languages. */
 export const readPasses = rowsByLearner<PassRow>(
@@ -31,7 +31,7 @@ export const readPasses = rowsByLearner<PassRow>(
     order by a.id, s.language, s."createdAt", s.id`,
 );
 
-export type WritingRow = Pick<WritingRecord, 'id' | 'kind' | 'kata' | 'incident' | 'words'> & {
+export type WritingRow = Pick<WritingItem, 'id' | 'kind' | 'kata' | 'incident' | 'words'> & {
   accountId: string;
   atMs: number;
   complete: boolean;

@@ -3,7 +3,7 @@ import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incide
 import { forCohort } from '#content/standing/cohort-count.ts';
 import type { KataScores } from '#content/standing/level-scores.ts';
 import { standingOf } from '#content/standing/standard.ts';
-import type { AttemptRecord, SubmissionRecord, WritingRecord } from '#content/standing/standing-record.ts';
+import type { AttemptItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
 import type { Standing } from '#content/standing/standing.ts';
 import type { Try } from '#content/trouble/stuck.ts';
 import { stuckWords, type StuckWords } from '#content/trouble/stuck-words.ts';
@@ -23,12 +23,12 @@ import { listLearnerFacts } from './learner-facts.ts';
 import { readSyllabus } from './syllabus.ts';
 import { failedTryOf, selectTrouble, type Trouble } from './trouble.ts';
 
-export type SheetSubmission = SubmissionRecord & Pick<Try, 'rules' | 'progress'>;
+export type SheetSubmission = SubmissionItem & Pick<Try, 'rules' | 'progress'>;
 
 /** An attempt with everything that belongs to it. Each list is oldest first. */
-export interface SheetAttempt extends AttemptRecord, Around {
+export interface SheetAttempt extends AttemptItem, Around {
   submissions: readonly SheetSubmission[];
-  writings: readonly WritingRecord[];
+  writings: readonly WritingItem[];
 }
 
 interface Work {
@@ -49,7 +49,7 @@ export interface LearnerSheet {
   /** Newest first. If the learner does not share their work, only open attempts are listed. */
   attempts: readonly SheetAttempt[];
   /** Newest first. */
-  writings: readonly WritingRecord[];
+  writings: readonly WritingItem[];
   /** Null if the learner does not share their work. */
   work: Work | null;
   /** The slugs of katas for which the viewer has a from-memory attempt open. The sheet omits those katas. */

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { beforeAll, expect, it } from 'vitest';
 import { medianOf } from '#content/trouble/broken-rules.ts';
-import { vignettes } from '#content/spotting/vignettes.ts';
+import { stories } from '#content/spotting/stories/stories.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
@@ -170,7 +170,7 @@ it('uses the names of the language in which most learners broke a rule, and show
 });
 
 it('lists the concepts that sharing learners miss', async () => {
-  const { id, concepts, tempting } = vignettes.find((one) => one.concepts.length === 1)!;
+  const { id, concepts, tempting } = stories.find((one) => one.concepts.length === 1)!;
   const picked = [tempting[0]!.id];
   const answer = async (accountId: string) =>
     database().spotting.create({ data: { accountId, vignette: id, picked, right: false, answeredAt: new Date() } });

@@ -6,7 +6,7 @@ import { triedIn, type Tried } from '#content/course/measure.ts';
 import { clearestOf } from '#content/trouble/clearest.ts';
 import { familyOf, languageOfRule } from '#content/trouble/rule-language.ts';
 import { findKata } from '#content/catalogue.ts';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule, ruleIn, type RuleWords } from '#content/kata-files/read-rules.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { violationSchema, type Violation } from '#contract/verdict/verdict.ts';

@@ -1,6 +1,6 @@
 /** Illustrates what a learner is stuck on with one submission: the rule, the execution that breaks it, and the code. */
 import type { Stuck } from '#content/trouble/stuck.ts';
-import type { SubmissionRecord } from '#content/standing/standing-record.ts';
+import type { SubmissionItem } from '#content/standing/work.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { verdictSchema, type Counterexample, type Verdict, type Violation } from '#contract/verdict/verdict.ts';
 import { database } from '../database.ts';
@@ -29,7 +29,7 @@ export interface Trouble extends FailedTry {
     | { kind: 'ending'; text: string; counterexample: Counterexample | null };
 }
 
-type Try = Pick<SubmissionRecord, 'id' | 'kata' | 'outcome' | 'unfinished'> & { rules: readonly string[] };
+type Try = Pick<SubmissionItem, 'id' | 'kata' | 'outcome' | 'unfinished'> & { rules: readonly string[] };
 
 const isVerdict = (outcome: Try['outcome']): outcome is Verdict['kind'] =>
   outcome !== 'queued' && outcome !== 'running' && outcome !== 'internal-error';

@@ -1,11 +1,11 @@
 /** The export of attempts and their results. */
-import type { AttemptRecord } from '#content/standing/standing-record.ts';
+import type { AttemptItem } from '#content/standing/work.ts';
 import { inTime, usedMs } from '#domain/attempt/state.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { database } from '../database.ts';
 import { secondsOf, type Table } from './table.ts';
 
-type Row = AttemptRecord & {
+type Row = AttemptItem & {
   accountId: string;
   grantedMinutes: number;
   hints: number;

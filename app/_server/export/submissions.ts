@@ -1,12 +1,12 @@
 /** The export of submissions, without their sources. */
-import type { AttemptRecord, SubmissionRecord } from '#content/standing/standing-record.ts';
+import type { AttemptItem, SubmissionItem } from '#content/standing/work.ts';
 import { rulesIn } from '#content/trouble/broken-rules.ts';
 import { inTime, usedMs } from '#domain/attempt/state.ts';
 import { database } from '../database.ts';
 import { secondsOf, type Table } from './table.ts';
 
-type Row = Pick<AttemptRecord, 'mode' | 'number' | 'startedAt' | 'deadlineAt'> &
-  Pick<SubmissionRecord, 'id' | 'kata' | 'at' | 'language' | 'outcome' | 'pastedPercent' | 'part'> & {
+type Row = Pick<AttemptItem, 'mode' | 'number' | 'startedAt' | 'deadlineAt'> &
+  Pick<SubmissionItem, 'id' | 'kata' | 'at' | 'language' | 'outcome' | 'pastedPercent' | 'part'> & {
     accountId: string;
     attemptId: string;
     by: 'learner' | 'deadline';

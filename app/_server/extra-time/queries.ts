@@ -1,6 +1,6 @@
 /** Queries for the pages that show learners their own extra time. */
 import { catalogue } from '#content/catalogue.ts';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { extraMinutesOf } from './extra-time.ts';
 import { extraTimesOf } from './find-extra-minutes.ts';

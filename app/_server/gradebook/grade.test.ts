@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { usualTerms } from '#content/course/course.ts';
-import type { ReviewState, StandingRecord } from '#content/standing/standing-record.ts';
+import type { ReviewState, WorkItem } from '#content/standing/work.ts';
 import {
   accepted,
   analysis,
@@ -11,7 +11,7 @@ import {
   returned,
   submission,
   waiting,
-} from '#content/testing/standing-records.ts';
+} from '#content/testing/work-items.ts';
 import { gradesOf } from './grade.ts';
 
 const kata = 'idempotent-payments';
@@ -19,7 +19,7 @@ const sitting = attempt(kata, 'timed');
 const work = [submission(sitting), argument(sitting)];
 const [explainedAt, dueMs] = [into(sitting, 40), into(sitting, 60).getTime()];
 
-function gradeFor(records: StandingRecord[], points = 30, set = kata) {
+function gradeFor(records: WorkItem[], points = 30, set = kata) {
   const katas = [{ ...usualTerms, kata: set, points }];
   const course = { katas, languages: null, incidents: null, zone: 'UTC', dueOf: () => ({ dueMs, excused: false }) };
   return gradesOf('ada', records, course, into(sitting, 600).getTime())[0];
@@ -49,7 +49,7 @@ test('a kata is in review only if a review could earn its points', () => {
   const outage = 'outage-postmortem';
   const analysed = (incident: string, review: ReviewState, mode: 'timed' | 'practice' = 'timed') =>
     analysis(attempt(outage, mode, { incident }), { review });
-  const stateWith = (sentence: ReviewState, ...analyses: StandingRecord[]) =>
+  const stateWith = (sentence: ReviewState, ...analyses: WorkItem[]) =>
     gradeFor([explanation(outage, { review: sentence }), analysed('a', accepted), ...analyses], 30, outage)!.state;
   expect(stateWith(accepted, analysed('b', returned), analysed('c', waiting))).toBe('in-review');
   expect(stateWith(accepted, analysed('b', returned), analysed('c', waiting, 'practice'))).toBe('returned');

@@ -1,7 +1,7 @@
 /** A learner's result in each set kata, as the gradebook and their page show it. Pure. */
 import { findKata } from '#content/catalogue.ts';
 import { creditsOf, duePartsOf, latenessOf, type Credit, type Due, type Lateness } from '#content/course/credit.ts';
-import type { StandingRecord } from '#content/standing/standing-record.ts';
+import type { WorkItem } from '#content/standing/work.ts';
 import type { CohortCourse } from '../assignment/read-course.ts';
 
 export interface Grade extends Due, Pick<Credit, 'kata' | 'points' | 'metMs'> {
@@ -18,7 +18,7 @@ export interface Grade extends Due, Pick<Credit, 'kata' | 'points' | 'metMs'> {
 /** One grade per set kata, in the course's order. `records` must be as a cohort counts them. */
 export function gradesOf(
   accountId: string,
-  records: readonly StandingRecord[],
+  records: readonly WorkItem[],
   course: CohortCourse,
   nowMs: number,
 ): Grade[] {

@@ -1,7 +1,7 @@
 /** One learner's row of the gradebook, for their page. */
 import { hasPoints, type Course } from '#content/course/course.ts';
 import { requiredKatas } from '#content/standing/required-katas.ts';
-import type { StandingRecord } from '#content/standing/standing-record.ts';
+import type { WorkItem } from '#content/standing/work.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '../assignment/read-course.ts';
 import type { LearnerPlace } from '../cohort/learner.ts';
@@ -20,7 +20,7 @@ export interface LearnerGrades {
  */
 export async function selectLearnerGrades(
   place: LearnerPlace,
-  records: readonly StandingRecord[],
+  records: readonly WorkItem[],
 ): Promise<LearnerGrades | null> {
   const course = await readCourse(place.cohort.id);
   if (isStandard(course)) return null;

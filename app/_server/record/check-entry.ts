@@ -1,6 +1,6 @@
 /** Checks whether the stored work still supports an entry of a completion record. Pure. */
 import { isGivenUp } from '#content/standing/evidence.ts';
-import type { StandingRecord, SubmissionRecord, WritingRecord } from '#content/standing/standing-record.ts';
+import type { WorkItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
 import type { RecordEntry, RecordWriting, TextHashes } from './snapshot.ts';
 
 export type EntryCheck =
@@ -11,7 +11,7 @@ export type EntryCheck =
   | 'not-found';
 
 /** `records` are all of the learner's records, and `hashes` are their texts' current hashes. */
-export function checkEntry(entry: RecordEntry, records: readonly StandingRecord[], hashes: TextHashes): EntryCheck {
+export function checkEntry(entry: RecordEntry, records: readonly WorkItem[], hashes: TextHashes): EntryCheck {
   switch (entry.kind) {
     case 'attempt': {
       const code = checkSubmission(entry, records);
@@ -23,12 +23,9 @@ export function checkEntry(entry: RecordEntry, records: readonly StandingRecord[
   }
 }
 
-function checkSubmission(
-  entry: Extract<RecordEntry, { kind: 'attempt' }>,
-  records: readonly StandingRecord[],
-): EntryCheck {
+function checkSubmission(entry: Extract<RecordEntry, { kind: 'attempt' }>, records: readonly WorkItem[]): EntryCheck {
   const found = records.find(
-    (record): record is SubmissionRecord => record.kind === 'submission' && record.id === entry.submission,
+    (record): record is SubmissionItem => record.kind === 'submission' && record.id === entry.submission,
   );
   if (found === undefined) return 'not-found';
   const holds =
@@ -44,16 +41,16 @@ function checkSubmission(
   return holds ? 'holds' : 'differs';
 }
 
-function checkWriting(writing: RecordWriting, records: readonly StandingRecord[], hashes: TextHashes): EntryCheck {
+function checkWriting(writing: RecordWriting, records: readonly WorkItem[], hashes: TextHashes): EntryCheck {
   const found = records.find(
-    (record): record is WritingRecord => record.kind !== 'submission' && record.id === writing.id,
+    (record): record is WritingItem => record.kind !== 'submission' && record.id === writing.id,
   );
   if (found === undefined) return 'not-found';
   return isStillAccepted(writing, found) && hashes.get(writing.id) === writing.hash ? 'holds' : 'differs';
 }
 
 /** If an instructor takes back their acceptance, the writer's own cannot support a record that names the instructor. */
-const isStillAccepted = ({ accepted }: RecordWriting, { review }: WritingRecord): boolean =>
+const isStillAccepted = ({ accepted }: RecordWriting, { review }: WritingItem): boolean =>
   accepted === null || (review.kind === 'accepted' && (accepted.by === null || review.by.kind === 'instructor'));
 
 const worse = (one: EntryCheck, other: EntryCheck): EntryCheck =>

@@ -7,7 +7,7 @@ import type {
   RequirementStanding,
   Standing,
 } from '#content/standing/standing.ts';
-import type { WritingRecord } from '#content/standing/standing-record.ts';
+import type { WritingItem } from '#content/standing/work.ts';
 import { modes } from '#contract/attempt/attempt.ts';
 
 const mode = z.enum(modes);
@@ -132,7 +132,7 @@ function entryOf(evidence: Evidence, hashes: TextHashes): RecordEntry {
 
 const attemptOf = ({ attempt: { id, number, mode } }: AttemptEvidence | AnalysisEvidence) => ({ id, number, mode });
 
-function writingOf({ id, at, words, review }: WritingRecord, hashes: TextHashes): RecordWriting {
+function writingOf({ id, at, words, review }: WritingItem, hashes: TextHashes): RecordWriting {
   const hash = hashes.get(id);
   if (hash === undefined) throw new RangeError(`no hash for written work ${id}`);
   const accepted =

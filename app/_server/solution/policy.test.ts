@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { AttemptRecord, SubmissionRecord } from '#content/standing/standing-record.ts';
-import { afterDeadline, attempt, submission } from '#content/testing/standing-records.ts';
+import type { AttemptItem, SubmissionItem } from '#content/standing/work.ts';
+import { afterDeadline, attempt, submission } from '#content/testing/work-items.ts';
 import type { Place } from '../cohort/only-teaches.ts';
 import { accessToSolutions } from './policy.ts';
 
 const kata = 'raft-election';
 const open = { end: null, endedAt: null };
-const access = (records: SubmissionRecord[], ...attempts: AttemptRecord[]) =>
+const access = (records: SubmissionItem[], ...attempts: AttemptItem[]) =>
   accessToSolutions(kata, { records, attempts: [...records.map((record) => record.attempt), ...attempts] });
 
 test.each(['failed', 'crashed', 'exhausted', 'rejected', 'internal-error', 'queued', 'running'] as const)(
@@ -48,7 +48,7 @@ test('a pass of a part opens no solution, and leaves an earlier whole pass besid
 
 const teaching = { id: 'autumn', role: 'instructor', archived: false } as const;
 const learning = { id: 'masters', role: 'learner', archived: false } as const;
-const accessIn = (places: Place[], ...attempts: AttemptRecord[]) =>
+const accessIn = (places: Place[], ...attempts: AttemptItem[]) =>
   accessToSolutions(kata, { records: [], attempts }, places);
 
 test('an instructor needs no pass while their cohort is open', () => {

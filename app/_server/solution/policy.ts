@@ -1,12 +1,12 @@
 /** Who may see a kata's own solutions. */
 import { isGivenUp } from '#content/standing/evidence.ts';
-import type { AttemptRecord, StandingRecord, SubmissionRecord } from '#content/standing/standing-record.ts';
+import type { AttemptItem, WorkItem, SubmissionItem } from '#content/standing/work.ts';
 import { onlyTeaches, type Place } from '../cohort/only-teaches.ts';
 
 export type SolutionAccess =
   /** `pass` is the latest one. An instructor may have none. */
-  | { kind: 'shown'; pass: SubmissionRecord | null }
-  | { kind: 'attempt-open'; attempt: AttemptRecord }
+  | { kind: 'shown'; pass: SubmissionItem | null }
+  | { kind: 'attempt-open'; attempt: AttemptItem }
   | { kind: 'not-passed' };
 
 /** An instructor of an open cohort needs no pass, unless they also learn in one, where a pass may earn them credit. */
@@ -19,7 +19,7 @@ export const needsNoPass = (places: readonly Place[]): boolean => onlyTeaches(pl
  */
 export function accessToSolutions(
   kata: string,
-  { attempts, records }: { attempts: readonly AttemptRecord[]; records: readonly StandingRecord[] },
+  { attempts, records }: { attempts: readonly AttemptItem[]; records: readonly WorkItem[] },
   places: readonly Place[] = [],
 ): SolutionAccess {
   const attempt = attempts.find((one) => one.kata === kata && one.mode !== 'practice' && one.end === null);
@@ -29,8 +29,8 @@ export function accessToSolutions(
 }
 
 /** The passes whose attempt was not given up. */
-export const passesOf = (kata: string, records: readonly StandingRecord[]): SubmissionRecord[] =>
+export const passesOf = (kata: string, records: readonly WorkItem[]): SubmissionItem[] =>
   records.filter(
-    (record): record is SubmissionRecord =>
+    (record): record is SubmissionItem =>
       record.kind === 'submission' && record.kata === kata && record.outcome === 'passed' && !isGivenUp(record.attempt),
   );

@@ -1,5 +1,5 @@
 /** The only way from a kata's solutions and its mistakes in the wild to a page. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Actor } from '../account/actor.ts';
 import { isOffered } from '../account/offered-languages.ts';
 import { selectSolutionAccess } from './access.ts';

@@ -1,6 +1,6 @@
 /** Finds the real systems that broke the same rules as a learner. It checks no policy: queries.ts does. */
 import { wild } from '#content/generated/wild.ts';
-import type { WildMistake } from '#content/kata.ts';
+import type { WildMistake } from '#content/kata-definition/kata.ts';
 import { brokenRulesOf } from '#content/trouble/broken-rules.ts';
 import { readVersions } from '../cohort/rows-by-learner.ts';
 import { readTries } from '../cohort/tries.ts';

@@ -2,9 +2,9 @@
 import { z } from 'zod';
 import { conceptId, type ConceptId } from '#content/concepts/concept-ids.ts';
 import { judgeSpotting } from '#content/spotting/judge-spotting.ts';
-import { nextReturn, nextVignettes, type SpottingAnswer } from '#content/spotting/next-vignettes.ts';
-import type { Vignette } from '#content/spotting/vignette.ts';
-import { findVignette } from '#content/spotting/vignettes.ts';
+import { nextReturn, nextStories, type SpottingAnswer } from '#content/spotting/next-stories.ts';
+import type { SpottingStory } from '#content/spotting/stories/story.ts';
+import { findStory } from '#content/spotting/stories/stories.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import type { Actor } from '../account/actor.ts';
@@ -47,7 +47,7 @@ export const answerVignette = (learner: Actor | null, given: unknown): Promise<A
     {
       schema: answerSchema,
       invalid: 'Invalid answer.',
-      find: { subject: (_learner, { vignette }) => findVignette(vignette), orSay: 'Story not found.' },
+      find: { subject: (_learner, { vignette }) => findStory(vignette), orSay: 'Story not found.' },
       may: (_learner, { picked }, vignette) => mayPick(vignette, picked),
       limit: 'spottings',
       act: (learner, { picked }, vignette) => recordAnswer(learner, vignette, picked),
@@ -56,19 +56,19 @@ export const answerVignette = (learner: Actor | null, given: unknown): Promise<A
     given,
   );
 
-function mayPick({ concepts }: Vignette, picked: readonly ConceptId[]): Decision {
+function mayPick({ concepts }: SpottingStory, picked: readonly ConceptId[]): Decision {
   if (picked.length === 0) return denied('Select a concept first.');
   if (picked.length <= concepts.length) return allowed;
   return denied(`Select only ${concepts.length === 1 ? 'one concept' : 'two concepts'}.`);
 }
 
-function recordAnswer(learner: Actor, vignette: Vignette, picked: ConceptId[]): Promise<Answered> {
+function recordAnswer(learner: Actor, vignette: SpottingStory, picked: ConceptId[]): Promise<Answered> {
   return database().$transaction(async (transaction) => {
     // The lock serialises two tabs that answer at once, so the second finds the first one's answer.
     await transaction.$queryRaw`select id from "Account" where id = ${learner.id}::uuid for update`;
     const answers = await listAnswers(learner, transaction);
     const at = now();
-    if (!nextVignettes(answers, at.getTime()).some(({ id }) => id === vignette.id)) {
+    if (!nextStories(answers, at.getTime()).some(({ id }) => id === vignette.id)) {
       const before = answers.findLast((answer) => answer.vignette === vignette.id)!;
       return resultOf(vignette, before.picked, answers, at.getTime(), true);
     }
@@ -80,7 +80,7 @@ function recordAnswer(learner: Actor, vignette: Vignette, picked: ConceptId[]): 
 }
 
 function resultOf(
-  vignette: Vignette,
+  vignette: SpottingStory,
   given: readonly string[],
   answers: readonly SpottingAnswer[],
   at: number,

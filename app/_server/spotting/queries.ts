@@ -1,20 +1,20 @@
 /** Queries for the spotting drill: the learner's next question, and their accuracy per concept. */
 import type { ConceptAccuracy } from '#content/concepts/accuracy.ts';
 import { accuracyByConcept } from '#content/spotting/accuracy.ts';
-import { dailyVignettes, newPerDay, newToday, nextReturn, nextVignettes } from '#content/spotting/next-vignettes.ts';
-import { vignetteFor, type VignetteQuestion } from '#content/spotting/vignettes.ts';
+import { dailyStories, newPerDay, newToday, nextReturn, nextStories } from '#content/spotting/next-stories.ts';
+import { questionFor, type StoryQuestion } from '#content/spotting/stories/stories.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 
-export type { VignetteQuestion } from '#content/spotting/vignettes.ts';
+export type { StoryQuestion } from '#content/spotting/stories/stories.ts';
 
 export type SpottingNow =
   /**
    * The question, without its answer. `due` counts repeats and `unmet` counts new questions, both including this one.
    */
-  | { kind: 'question'; question: VignetteQuestion; again: boolean; due: number; unmet: number; answered: number }
+  | { kind: 'question'; question: StoryQuestion; again: boolean; due: number; unmet: number; answered: number }
   /**
-   * `returnAt` is when the next question is due, or null if there are no vignettes. `held` describes the new stories
+   * `returnAt` is when the next question is due, or null if there are no stories. `held` describes the new stories
    * that wait because today's allowance is used up, or is null if there are none.
    */
   | {
@@ -31,8 +31,8 @@ export async function selectSpotting(
 ): Promise<SpottingNow> {
   const answers = await listAnswers(learner);
   const moment = now().getTime();
-  const all = nextVignettes(answers, moment);
-  const left = beyond ? all : dailyVignettes(answers, moment);
+  const all = nextStories(answers, moment);
+  const left = beyond ? all : dailyStories(answers, moment);
   const answered = answers.length;
   const [first] = left;
   if (first === undefined) {
@@ -50,7 +50,7 @@ export async function selectSpotting(
   }
   const due = left.filter(({ kind }) => kind === 'due').length;
   const again = first.kind === 'due';
-  return { kind: 'question', question: vignetteFor(first.id), again, due, unmet: left.length - due, answered };
+  return { kind: 'question', question: questionFor(first.id), again, due, unmet: left.length - due, answered };
 }
 
 /** Returns all fifteen concepts in glossary order, including those never asked. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { introduction } from '#content/spotting/introduction.ts';
-import { newPerDay } from '#content/spotting/next-vignettes.ts';
-import { findVignette } from '#content/spotting/vignettes.ts';
+import { newPerDay } from '#content/spotting/next-stories.ts';
+import { findStory } from '#content/spotting/stories/stories.ts';
 import { conceptIds } from '#content/concepts/concept-ids.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
@@ -18,7 +18,7 @@ const later = (minutes: number) => new Date(monday.getTime() + minutes * 60_000)
 async function firstQuestion(actor: { id: string }) {
   const spotting = await withClock(monday, () => selectSpotting(actor));
   if (spotting.kind !== 'question') throw new Error('Somebody new has nothing to do.');
-  const right = [...findVignette(spotting.question.id)!.concepts];
+  const right = [...findStory(spotting.question.id)!.concepts];
   const wrong = conceptIds.filter((id) => !right.includes(id)).slice(0, 1);
   return { spotting, id: spotting.question.id, right, wrong };
 }
@@ -63,7 +63,7 @@ it('limits new stories per day, unless the learner asks for more', async () => {
     const spotting = await withClock(later(minute), () => selectSpotting(actor));
     if (spotting.kind !== 'question') throw new Error(`after ${minute} there is nothing to do`);
     expect(spotting.unmet).toBe(newPerDay - minute);
-    const picked = [...findVignette(spotting.question.id)!.concepts];
+    const picked = [...findStory(spotting.question.id)!.concepts];
     await withClock(later(minute), () => answerVignette(actor, { vignette: spotting.question.id, picked }));
   }
   const unmet = introduction.length - newPerDay;
@@ -74,7 +74,7 @@ it('limits new stories per day, unless the learner asks for more', async () => {
   const more = await withClock(later(60), () => selectSpotting(actor, { beyond: true }));
   if (more.kind !== 'question') throw new Error('nothing more');
   expect(more).toMatchObject({ again: false, unmet });
-  const picked = [...findVignette(more.question.id)!.concepts];
+  const picked = [...findStory(more.question.id)!.concepts];
   const extra = await withClock(later(60), () => answerVignette(actor, { vignette: more.question.id, picked }));
   expect(extra).toMatchObject({ kind: 'answered', earlier: false });
   expect(await withClock(later(24 * 60), () => selectSpotting(actor))).toMatchObject({ kind: 'done' });

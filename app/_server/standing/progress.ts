@@ -1,5 +1,5 @@
 /** What a page needs to suggest a next step: the learner's standing, their own time limits and their courses. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { forCohort } from '#content/standing/cohort-count.ts';
 import { nextBestStep } from '#content/standing/next-best-step.ts';
 import { standingOf } from '#content/standing/standard.ts';

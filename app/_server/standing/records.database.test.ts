@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { findRule } from '#content/kata-files/read-rules.ts';
-import { allOpen } from '#content/testing/standing-records.ts';
+import { allOpen } from '#content/testing/work-items.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';

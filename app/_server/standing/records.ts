@@ -4,13 +4,7 @@
  */
 import { readRules, type RuleWords } from '#content/kata-files/read-rules.ts';
 import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
-import type {
-  AttemptRecord,
-  Reviewer,
-  StandingRecord,
-  SubmissionRecord,
-  WritingRecord,
-} from '#content/standing/standing-record.ts';
+import type { AttemptItem, Reviewer, WorkItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
 import { Prisma, type Writing } from '#prisma/generated/client.ts';
 import { decodeWriting } from '#domain/writing/texts.ts';
 import { database } from '../database.ts';
@@ -24,9 +18,9 @@ import { summaryOf, type Gist } from '../submission/summary.ts';
 
 export interface LearnerRecords {
   /** Every attempt, oldest first, including those with nothing submitted. */
-  attempts: readonly AttemptRecord[];
+  attempts: readonly AttemptItem[];
   /** The submitted work, oldest first. */
-  records: readonly StandingRecord[];
+  records: readonly WorkItem[];
 }
 
 /**
@@ -57,7 +51,7 @@ export async function listRecords(
     ids.map((id) => {
       const own = attempts.filter(({ accountId }) => accountId === id).map(({ record }) => record);
       const hiding = hidings ? new Map(hidings.map(({ kata, attempt }) => [kata, attempt])) : openFromMemory(own);
-      const records: StandingRecord[] = [
+      const records: WorkItem[] = [
         ...submissions
           .filter(({ accountId }) => accountId === id)
           .map((row) => submissionRecord(row, byId.get(row.attemptId)!, hiding, today[row.kata])),
@@ -73,10 +67,10 @@ export async function listRecords(
 }
 
 /** The open from-memory attempts, by kata. While one is open, we withhold what broke in the kata's other attempts. */
-const openFromMemory = (attempts: readonly AttemptRecord[]): ReadonlyMap<string, string> =>
+const openFromMemory = (attempts: readonly AttemptItem[]): ReadonlyMap<string, string> =>
   new Map(attempts.filter(({ mode, end }) => mode === 'from-memory' && end === null).map(({ kata, id }) => [kata, id]));
 
-async function readAttempts(ids: readonly string[]): Promise<{ accountId: string; record: AttemptRecord }[]> {
+async function readAttempts(ids: readonly string[]): Promise<{ accountId: string; record: AttemptItem }[]> {
   const rows = await database().attempt.findMany({
     where: { accountId: { in: [...ids] } },
     orderBy: [{ startedAt: 'asc' }, { id: 'asc' }],
@@ -101,7 +95,7 @@ async function readAttempts(ids: readonly string[]): Promise<{ accountId: string
 const anyOf = (ids: readonly string[]): Prisma.Sql =>
   ids.length === 1 ? Prisma.sql`${ids[0]}::uuid` : Prisma.sql`any(${[...ids]}::uuid[])`;
 
-type SubmissionRow = Omit<SubmissionRecord, 'kind' | 'attempt' | 'usedMs' | 'unfinished'> &
+type SubmissionRow = Omit<SubmissionItem, 'kind' | 'attempt' | 'usedMs' | 'unfinished'> &
   Omit<Gist, 'outcome'> & { accountId: string; attemptId: string };
 
 /** Unpacks each verdict once, for the few fields that we need. */
@@ -124,10 +118,10 @@ const readSubmissions = (ids: readonly string[]): Promise<SubmissionRow[]> =>
 
 function submissionRecord(
   { accountId: _accountId, attemptId: _attemptId, unfinished, stages, rule, title, ...row }: SubmissionRow,
-  attempt: AttemptRecord,
+  attempt: AttemptItem,
   hiding: ReadonlyMap<string, string>,
   rules: readonly RuleWords[] | undefined,
-): SubmissionRecord {
+): SubmissionItem {
   const hidden = hiding.has(row.kata) && hiding.get(row.kata) !== attempt.id;
   // Only a verdict that did not pass has a headline.
   const outcome = row.outcome === 'failed' || row.outcome === 'crashed' ? row.outcome : null;
@@ -169,17 +163,17 @@ function sentenceOf(bytes: Uint8Array): string | null {
 
 function writingRecord(
   row: WritingRow,
-  attempt: AttemptRecord | null,
+  attempt: AttemptItem | null,
   inCohort: boolean,
   hiding: ReadonlyMap<string, string>,
-): WritingRecord {
+): WritingItem {
   const { id, kind, kata, incident, words, createdAt: at } = row;
   const sentence = row.text === null || hiding.has(kata) ? null : sentenceOf(row.text);
   const used = attempt && usedMs(attempt, at);
   return { kind, id, kata, incident, attempt, at, usedMs: used, words, sentence, review: reviewOf(row, inCohort) };
 }
 
-function reviewOf(row: WritingRow, inCohort: boolean): WritingRecord['review'] {
+function reviewOf(row: WritingRow, inCohort: boolean): WritingItem['review'] {
   const reviews = row.reviews.map((review) => ({ ...review, at: new Date(review.at) }));
   const state = writingState(row.complete, reviews);
   switch (state.kind) {

@@ -1,7 +1,7 @@
 /** Decides whether a submission or a run is accepted, and into which attempt. */
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { HandedIn } from '#contract/job/submit.ts';
 import { languageRecords, languageSchema } from '#contract/language/languages.ts';
 import type { JudgingJob } from '#contract/job/queue.ts';

@@ -1,5 +1,5 @@
 /** Access rules for submissions and runs. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Actor } from '../account/actor.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';

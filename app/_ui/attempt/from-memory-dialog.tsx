@@ -1,7 +1,7 @@
 'use client';
 /** Explains, before the clock starts, what an attempt from memory hides and turns off. */
 import { useId } from 'react';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { Button } from '../button.tsx';
 import { WithCode } from '../prose/with-code.tsx';
 import { Modal } from '../shell/modal.tsx';

@@ -1,5 +1,5 @@
 /** Replaces the prompt during an attempt from memory, and explains what is hidden and why. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { WithCode } from '../prose/with-code.tsx';
 import { memoryTask } from './mode-words.ts';
 

@@ -1,5 +1,5 @@
 /** The names and descriptions of the three modes, as learners see them. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { counted, ordinal } from '#contract/text/counted.ts';
 import type { PageAttempt } from './page-attempt.ts';

@@ -4,7 +4,7 @@
  * keep their own state, and CSS shows the words that go with the chosen mode (`data-if`).
  */
 import { useCallback, useEffect, useId, useRef, useState, type ReactNode } from 'react';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { modes, type Mode } from '#contract/attempt/attempt.ts';
 import { languageRecords, type Language } from '#contract/language/languages.ts';
 import { Button } from '../button.tsx';

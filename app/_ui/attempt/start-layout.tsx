@@ -3,8 +3,8 @@
 import { Check } from 'lucide-react';
 import { Fragment, useRef, type ReactNode } from 'react';
 import { catalogue } from '#content/catalogue.ts';
-import type { Kata } from '#content/kata.ts';
-import { isVariant, kataFamily, numberOf, onService } from '#content/variants.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { isVariant, kataFamily, numberOf, onService } from '#content/kata-definition/variants.ts';
 import { useCaughtKeys } from '../desk/use-shortcuts.ts';
 import { icon } from '../icon.ts';
 import { Link } from '../link.tsx';

@@ -1,5 +1,5 @@
 /** Checks a Python solution against its contract. Without basedpyright, Ruff still finds syntax errors. Client only. */
-import { pythonModuleOf } from '#content/kata.ts';
+import { pythonModuleOf } from '#content/kata-definition/kata.ts';
 import type { SyntaxProblem } from '#content/source/format-python.ts';
 import type { CheckerTask } from './language-support.ts';
 import type { monaco, Monaco } from './monaco.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ReviewState } from '#content/standing/standing-record.ts';
+import type { ReviewState } from '#content/standing/work.ts';
 import { reasonWords, reviewWords } from './counting-words.ts';
 
 const [handedInAt, at] = [new Date('2026-11-12'), new Date('2026-11-14')];

@@ -1,6 +1,6 @@
 /** Says in a few words why evidence counts or doesn't. Pure. */
 import type { Evidence, WhyNot } from '#content/standing/standing.ts';
-import type { ReviewState, SubmissionRecord } from '#content/standing/standing-record.ts';
+import type { ReviewState, SubmissionItem } from '#content/standing/work.ts';
 
 const reasons: Record<WhyNot, string> = {
   practice: 'practice, not counted',
@@ -22,7 +22,7 @@ const reasons: Record<WhyNot, string> = {
 export function reasonWords({
   counting,
   submission,
-}: Pick<Evidence, 'counting'> & { submission?: Pick<SubmissionRecord, 'unfinished'> }): string | null {
+}: Pick<Evidence, 'counting'> & { submission?: Pick<SubmissionItem, 'unfinished'> }): string | null {
   if (counting.kind !== 'does-not-count') return null;
   return counting.why === 'not-passed' && submission?.unfinished ? 'unfinished' : reasons[counting.why];
 }

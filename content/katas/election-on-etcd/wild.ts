@@ -1,5 +1,5 @@
 /** Real systems that got an election on a lease wrong. Server only: a pass unlocks them. */
-import type { WildMistake } from '#content/kata.ts';
+import type { WildMistake } from '#content/kata-definition/kata.ts';
 
 export const wild: readonly WildMistake[] = [
   {

@@ -1,5 +1,5 @@
 /** Real systems that got an election or a lock wrong, nearly all on ZooKeeper. Server only: a pass unlocks them. */
-import type { WildMistake } from '#content/kata.ts';
+import type { WildMistake } from '#content/kata-definition/kata.ts';
 
 export const wild: readonly WildMistake[] = [
   {

@@ -1,4 +1,4 @@
-import type { Kata, LineLimit } from '#content/kata.ts';
+import type { Kata, LineLimit } from '#content/kata-definition/kata.ts';
 
 export const handlerLimit: LineLimit = { function: 'handlePayment', under: 30 };
 

@@ -6,7 +6,7 @@ import { countSentences, countWords } from '#content/prose/prose.ts';
 import { leastWordsPerAnswer } from './findings.ts';
 import { incidentSchema, type Incident } from './incident.ts';
 import { findIncident, incidents } from './incidents/incidents.ts';
-import { keySchema } from './key.ts';
+import { keySchema } from './keys/key.ts';
 import { keyOf, keys } from './keys/keys.ts';
 import { questions } from './questions.ts';
 import { revealing } from './testing/revealing.ts';

@@ -1,5 +1,5 @@
 import type { Rubric, RubricLine, Rubrics } from '#content/prose/rubric.ts';
-import type { Key } from './key.ts';
+import type { Key } from './keys/key.ts';
 import { keyOf } from './keys/keys.ts';
 import { isOwnIncident } from './own-incident.ts';
 

@@ -1,5 +1,5 @@
 /** Real systems that made this kata's mistakes on Redis. Server only: a pass unlocks them. */
-import type { WildMistake } from '#content/kata.ts';
+import type { WildMistake } from '#content/kata-definition/kata.ts';
 
 export const wild: readonly WildMistake[] = [
   {

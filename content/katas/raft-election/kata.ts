@@ -1,4 +1,4 @@
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 
 export const kata: Kata = {
   slug: 'raft-election',

@@ -1,5 +1,5 @@
 /** A demo learner while their term is being generated. */
-import type { SpottingAnswer } from '#content/spotting/next-vignettes.ts';
+import type { SpottingAnswer } from '#content/spotting/next-stories.ts';
 import type { Random } from '#grader/sim/random.ts';
 import type { Approach } from './programs.ts';
 import type { Rows } from './rows.ts';

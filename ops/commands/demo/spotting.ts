@@ -1,7 +1,7 @@
 /** An evening with the spotting drill: what is due, and something new. */
 import { judgeSpotting } from '#content/spotting/judge-spotting.ts';
-import { dailyVignettes } from '#content/spotting/next-vignettes.ts';
-import { findVignette } from '#content/spotting/vignettes.ts';
+import { dailyStories } from '#content/spotting/next-stories.ts';
+import { findStory } from '#content/spotting/stories/stories.ts';
 import type { Step } from './learner.ts';
 import { idAt } from './rows.ts';
 
@@ -9,9 +9,9 @@ const answersMost = 10;
 
 export const spot: Step = ({ id: accountId, random, rows, spotted }, startedAt) => {
   let at = startedAt.getTime();
-  for (const { id } of dailyVignettes(spotted, at).slice(0, answersMost)) {
+  for (const { id } of dailyStories(spotted, at).slice(0, answersMost)) {
     at += random.between(25, 90) * 1000;
-    const vignette = findVignette(id)!;
+    const vignette = findStory(id)!;
     const [first, ...others] = vignette.concepts;
     const picked = random.chance(0.7) ? [first, ...others] : [random.pick(vignette.tempting).id, ...others];
     const { right } = judgeSpotting(vignette, picked);

@@ -3,7 +3,7 @@
  * a session.
  */
 import { catalogue } from '#content/catalogue.ts';
-import { isVariant } from '#content/variants.ts';
+import { isVariant } from '#content/kata-definition/variants.ts';
 import { selectOptionalDemo } from '#server/account/demo.ts';
 import { maySignUp } from '#server/account/policy.ts';
 import { installationIsNew } from '#server/account/queries.ts';

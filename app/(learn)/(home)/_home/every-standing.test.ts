@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { stepForKata } from '#content/standing/next-best-step.ts';
 import { standingOf } from '#content/standing/standard.ts';
-import type { ReviewState, StandingRecord } from '#content/standing/standing-record.ts';
+import type { ReviewState, WorkItem } from '#content/standing/work.ts';
 import {
   accepted,
   allOpen,
@@ -13,14 +13,14 @@ import {
   returned,
   submission,
   waiting,
-} from '#content/testing/standing-records.ts';
+} from '#content/testing/work-items.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { stepsAfterPass } from '../../katas/[slug]/passed/_passed/after-pass.ts';
 import { summariseKata } from './kata/kata-summary.ts';
 import { nextStep } from './next/next-step.ts';
 
 /** A learner's work on one requirement, and the link that each kata then needs. */
-type State = [records: StandingRecord[], needs: Record<string, string>];
+type State = [records: WorkItem[], needs: Record<string, string>];
 
 const slugs = ['logical-clocks', 'raft-election', 'idempotent-payments', 'outage-postmortem'] as const;
 const [clocks, raft, payments, postmortem] = slugs;

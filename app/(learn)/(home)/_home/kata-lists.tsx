@@ -1,6 +1,6 @@
 /** The katas' rows: in one list, or the course's first if the learner's cohorts have one of their own. */
-import type { Kata } from '#content/kata.ts';
-import { isVariant, numberOf, variantsOf } from '#content/variants.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { isVariant, numberOf, variantsOf } from '#content/kata-definition/variants.ts';
 import { KataDate } from './kata/kata-date.tsx';
 import { Points, Total } from './kata/kata-points.tsx';
 import { KataRow, type Row } from './kata/kata-row.tsx';

@@ -1,9 +1,9 @@
 /** Computes everything on the home page from one read of the learner's records. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { countsLess } from '#content/standing/cohort-count.ts';
 import { secondWayFor, type SecondWay } from '#content/standing/distinctions.ts';
 import { nextBestStep, stepForKata, type RequirementStep } from '#content/standing/next-best-step.ts';
-import type { StandingRecord } from '#content/standing/standing-record.ts';
+import type { WorkItem } from '#content/standing/work.ts';
 import type { Standing } from '#content/standing/standing.ts';
 import { ofKata } from '#content/words/lookup.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
@@ -36,7 +36,7 @@ export interface Home {
   /** The worst violation in the submission that needs fixing, if it broke a rule. */
   violation: Violation | null;
   /** Newest first. */
-  recent: readonly StandingRecord[];
+  recent: readonly WorkItem[];
   course: CourseProgress;
   now: Date;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { argument, attempt, submission } from '#content/testing/standing-records.ts';
+import { argument, attempt, submission } from '#content/testing/work-items.ts';
 import { recentEntries, whyNotCounted } from './recent-entries.ts';
 
 test('a burst of submissions takes one line, and leaves room for the attempt’s argument and for older work', () => {

@@ -1,11 +1,11 @@
 /** The entries under Recent: each text, and each attempt once, however many submissions it had. Pure. */
 import { attemptsOf, isGivenUp } from '#content/standing/evidence.ts';
-import type { StandingRecord, SubmissionRecord, WritingRecord } from '#content/standing/standing-record.ts';
+import type { WorkItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
 import { reasonWords } from '#ui/standing/counting-words.ts';
 
 export interface RecentAttempt {
   kind: 'attempt';
-  latest: SubmissionRecord;
+  latest: SubmissionItem;
   submissions: number;
   /** The latest submission did not pass, but an earlier one did. */
   passedEarlier: boolean;
@@ -14,7 +14,7 @@ export interface RecentAttempt {
 const entriesMax = 6;
 
 /** `records`: newest first, like the result. */
-export function recentEntries(records: readonly StandingRecord[]): (RecentAttempt | WritingRecord)[] {
+export function recentEntries(records: readonly WorkItem[]): (RecentAttempt | WritingItem)[] {
   const groups = Map.groupBy(records, (record) => (record.kind === 'submission' ? record.attempt.id : record.id));
   return [...groups.values()].slice(0, entriesMax).map((group) => {
     const latest = group[0]!;
@@ -29,6 +29,6 @@ export function recentEntries(records: readonly StandingRecord[]): (RecentAttemp
 }
 
 /** "given up, not counted"; null if the pass counts. */
-export const whyNotCounted = (pass: SubmissionRecord): string | null => reasonWords(attemptsOf([pass], pass.kata)[0]!);
+export const whyNotCounted = (pass: SubmissionItem): string | null => reasonWords(attemptsOf([pass], pass.kata)[0]!);
 
-const isPass = (record: StandingRecord): boolean => record.kind === 'submission' && record.outcome === 'passed';
+const isPass = (record: WorkItem): boolean => record.kind === 'submission' && record.outcome === 'passed';

@@ -2,7 +2,7 @@
 import { CircleCheck, Hourglass, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { findKata } from '#content/catalogue.ts';
-import type { StandingRecord, SubmissionRecord, WritingRecord } from '#content/standing/standing-record.ts';
+import type { WorkItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import { EmptyRing } from '#ui/empty-ring.tsx';
@@ -12,7 +12,7 @@ import { WithCode } from '#ui/prose/with-code.tsx';
 import { OutcomeStatus, outcomes, Status } from '#ui/status.tsx';
 import { whyNotCounted, recentEntries, type RecentAttempt } from './recent-entries.ts';
 
-export function Recent({ records }: { records: readonly StandingRecord[] }) {
+export function Recent({ records }: { records: readonly WorkItem[] }) {
   return (
     <section aria-labelledby="recent">
       <div className="side-head">
@@ -73,7 +73,7 @@ function AttemptLine({ latest: record, submissions, passedEarlier }: RecentAttem
   );
 }
 
-function detailOf(record: SubmissionRecord): string {
+function detailOf(record: SubmissionItem): string {
   const { outcome, headline, schedules } = record;
   if (outcome === 'passed') return `, ${whyNotCounted(record) ?? `${schedules.toLocaleString('en-GB')} schedules`}`;
   if (record.unfinished) return '';
@@ -87,7 +87,7 @@ const reviewStatus = {
   returned: { tone: 'caution', glyph: RotateCcw, word: 'Returned' },
 } as const;
 
-function WritingLine({ record }: { record: WritingRecord }) {
+function WritingLine({ record }: { record: WritingItem }) {
   const { kind, id, kata, at, review } = record;
   const { tone, glyph, word } =
     reviewStatus[review.kind === 'accepted' && review.laterReturn ? 'returned' : review.kind];
@@ -109,7 +109,7 @@ function WritingLine({ record }: { record: WritingRecord }) {
   );
 }
 
-function whoActs(review: WritingRecord['review']): string {
+function whoActs(review: WritingItem['review']): string {
   if (review.kind === 'waiting') return review.for === 'instructor' ? 'for review' : 'for self-assessment';
   return review.kind === 'accepted' && review.by.kind === 'writer' && !review.laterReturn ? 'by you' : '';
 }

@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { catalogue, findKata } from '#content/catalogue.ts';
-import { variantsOf } from '#content/variants.ts';
+import { variantsOf } from '#content/kata-definition/variants.ts';
 import { RepetitionLine } from './repetition-line.tsx';
 
 const kata = findKata('raft-election')!;

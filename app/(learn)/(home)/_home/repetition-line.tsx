@@ -1,9 +1,9 @@
 /** The next repetition, for a learner who has met the standard. */
 import { Fragment } from 'react';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { SecondWay } from '#content/standing/distinctions.ts';
 import { wayInto } from '#content/standing/next-best-step.ts';
-import { onService } from '#content/variants.ts';
+import { onService } from '#content/kata-definition/variants.ts';
 import { languageRecords } from '#contract/language/languages.ts';
 import { Link } from '#ui/link.tsx';
 import { dueWords } from './due-words.ts';

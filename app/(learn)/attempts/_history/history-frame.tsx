@@ -1,7 +1,7 @@
 /** The history page's heading and kata filter. */
 import type { ReactNode } from 'react';
 import { catalogue } from '#content/catalogue.ts';
-import { isVariant, onService } from '#content/variants.ts';
+import { isVariant, onService } from '#content/kata-definition/variants.ts';
 import { Link } from '#ui/link.tsx';
 
 /** A variant follows its kata, so its service names it, and the filters fit on one line. */

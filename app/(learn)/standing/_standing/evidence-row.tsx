@@ -11,7 +11,7 @@ import {
   type Evidence,
   type ExplanationEvidence,
 } from '#content/standing/standing.ts';
-import type { WritingRecord } from '#content/standing/standing-record.ts';
+import type { WritingItem } from '#content/standing/work.ts';
 import { partOnly } from '#content/words/part.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageRecords } from '#contract/language/languages.ts';
@@ -150,7 +150,7 @@ function ExplanationRow({ evidence }: { evidence: ExplanationEvidence }) {
   );
 }
 
-function Reviewed({ writing }: { writing: WritingRecord }): ReactNode {
+function Reviewed({ writing }: { writing: WritingItem }): ReactNode {
   const { before, at, after } = reviewWords(writing.review, writing.at);
   return (
     <>

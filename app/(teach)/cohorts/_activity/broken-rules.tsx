@@ -2,7 +2,7 @@
 /** The rules that most of a cohort still breaks, each with how many ever did and how long it took them to fix it. */
 import { useState } from 'react';
 import { variants } from '#content/catalogue.ts';
-import { onService } from '#content/variants.ts';
+import { onService } from '#content/kata-definition/variants.ts';
 import type { BrokenRule } from '#server/cohort/board.ts';
 import { Button } from '#ui/button.tsx';
 import { Link } from '#ui/link.tsx';

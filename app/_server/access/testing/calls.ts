@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import type { serverActions } from '#contract/access/server-actions.ts';
 import { idle, type FormState } from '#contract/site/form-state.ts';
-import { vignettes } from '#content/spotting/vignettes.ts';
+import { stories } from '#content/spotting/stories/stories.ts';
 import { makeConfirmationLink } from '#domain/mail/confirmation.ts';
 import * as account from '#server/account/actions.ts';
 import * as details from '#server/account/details-actions.ts';
@@ -55,7 +55,7 @@ const allMet = { 'one-vote': 'met', durable: 'met', majority: 'met' };
 const remarks = [{ line: 'one-vote', text: 'Well put.' }];
 const acceptance = { outcome: 'accepted', marks: allMet, remarks, reasons: '', seen: null, revision: 0 };
 const emptyPlan = JSON.stringify({ zone: 'UTC', katas: {} });
-const [vignette] = vignettes;
+const [vignette] = stories;
 
 /** One valid call per action. */
 export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise<unknown>> = {

@@ -1,4 +1,4 @@
-import type { Key } from '../key.ts';
+import type { Key } from './key.ts';
 
 export const key: Key = {
   incident: 'cloudflare-leap-2017-01-01',

@@ -23,7 +23,7 @@ import { key as medalla2020_08_14 } from './medalla-2020-08-14.ts';
 import { key as pagerduty2013_04_13 } from './pagerduty-2013-04-13.ts';
 import { key as roblox2021_10_28 } from './roblox-2021-10-28.ts';
 import { key as stripe2019_07_10 } from './stripe-2019-07-10.ts';
-import type { Key } from '../key.ts';
+import type { Key } from './key.ts';
 
 export const keys: readonly Key[] = [
   github2018_10_21,

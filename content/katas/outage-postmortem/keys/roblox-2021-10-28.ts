@@ -1,4 +1,4 @@
-import type { Key } from '../key.ts';
+import type { Key } from './key.ts';
 
 export const key: Key = {
   incident: 'roblox-2021-10-28',

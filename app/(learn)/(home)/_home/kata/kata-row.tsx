@@ -1,7 +1,7 @@
 /** One kata's row: its title, the learner's progress, its next step and its variants. A coming kata has no link. */
 import { CornerDownRight } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { RequirementStep } from '#content/standing/next-best-step.ts';
 import { languageRecords, type Language } from '#contract/language/languages.ts';
 import { clockText } from '#ui/attempt/countdown.ts';

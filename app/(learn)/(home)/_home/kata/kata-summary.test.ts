@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import type { AttemptRecord, StandingRecord } from '#content/standing/standing-record.ts';
-import { accepted, allOpen, analysis, attempt, into, returned, submission } from '#content/testing/standing-records.ts';
+import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
+import { accepted, allOpen, analysis, attempt, into, returned, submission } from '#content/testing/work-items.ts';
 import { summariseKata } from './kata-summary.ts';
 
 const clocks = allOpen.find(({ slug }) => slug === 'logical-clocks')!;
 const postmortem = allOpen.find(({ slug }) => slug === 'outage-postmortem')!;
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
-const daysAfter = ({ startedAt }: AttemptRecord, days: number) => new Date(startedAt.getTime() + days * dayMs);
+const daysAfter = ({ startedAt }: AttemptItem, days: number) => new Date(startedAt.getTime() + days * dayMs);
 
 /** Includes the records' own attempts, plus any extra attempts without records. */
-const summary = (records: StandingRecord[], now = new Date(), attempts: AttemptRecord[] = [], kata = clocks) =>
+const summary = (records: WorkItem[], now = new Date(), attempts: AttemptItem[] = [], kata = clocks) =>
   summariseKata(
     kata,
     { attempts: [...new Set([...records.flatMap((one) => one.attempt ?? []), ...attempts])], records },

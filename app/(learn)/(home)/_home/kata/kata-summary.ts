@@ -1,8 +1,8 @@
 /** Summarises a learner's attempts of one kata: how many, how fast, and when to repeat it. Pure. */
 import { analysesOf, attemptsOf, isGivenUp, isWhole } from '#content/standing/evidence.ts';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { ratingOf, repetition, type Repetition, type RepetitionResult } from '#content/standing/repetition.ts';
-import type { AttemptRecord, StandingRecord } from '#content/standing/standing-record.ts';
+import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import type { AnalysisEvidence, AttemptEvidence } from '#content/standing/standing.ts';
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
 
@@ -18,7 +18,7 @@ export interface KataSummary {
   /** The shortest time to a whole pass that counts. Null if there is none. */
   bestMs: number | null;
   /** The open timed attempt, if any. */
-  running: AttemptRecord | null;
+  running: AttemptItem | null;
   /** When the prose that awaits review was submitted. */
   waitingSince: Date | null;
   lastAt: Date | null;
@@ -29,7 +29,7 @@ type AttemptOrAnalysis = AttemptEvidence | AnalysisEvidence;
 
 export function summariseKata(
   kata: Kata,
-  read: { attempts: readonly AttemptRecord[]; records: readonly StandingRecord[] },
+  read: { attempts: readonly AttemptItem[]; records: readonly WorkItem[] },
   now: Date,
 ): KataSummary {
   const prose = kata.languages.length === 0;
@@ -62,7 +62,7 @@ export function summariseKata(
   };
 }
 
-const isOpen = (attempt: AttemptRecord, now: Date): boolean =>
+const isOpen = (attempt: AttemptItem, now: Date): boolean =>
   attempt.mode !== 'practice' && attempt.end === null && arrivedInTime(attempt.deadlineAt, now);
 
 const usedMsOf = (one: AttemptOrAnalysis): number => (one.kind === 'attempt' ? one.submission.usedMs : one.usedMs);

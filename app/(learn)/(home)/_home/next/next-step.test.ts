@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { standingOf } from '#content/standing/standard.ts';
-import type { AttemptRecord, StandingRecord } from '#content/standing/standing-record.ts';
 import {
   accepted,
   allOpen,
@@ -10,16 +9,12 @@ import {
   explanation,
   into,
   submission,
-} from '#content/testing/standing-records.ts';
+} from '#content/testing/work-items.ts';
 import { summariseKata } from '../kata/kata-summary.ts';
 import { nextRepetition, nextStep } from './next-step.ts';
+import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 
-function situation(
-  records: StandingRecord[],
-  now = new Date(0),
-  more: AttemptRecord[] = [],
-  record: string | null = null,
-) {
+function situation(records: WorkItem[], now = new Date(0), more: AttemptItem[] = [], record: string | null = null) {
   const attempts = [...new Set([...records.flatMap((record) => record.attempt ?? []), ...more])];
   const summaries = Object.fromEntries(
     allOpen.map((kata) => [kata.slug, summariseKata(kata, { attempts, records }, now)]),

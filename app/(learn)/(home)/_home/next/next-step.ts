@@ -1,16 +1,16 @@
 /** Picks a learner's next step: a running attempt or job first, then progress towards the standard. Pure. */
-import type { Kata } from '#content/kata.ts';
-import type { AttemptRecord, StandingRecord, SubmissionRecord } from '#content/standing/standing-record.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import type { AttemptItem, WorkItem, SubmissionItem } from '#content/standing/work.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import type { KataSummary } from '../kata/kata-summary.ts';
 
 export type NextStep =
   /** A timed attempt is open. */
-  | { kind: 'running'; kata: Kata; attempt: AttemptRecord }
+  | { kind: 'running'; kata: Kata; attempt: AttemptItem }
   /** The newest submission is being judged. */
-  | { kind: 'await'; kata: Kata; submission: SubmissionRecord }
+  | { kind: 'await'; kata: Kata; submission: SubmissionItem }
   /** The standard's next step. `mend` is the kata's newest submission, if neither it nor an earlier one passed. */
-  | { kind: 'advance'; step: NextBestStep; kata: Kata | null; first: boolean; mend: SubmissionRecord | null }
+  | { kind: 'advance'; step: NextBestStep; kata: Kata | null; first: boolean; mend: SubmissionItem | null }
   /** Every requirement is met. `record` is the token of the learner's record of completion, once they have one. */
   | { kind: 'complete'; step: NextBestStep; record: string | null };
 
@@ -18,7 +18,7 @@ export interface Situation {
   katas: readonly Kata[];
   summaries: Readonly<Record<string, KataSummary>>;
   /** Oldest first. */
-  records: readonly StandingRecord[];
+  records: readonly WorkItem[];
   step: NextBestStep;
   /** The token of the learner's record of completion. */
   record: string | null;
@@ -39,14 +39,13 @@ export function nextStep({ katas, summaries, records, step, record }: Situation)
   return { kind: 'advance', step, kata, first: records.length === 0, mend };
 }
 
-const isBeingJudged = ({ outcome }: SubmissionRecord): boolean => outcome === 'queued' || outcome === 'running';
+const isBeingJudged = ({ outcome }: SubmissionItem): boolean => outcome === 'queued' || outcome === 'running';
 
-function toMend(kata: Kata, summaries: Situation['summaries'], records: Situation['records']): SubmissionRecord | null {
+function toMend(kata: Kata, summaries: Situation['summaries'], records: Situation['records']): SubmissionItem | null {
   if ((summaries[kata.slug]?.passed ?? 0) > 0) return null;
   return (
-    records.findLast(
-      (record): record is SubmissionRecord => record.kind === 'submission' && record.kata === kata.slug,
-    ) ?? null
+    records.findLast((record): record is SubmissionItem => record.kind === 'submission' && record.kata === kata.slug) ??
+    null
   );
 }
 

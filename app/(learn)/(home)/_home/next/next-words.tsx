@@ -1,9 +1,9 @@
 /** The panel's text and buttons for each next step. */
 import type { ReactNode } from 'react';
 import { firstKata } from '#content/catalogue.ts';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { wayInto } from '#content/standing/next-best-step.ts';
-import type { SubmissionRecord } from '#content/standing/standing-record.ts';
+import type { SubmissionItem } from '#content/standing/work.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import type { ButtonLook } from '#ui/button.tsx';
@@ -97,7 +97,7 @@ function titleOf({ step, first }: Pick<NextStep & { kind: 'advance' }, 'step' | 
   return step.kata === null ? step.title : `Next: ${step.title}`;
 }
 
-function mendText({ outcome, unfinished, headline }: SubmissionRecord, violation: Violation | null): ReactNode {
+function mendText({ outcome, unfinished, headline }: SubmissionItem, violation: Violation | null): ReactNode {
   if (unfinished)
     return (
       <>

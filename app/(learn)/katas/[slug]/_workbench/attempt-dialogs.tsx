@@ -1,6 +1,6 @@
 'use client';
 /** The workbench's dialogs: ending an attempt, starting the next, and choosing between two drafts. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { checkArgument } from '#content/prose/argument.ts';
 import { DivergedDialog } from '#ui/draft/diverged-dialog.tsx';
 import { EndDialog, endings } from '#ui/attempt/end-dialog.tsx';

@@ -1,5 +1,5 @@
 import { checkArgument } from '#content/prose/argument.ts';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 import { argumentOf } from './editor/use-solution.ts';
 

@@ -1,7 +1,7 @@
 'use client';
 /** The start page's form: the language, the mode and the one button. */
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { clockText } from '#ui/attempt/countdown.ts';

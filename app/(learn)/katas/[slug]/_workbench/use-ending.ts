@@ -2,7 +2,7 @@
 /** Ends, finishes or replaces the workbench's attempt, after saving the current draft. */
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { EndAs } from '#ui/attempt/end-dialog.tsx';
 import { unsavedWords } from '#ui/draft/unsaved-words.ts';

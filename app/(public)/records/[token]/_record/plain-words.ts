@@ -1,5 +1,5 @@
 /** A record of completion for a reader who has never seen this site, such as an employer. Pure. */
-import type { Requirement } from '#content/standing/requirement.ts';
+import type { Requirement } from '#content/kata-definition/requirement.ts';
 import { standard } from '#content/standing/standard.ts';
 import type { RecordEntry } from '#server/record/queries.ts';
 import { listedNames } from '#ui/listed-names.ts';

@@ -4,7 +4,7 @@
  * a Tab, how to leave the editor.
  */
 import type { Ref } from 'react';
-import type { Kata, LineLimit } from '#content/kata.ts';
+import type { Kata, LineLimit } from '#content/kata-definition/kata.ts';
 import type { LineCount } from '#content/source/line-count.ts';
 import { limitedFunctionIn, lineLimitOf } from '#content/source/line-limit.ts';
 import { describeTypes } from '#ui/editor/type-state.ts';

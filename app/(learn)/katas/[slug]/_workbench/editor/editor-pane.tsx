@@ -2,7 +2,7 @@
 /** The editor, with its language choice, reset button, menu, argument and status line. */
 import { ChevronDown, Info, RotateCcw } from 'lucide-react';
 import { useState, type Ref } from 'react';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { languageSchema, fileNameIn, languageRecords, type Language } from '#contract/language/languages.ts';
 import { ArgumentEditor } from './argument-editor.tsx';
 import { buttonClass } from '#ui/button.tsx';

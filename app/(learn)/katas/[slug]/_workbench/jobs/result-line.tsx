@@ -1,6 +1,6 @@
 'use client';
 /** Appears above the verdict once the attempt has passed, with its result and the remaining steps. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { checkArgument } from '#content/prose/argument.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';

@@ -1,7 +1,7 @@
 'use client';
 /** Decides which of the workbench's runs play in this browser, and keeps a worker ready for them. */
 import { useEffect, useEffectEvent, useRef } from 'react';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { languageRecords } from '#contract/language/languages.ts';
 import type { RunState } from '#contract/job/progress.ts';

@@ -1,5 +1,5 @@
 /** Converts the server's record of an attempt to the props of its page. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { AttemptDetail } from '#server/attempt/queries.ts';

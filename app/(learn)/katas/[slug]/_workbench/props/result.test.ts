@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { requirementsOf } from '#content/standing/standard.ts';
-import { argument, attempt, submission } from '#content/testing/standing-records.ts';
+import { argument, attempt, submission } from '#content/testing/work-items.ts';
 import type { End } from '#contract/attempt/attempt.ts';
 import type { AttemptRow } from '#server/attempt/history.ts';
 import { argumentSentence, endSentence, passedSentence, personalBestMs, requirementSentence } from './result.ts';

@@ -1,6 +1,6 @@
 /** What a kata's page gives its workbench. */
 import type { ReactNode } from 'react';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { StartTerms } from '#server/assignment/start-terms.ts';

@@ -2,7 +2,7 @@
 /** The prompt, the contract and the hints, which open one by one. A verdict's links lead here. */
 import { useRef, useState, type Ref } from 'react';
 import { flushSync } from 'react-dom';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { HiddenPrompt } from '#ui/attempt/hidden-prompt.tsx';
 import type { HintNotes } from '#ui/attempt/use-hint-notes.ts';
 import { Hints, type HintsHandle } from '#ui/attempt/hints.tsx';

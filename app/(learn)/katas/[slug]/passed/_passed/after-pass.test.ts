@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { requirementsOf } from '#content/standing/standard.ts';
-import type { StandingRecord } from '#content/standing/standing-record.ts';
-import { allOpen, attempt, submission } from '#content/testing/standing-records.ts';
+import type { WorkItem } from '#content/standing/work.ts';
+import { allOpen, attempt, submission } from '#content/testing/work-items.ts';
 import { achievement, stepsAfterPass } from './after-pass.ts';
 
 const clocks = 'logical-clocks';
 const timed = submission(attempt(clocks, 'timed'));
-const greeting = (...records: StandingRecord[]) =>
+const greeting = (...records: WorkItem[]) =>
   Object.values(achievement(requirementsOf(records, allOpen), clocks)).join(': ');
 
 test('a first pass is greeted with what it achieved, never with “0 of 5”', () => {

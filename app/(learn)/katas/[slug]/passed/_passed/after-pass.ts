@@ -1,5 +1,5 @@
 /** What the page after a pass says about the standard. Pure. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { nextSteps, type RequirementStep } from '#content/standing/next-best-step.ts';
 import type { RequirementStanding } from '#content/standing/standing.ts';
 

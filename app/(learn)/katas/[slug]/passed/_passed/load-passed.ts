@@ -1,6 +1,6 @@
 /** Loads the data for the page after a pass. Server only. */
-import type { Kata } from '#content/kata.ts';
-import type { SubmissionRecord } from '#content/standing/standing-record.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import type { SubmissionItem } from '#content/standing/work.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Actor } from '#server/account/actor.ts';
@@ -31,7 +31,7 @@ interface Taught {
 export interface Passed {
   kind: 'shown';
   /** The latest one, which may cover only a part of the kata. */
-  pass: SubmissionRecord;
+  pass: SubmissionItem;
   verdict: Verdict & { kind: 'passed' };
   /** This kata's attempts, newest first. */
   attempts: readonly AttemptRow[];

@@ -1,6 +1,6 @@
 /** The variants in the kata's family that the learner has yet to pass. */
-import type { Kata } from '#content/kata.ts';
-import { isVariant, kataFamily } from '#content/variants.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { isVariant, kataFamily } from '#content/kata-definition/variants.ts';
 import { passesOf } from '#server/solution/policy.ts';
 import type { Progress } from '#server/standing/progress.ts';
 import { Link } from '#ui/link.tsx';

@@ -1,5 +1,5 @@
 /** The pass in two lines, beside the learner's standing. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { attemptName } from '#ui/attempt/mode-words.ts';
 import { Link } from '#ui/link.tsx';

@@ -1,5 +1,5 @@
 /** Replaces the solutions while the learner may not see them. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { RefusedSolutions } from '#server/solution/queries.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { buttonClass } from '#ui/button.tsx';

@@ -1,5 +1,5 @@
 /** Heads the solutions for an instructor who has no pass to set beside them. */
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { Link } from '#ui/link.tsx';
 
 export function SolutionsHead({ kata }: { kata: Kata }) {

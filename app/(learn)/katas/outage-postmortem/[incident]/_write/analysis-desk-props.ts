@@ -1,6 +1,6 @@
 /** What an incident's page gives its desk. */
 import type { ReactNode } from 'react';
-import type { Kata } from '#content/kata.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';

@@ -1,6 +1,6 @@
 /** What the learner wrote, and who reviewed it. */
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
-import type { WritingRecord } from '#content/standing/standing-record.ts';
+import type { WritingItem } from '#content/standing/work.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { Link } from '#ui/link.tsx';
 import { Moment } from '#ui/moment.tsx';
@@ -13,7 +13,7 @@ const shownMax = 6;
 
 interface TextsProps {
   /** Newest first. */
-  writings: readonly WritingRecord[];
+  writings: readonly WritingItem[];
   titles: IncidentTitles;
 }
 
@@ -59,7 +59,7 @@ const TextLines = ({ writings, titles }: TextsProps) => (
 );
 
 /** Worded for a reader other than the author. */
-function reviewWords(review: WritingRecord['review']): string {
+function reviewWords(review: WritingItem['review']): string {
   switch (review.kind) {
     case 'incomplete':
       return 'Not finished in time';

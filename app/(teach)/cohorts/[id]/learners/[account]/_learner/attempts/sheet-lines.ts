@@ -3,7 +3,7 @@ import { arrivalWord } from '#content/attempt/arrival.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { isGivenUp } from '#content/standing/evidence.ts';
 import { findKata } from '#content/catalogue.ts';
-import type { WritingRecord } from '#content/standing/standing-record.ts';
+import type { WritingItem } from '#content/standing/work.ts';
 import { stagesHeld } from '#content/trouble/progress.ts';
 import { partOnly } from '#content/words/part.ts';
 import { inTime } from '#domain/attempt/state.ts';
@@ -30,7 +30,7 @@ export type LineOutcome =
   | { kind: 'rules'; count: number }
   /** How many stages hold in the last submission, which is unfinished: "2 of 4". */
   | { kind: 'stages'; held: string }
-  | { kind: 'prose'; review: WritingRecord['review']['kind'] };
+  | { kind: 'prose'; review: WritingItem['review']['kind'] };
 
 export interface AttemptLine extends LineAttempt {
   id: string;
@@ -124,14 +124,14 @@ function resultWords({ outcome, unfinished, headline, progress, part, pastedPerc
   return word;
 }
 
-const reviewed: Record<WritingRecord['review']['kind'], string> = {
+const reviewed: Record<WritingItem['review']['kind'], string> = {
   accepted: 'accepted',
   returned: 'returned',
   waiting: 'awaiting review',
   incomplete: 'not finished in time',
 };
 
-const writingMark = ({ id, usedMs, review }: WritingRecord): LineMark => ({
+const writingMark = ({ id, usedMs, review }: WritingItem): LineMark => ({
   id,
   afterMs: usedMs ?? 0,
   href: `/writings/${id}`,

@@ -1,6 +1,6 @@
-import type { Vignette } from '../vignette.ts';
+import type { SpottingStory } from './story.ts';
 
-export const quorumVignettes: readonly Vignette[] = [
+export const quorumStories: readonly SpottingStory[] = [
   {
     id: 'room-b',
     text: 'A city keeps its parking permits on five servers, three in the cellar of the town hall, two in the library. On Monday a flood cuts the power to the town hall. The two servers in the library are in perfect health, reach each other, hold every permit up to the last second, and refuse each new one: “cannot confirm”. The mayor, who has paid for a second site, wants the refusal removed by noon. The engineer says that it is the only thing that worked as intended, and that the mistake was made when the rooms were chosen.',

@@ -1,6 +1,6 @@
-import type { Vignette } from '../vignette.ts';
+import type { SpottingStory } from './story.ts';
 
-export const timingModelVignettes: readonly Vignette[] = [
+export const timingModelStories: readonly SpottingStory[] = [
   {
     id: 'shared-valve',
     text: 'Two controllers share a valve in a brewery. Before it moves the valve, a controller asks the other whether it is using it, and goes ahead if no answer has come within 50 milliseconds, because in the laboratory no answer ever took longer than eleven. For two years all is well. One night a controller stops for four seconds while its runtime collects garbage, in the middle of filling. The other asks, waits its 50 milliseconds, and turns the valve. Both were working perfectly and showed the same time to the millisecond.',

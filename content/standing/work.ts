@@ -5,7 +5,7 @@ import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 
 /** One attempt of a kata. */
-export interface AttemptRecord {
+export interface AttemptItem {
   id: string;
   kata: string;
   incident: string | null;
@@ -21,11 +21,11 @@ export interface AttemptRecord {
 }
 
 /** Submitted code. */
-export interface SubmissionRecord {
+export interface SubmissionItem {
   kind: 'submission';
   id: string;
   kata: string;
-  attempt: AttemptRecord;
+  attempt: AttemptItem;
   at: Date;
   /** From the start of the attempt to `at`, as the clock showed it. */
   usedMs: number;
@@ -66,13 +66,13 @@ export type ReviewState =
   | ({ kind: 'returned' } & Assessed);
 
 /** Submitted prose. Each revision is a record of its own. */
-export interface WritingRecord {
+export interface WritingItem {
   kind: 'analysis' | 'argument' | 'explanation';
   id: string;
   kata: string;
   incident: string | null;
   /** Null for an explanation, which is written outside any attempt. */
-  attempt: AttemptRecord | null;
+  attempt: AttemptItem | null;
   at: Date;
   /** From the start of the attempt to `at`; null for an explanation. */
   usedMs: number | null;
@@ -83,4 +83,4 @@ export interface WritingRecord {
   review: ReviewState;
 }
 
-export type StandingRecord = SubmissionRecord | WritingRecord;
+export type WorkItem = SubmissionItem | WritingItem;

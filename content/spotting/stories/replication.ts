@@ -1,6 +1,6 @@
-import type { Vignette } from '../vignette.ts';
+import type { SpottingStory } from './story.ts';
 
-export const replicationVignettes: readonly Vignette[] = [
+export const replicationStories: readonly SpottingStory[] = [
   {
     id: 'new-address',
     text: 'A customer of a book club saves her new address. The page says “saved”, and it is: the database has it on its disk. The next page she opens is served by a second machine that applies all changes about two minutes later. It shows the old address. She types the new one in again, three times in all, sees the old one each time, and writes an angry message. When support looks, an hour later, everything is as it should be.',

@@ -1,9 +1,8 @@
 /** Checks every vignette against the rules that a test can enforce without understanding the story. */
 import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { conceptIds, type ConceptId } from '../concepts/concept-ids.ts';
-import { findVignette, vignetteFor, vignettes } from './vignettes.ts';
+import { conceptIds, type ConceptId } from '#content/concepts/concept-ids.ts';
+import { findStory, questionFor, stories } from './stories.ts';
 
 /** Words that would give the concept away: its name and its jargon. */
 const givesAway: Readonly<Record<ConceptId, RegExp>> = {
@@ -29,27 +28,26 @@ const givesAway: Readonly<Record<ConceptId, RegExp>> = {
 const words = (text: string) => text.trim().split(/\s+/).length;
 const sentence = /^[A-Z“0-9].*[.”?!]$/;
 
-test('there are 45 vignettes at least, and each concept is shown three times at least', () => {
-  expect(vignettes.length).toBeGreaterThanOrEqual(45);
+test('there are 45 stories at least, and each concept is shown three times at least', () => {
+  expect(stories.length).toBeGreaterThanOrEqual(45);
   for (const id of conceptIds)
-    expect(
-      vignettes.filter(({ concepts }) => concepts.some((shown) => shown === id)).length,
-      id,
-    ).toBeGreaterThanOrEqual(3);
+    expect(stories.filter(({ concepts }) => concepts.some((shown) => shown === id)).length, id).toBeGreaterThanOrEqual(
+      3,
+    );
 });
 
 test('ids and texts are unique', () => {
-  expect(new Set(vignettes.map(({ id }) => id)).size).toBe(vignettes.length);
-  expect(new Set(vignettes.map(({ text }) => text)).size).toBe(vignettes.length);
+  expect(new Set(stories.map(({ id }) => id)).size).toBe(stories.length);
+  expect(new Set(stories.map(({ text }) => text)).size).toBe(stories.length);
 });
 
-test('every file of vignettes is in the list, one for each concept', () => {
-  const files = readdirSync(join(import.meta.dirname, 'vignettes'));
+test('every file of stories is in the list, one for each concept', () => {
+  const files = readdirSync(import.meta.dirname).filter((file) => !/^stor(y|ies)\.|\.test\./.test(file));
   expect(files.sort()).toEqual(conceptIds.map((id) => `${id}.ts`).sort());
-  for (const id of conceptIds) expect(vignettes.map(({ concepts }) => concepts[0])).toContain(id);
+  for (const id of conceptIds) expect(stories.map(({ concepts }) => concepts[0])).toContain(id);
 });
 
-describe.each(vignettes)('$id', ({ id, text, concepts, tempting, why }) => {
+describe.each(stories)('$id', ({ id, text, concepts, tempting, why }) => {
   test('has 60 to 120 words', () => {
     expect(words(text)).toBeGreaterThanOrEqual(60);
     expect(words(text)).toBeLessThanOrEqual(120);
@@ -86,13 +84,13 @@ describe.each(vignettes)('$id', ({ id, text, concepts, tempting, why }) => {
   });
 
   test('is asked without a word of its answer', () => {
-    expect(vignetteFor(id)).toEqual({ id, text, picks: concepts.length });
+    expect(questionFor(id)).toEqual({ id, text, picks: concepts.length });
   });
 });
 
 test('an unknown vignette is neither found nor asked', () => {
   for (const id of ['', 'nothing', '__proto__', 'constructor']) {
-    expect(findVignette(id)).toBeUndefined();
-    expect(() => vignetteFor(id)).toThrow(RangeError);
+    expect(findStory(id)).toBeUndefined();
+    expect(() => questionFor(id)).toThrow(RangeError);
   }
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { leftToHandIn, type SavedWork } from './left-to-hand-in.ts';
+import { leftToHandIn, type SavedWork } from './left-to-submit.ts';
 
 const at = (seconds: number): Date => new Date(Date.UTC(2026, 2, 1) + seconds * 1000);
 const code = {};

@@ -1,6 +1,6 @@
-import type { Vignette } from '../vignette.ts';
+import type { SpottingStory } from './story.ts';
 
-export const consensusVignettes: readonly Vignette[] = [
+export const consensusStories: readonly SpottingStory[] = [
   {
     id: 'first-announcement',
     text: 'Three coordinators of a game must settle which of two maps tonight’s tournament is played on. Each tells the others its own choice, and adopts the first choice that it hears, falling back on its own only if no other arrives within a second. All messages arrive, none late, but in different orders. Two coordinators load the harbour, one the desert, and 900 players find their opponents missing. The postmortem notes that no machine failed, that nobody was ever out of reach, and that each did exactly what it was told.',

@@ -3,8 +3,8 @@
  * solutions, mutants and rubrics live beside it, and it never imports them.
  */
 import type { Language } from '#contract/language/languages.ts';
-import type { ConceptId } from './concepts/concept-ids.ts';
-import type { BonusDistinction, KataRequirement } from './standing/requirement.ts';
+import type { ConceptId } from '../concepts/concept-ids.ts';
+import type { BonusDistinction, KataRequirement } from './requirement.ts';
 
 export interface Kata {
   /** Also names its folder under content/katas and its page's path. */

@@ -5,15 +5,15 @@
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
 import { analysesOf, attemptsOf, explanationsOf, isWhole } from '../standing/evidence.ts';
-import type { KataRequirement } from '../standing/requirement.ts';
-import type { StandingRecord, WritingRecord } from '../standing/standing-record.ts';
+import type { KataRequirement } from '../kata-definition/requirement.ts';
+import type { WorkItem, WritingItem } from '../standing/work.ts';
 import type { AttemptEvidence, Evidence } from '../standing/standing.ts';
 
 export type HandedIn =
   /** `in-review`: a review could make it `met`. `returned`: the learner must revise a text first. In ms since 1970. */
   { kind: 'met' | 'in-review' | 'returned'; atMs: number } | { kind: 'open' };
 
-type Records = readonly StandingRecord[];
+type Records = readonly WorkItem[];
 
 /** These functions take `Infinity` to mean "not yet", so that `Math.min` and `Math.max` combine moments. */
 const never = Infinity;
@@ -76,11 +76,11 @@ const arguedMs = (records: Records, { attempt }: AttemptEvidence): number =>
     ),
   );
 
-const textsOf = (records: Records, kind: WritingRecord['kind']): WritingRecord[] =>
-  records.filter((record): record is WritingRecord => record.kind === kind);
+const textsOf = (records: Records, kind: WritingItem['kind']): WritingItem[] =>
+  records.filter((record): record is WritingItem => record.kind === kind);
 
 const passedMs = ({ submission }: AttemptEvidence): number => submission.at.getTime();
 const earliestMs = (records: Records): number => Math.min(...records.map(({ at }) => at.getTime()));
-const firstMs = (versions: readonly WritingRecord[]): number =>
+const firstMs = (versions: readonly WritingItem[]): number =>
   earliestMs(versions.filter(({ review }) => review.kind !== 'incomplete'));
 const second = (momentsMs: readonly number[]): number => momentsMs.toSorted((one, other) => one - other)[1] ?? never;

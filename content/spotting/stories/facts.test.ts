@@ -1,10 +1,9 @@
 /** Details that a story needs in order to be possible. Work through its timeline before changing one. */
 import { expect, test } from 'vitest';
-import { findVignette } from './vignettes.ts';
+import { findStory } from './stories.ts';
 
-const textOf = (id: string) => findVignette(id)?.text;
-const reasonAgainst = (id: string, concept: string) =>
-  findVignette(id)?.tempting.find((one) => one.id === concept)?.why;
+const textOf = (id: string) => findStory(id)?.text;
+const reasonAgainst = (id: string, concept: string) => findStory(id)?.tempting.find((one) => one.id === concept)?.why;
 
 test('the copy of the address lags for longer than it takes to retype it, and catches up before support looks', () => {
   expect(textOf('new-address')).toMatch(/two minutes later.*three times.*an hour later/);

@@ -1,7 +1,7 @@
 /** Chooses the drill's next stories by replaying the answers so far. It stores no cards and uses no randomness. */
 import { repetition, type Repetition } from '../standing/repetition.ts';
 import { introduction } from './introduction.ts';
-import { vignettes } from './vignettes.ts';
+import { stories } from './stories/stories.ts';
 
 /** The parts of an answer that repetition needs. */
 export interface SpottingAnswer {
@@ -11,7 +11,7 @@ export interface SpottingAnswer {
   answeredAt: number;
 }
 
-export type NextVignette =
+export type NextStory =
   | { kind: 'due'; id: string; dueAt: number } // Answered before, and due again.
   | { kind: 'new'; id: string }; // Never answered.
 
@@ -35,19 +35,19 @@ export function newToday(answers: readonly SpottingAnswer[], now: number): { lef
   return left > 0 ? { left } : { left, moreAt: met.at(-newPerDay)! + dayMs };
 }
 
-/** The part of `nextVignettes` that the drill asks by default: every due story, and new ones up to the daily limit. */
-export function dailyVignettes(answers: readonly SpottingAnswer[], now: number): NextVignette[] {
+/** The part of `nextStories` that the drill asks by default: every due story, and new ones up to the daily limit. */
+export function dailyStories(answers: readonly SpottingAnswer[], now: number): NextStory[] {
   let { left } = newToday(answers, now);
-  return nextVignettes(answers, now).filter(({ kind }) => kind === 'due' || left-- > 0);
+  return nextStories(answers, now).filter(({ kind }) => kind === 'due' || left-- > 0);
 }
 
 /**
  * Lists the stories due at `now` (ms since 1970), most overdue first, then the unasked ones in order of introduction. A
  * miss is due again after ten minutes, and a right answer after days, then weeks. Empty if there is nothing to do until
- * `nextReturn`. Ignores answers to removed vignettes.
+ * `nextReturn`. Ignores answers to removed stories.
  */
-export function nextVignettes(answers: readonly SpottingAnswer[], now: number): NextVignette[] {
-  const due: Extract<NextVignette, { kind: 'due' }>[] = [];
+export function nextStories(answers: readonly SpottingAnswer[], now: number): NextStory[] {
+  const due: Extract<NextStory, { kind: 'due' }>[] = [];
   for (const [id, plan] of plans(answers, now))
     if (plan.kind === 'scheduled' && plan.due) due.push({ kind: 'due', id, dueAt: plan.dueAt });
   const answered = new Set(answers.map(({ vignette }) => vignette));
@@ -68,8 +68,8 @@ export function nextReturn(answers: readonly SpottingAnswer[], now: number): num
 
 /** By vignette, in the order of introduction. */
 function plans(answers: readonly SpottingAnswer[], now: number): Map<string, Repetition> {
-  const known = new Set(vignettes.map(({ id }) => id));
-  const byVignette = Map.groupBy(
+  const known = new Set(stories.map(({ id }) => id));
+  const byStory = Map.groupBy(
     answers.filter(({ vignette }) => known.has(vignette)),
     ({ vignette }) => vignette,
   );
@@ -77,7 +77,7 @@ function plans(answers: readonly SpottingAnswer[], now: number): Map<string, Rep
     introduction.map((id) => [
       id,
       repetition(
-        (byVignette.get(id) ?? []).map(({ answeredAt, right }) => ({
+        (byStory.get(id) ?? []).map(({ answeredAt, right }) => ({
           at: answeredAt,
           rating: right ? 'good' : 'again',
         })),

@@ -1,6 +1,6 @@
-import type { Vignette } from '../vignette.ts';
+import type { SpottingStory } from './story.ts';
 
-export const failureModelVignettes: readonly Vignette[] = [
+export const failureModelStories: readonly SpottingStory[] = [
   {
     id: 'malformed-record',
     text: 'A parcel service keeps its tracking index on three servers and sleeps well: any one may die. All three run the same release. One evening a customer’s system sends a record with a negative weight. Each server receives it, chokes on it and stops; the supervisor restarts it, and it picks up where it left off, reads the same record, and stops. Within four seconds nothing answers. Someone suggests renting two more servers, so that there would be five.',

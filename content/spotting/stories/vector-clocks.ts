@@ -1,6 +1,6 @@
-import type { Vignette } from '../vignette.ts';
+import type { SpottingStory } from './story.ts';
 
-export const vectorClockVignettes: readonly Vignette[] = [
+export const vectorClockStories: readonly SpottingStory[] = [
   {
     id: 'two-tablets',
     text: 'Two caretakers walk through a museum with tablets that are offline in the vaults. Both open the same inspection list. One adds a broken window on the second floor, the other crosses off a lamp that has been fixed. Back upstairs, the server sees two edits of the same list and keeps the one with the later time, to the second. The window vanishes without warning. Neither caretaker had seen the other’s change, both tablets showed the right time, and the rain comes on Friday.',

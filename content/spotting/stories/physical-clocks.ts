@@ -1,6 +1,6 @@
-import type { Vignette } from '../vignette.ts';
+import type { SpottingStory } from './story.ts';
 
-export const physicalClockVignettes: readonly Vignette[] = [
+export const physicalClockStories: readonly SpottingStory[] = [
   {
     id: 'corrected-server',
     text: 'In a library’s catalogue a session lasts ten minutes: the server notes the time of day when it begins and ends it once the time of day is ten minutes later. The server has been a quarter of an hour behind for months, and nobody minds. One Tuesday an administrator notices and puts it right. All 8,000 sessions end in that second. Everyone signs in again at once; the sign-in service, built for twenty a second, answers ever more slowly, people press the button again, and for half an hour hardly anyone gets in.',

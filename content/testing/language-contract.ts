@@ -7,7 +7,7 @@ import { type Language, languageRecords } from '#contract/language/languages.ts'
 import { isFull } from '#contract/testing/depth.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
-import { type Kata, pythonModuleOf } from '../kata.ts';
+import { type Kata, pythonModuleOf } from '../kata-definition/kata.ts';
 import { type Expectations, timeout } from './expectations.ts';
 import { mutantsOf, sampleOf } from './mutants.ts';
 import { engineOf, solutionsOf } from './solutions.ts';

@@ -1,13 +1,6 @@
 import { expect, test } from 'vitest';
 import { introduction } from './introduction.ts';
-import {
-  dailyVignettes,
-  newPerDay,
-  newToday,
-  nextReturn,
-  nextVignettes,
-  type SpottingAnswer,
-} from './next-vignettes.ts';
+import { dailyStories, newPerDay, newToday, nextReturn, nextStories, type SpottingAnswer } from './next-stories.ts';
 
 const minuteMs = 60_000;
 const dayMs = 1440 * minuteMs;
@@ -19,10 +12,10 @@ const answer = (vignette: string, right: boolean, minutes = 0): SpottingAnswer =
   right,
   answeredAt: start + minutes * minuteMs,
 });
-const ids = (answers: SpottingAnswer[], now: number) => nextVignettes(answers, now).map(({ id }) => id);
+const ids = (answers: SpottingAnswer[], now: number) => nextStories(answers, now).map(({ id }) => id);
 
 test('at the start everything is new, in the order of introduction', () => {
-  const next = nextVignettes([], start);
+  const next = nextStories([], start);
   expect(next.map(({ id }) => id)).toEqual(introduction);
   expect(new Set(next.map(({ kind }) => kind))).toEqual(new Set(['new']));
   expect(nextReturn([], start)).toBeUndefined();
@@ -41,7 +34,7 @@ test('a miss comes back after ten minutes, before anything new', () => {
   const answers = [answer(first, false)];
   expect(ids(answers, start + 10 * minuteMs - 1)[0]).toBe(second);
   expect(nextReturn(answers, start)).toBe(start + 10 * minuteMs);
-  expect(nextVignettes(answers, start + 10 * minuteMs)[0]).toEqual({
+  expect(nextStories(answers, start + 10 * minuteMs)[0]).toEqual({
     kind: 'due',
     id: first,
     dueAt: start + 10 * minuteMs,
@@ -73,7 +66,7 @@ test('stories due at the same moment come in order of introduction', () => {
 
 test('nothing is asked when all is known and nothing is due', () => {
   const answers = introduction.map((id, index) => answer(id, true, index));
-  expect(nextVignettes(answers, start + 60 * minuteMs)).toEqual([]);
+  expect(nextStories(answers, start + 60 * minuteMs)).toEqual([]);
   expect(nextReturn(answers, start + 60 * minuteMs)).toBe(start + 2 * dayMs);
 });
 
@@ -83,11 +76,11 @@ test('the same answers give the same list, in any order', () => {
     answer(id, index % 2 === 0, 60 + index),
   ]);
   const now = start + 5 * dayMs;
-  expect(nextVignettes([...answers].reverse(), now)).toEqual(nextVignettes(answers, now));
+  expect(nextStories([...answers].reverse(), now)).toEqual(nextStories(answers, now));
 });
 
 test('an answer to a vignette that is no more changes nothing', () => {
-  expect(nextVignettes([answer('withdrawn', false)], start + dayMs)).toEqual(nextVignettes([], start));
+  expect(nextStories([answer('withdrawn', false)], start + dayMs)).toEqual(nextStories([], start));
   expect(nextReturn([answer('withdrawn', false)], start)).toBeUndefined();
 });
 
@@ -95,20 +88,20 @@ test('an answer to a vignette that is no more changes nothing', () => {
 const met = (count: number) => introduction.slice(0, count).map((id, index) => answer(id, true, index));
 
 test('a day has eight new stories, and the ninth waits until the first is a day old', () => {
-  expect(dailyVignettes([], start).map(({ id }) => id)).toEqual(introduction.slice(0, newPerDay));
+  expect(dailyStories([], start).map(({ id }) => id)).toEqual(introduction.slice(0, newPerDay));
   const answers = met(newPerDay);
   const now = start + 60 * minuteMs;
-  expect(dailyVignettes(answers.slice(0, -1), now)).toEqual([{ kind: 'new', id: introduction[newPerDay - 1] }]);
-  expect(dailyVignettes(answers, now)).toEqual([]);
+  expect(dailyStories(answers.slice(0, -1), now)).toEqual([{ kind: 'new', id: introduction[newPerDay - 1] }]);
+  expect(dailyStories(answers, now)).toEqual([]);
   expect(newToday(answers, now)).toEqual({ left: 0, moreAt: start + dayMs });
-  expect(dailyVignettes(answers, start + dayMs - 1)).toEqual([]);
-  expect(dailyVignettes(answers, start + dayMs)).toEqual([{ kind: 'new', id: introduction[newPerDay] }]);
+  expect(dailyStories(answers, start + dayMs - 1)).toEqual([]);
+  expect(dailyStories(answers, start + dayMs)).toEqual([{ kind: 'new', id: introduction[newPerDay] }]);
 });
 
 test('due stories are asked however many new ones there were', () => {
   const missed = met(newPerDay).map((one) => ({ ...one, right: false }));
   const later = start + 60 * minuteMs;
-  expect(dailyVignettes(missed, later)).toHaveLength(newPerDay);
+  expect(dailyStories(missed, later)).toHaveLength(newPerDay);
   // A repetition never counts as a new story, on any day.
   const repeated = [...missed, ...missed.map((one) => ({ ...one, answeredAt: start + dayMs }))];
   expect(newToday(repeated, start + 2 * dayMs)).toEqual({ left: newPerDay });

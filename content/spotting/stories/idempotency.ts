@@ -1,6 +1,6 @@
-import type { Vignette } from '../vignette.ts';
+import type { SpottingStory } from './story.ts';
 
-export const idempotencyVignettes: readonly Vignette[] = [
+export const idempotencyStories: readonly SpottingStory[] = [
   {
     id: 'bank-call',
     text: 'A bicycle shop’s till asks the bank to take 1,240 from a customer’s account. For eight seconds nothing comes back; the till gives up and asks again, and this time the answer is “done”. On the evening’s statement the money has been taken twice. The bank shows its log: both requests arrived, both were carried out in a fifth of a second, and both answers were sent. The first answer was lost on a bad mobile link. The shop’s programmer sets the till to wait for a minute.',

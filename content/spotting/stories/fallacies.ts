@@ -1,6 +1,6 @@
-import type { Vignette } from '../vignette.ts';
+import type { SpottingStory } from './story.ts';
 
-export const fallacyVignettes: readonly Vignette[] = [
+export const fallacyStories: readonly SpottingStory[] = [
   {
     id: 'payroll-page',
     text: 'A payroll page calls 40 small services, one after another, for each of its 50 rows. In the office, where everything ran in one rack, it took two seconds. In spring the services move to a rented data centre, a round trip of 30 milliseconds away. The page now takes a minute, every time. The team looks at each service and finds it answering instantly; CPUs are idle, nothing is queued, nothing is refused. No alert has fired, no request has failed, and the line is better than its contract promises.',

@@ -1,6 +1,6 @@
-import type { Vignette } from '../vignette.ts';
+import type { SpottingStory } from './story.ts';
 
-export const blastRadiusVignettes: readonly Vignette[] = [
+export const blastRadiusStories: readonly SpottingStory[] = [
   {
     id: 'sealed-password',
     text: 'At a tax office, deploying or rolling back a release means signing in to a tool, which checks your identity with the office’s sign-in service. At 14:00 a bad release of the sign-in service goes out. At 14:01 an alarm says so, correctly, and the engineer on duty knows immediately which release to roll back. She cannot sign in to the tool. The emergency password is in a sealed envelope, in a safe, in a building whose doors ask the sign-in service. The release is rolled back at 17:00.',

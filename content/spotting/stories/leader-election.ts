@@ -1,6 +1,6 @@
-import type { Vignette } from '../vignette.ts';
+import type { SpottingStory } from './story.ts';
 
-export const leaderElectionVignettes: readonly Vignette[] = [
+export const leaderElectionStories: readonly SpottingStory[] = [
   {
     id: 'frozen-batch',
     text: 'A bank’s nightly interest run is done by one of four machines; the others stand by, and one takes over if the first is silent for half a minute. One night the active machine freezes for 40 seconds while its host is moved. Another takes over, as planned, starts from the beginning and finishes. The first wakes, knows nothing of the pause, and writes the rest of its own half-done run over the new results. The team triples the half minute. In March it happens again, after a pause of two minutes.',

@@ -4,7 +4,7 @@
  */
 import type { Prose } from '#contract/attempt/draft.ts';
 import type { Language } from '#contract/language/languages.ts';
-import type { Kata } from '../kata.ts';
+import type { Kata } from '../kata-definition/kata.ts';
 
 export interface SavedWork {
   /** The last draft saved in time. Null if there is none. */

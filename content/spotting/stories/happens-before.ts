@@ -1,6 +1,6 @@
-import type { Vignette } from '../vignette.ts';
+import type { SpottingStory } from './story.ts';
 
-export const happensBeforeVignettes: readonly Vignette[] = [
+export const happensBeforeStories: readonly SpottingStory[] = [
   {
     id: 'answer-above-question',
     text: 'Each service of an insurer numbers its own entries, adding one for each thing it does or sends. The claims service, at 90, asks the fraud service about a claim. The fraud service, which has been quiet and is at 12, reads the question and files its answer as 13. The auditors’ report sorts everything by number. It shows the fraud service clearing the claim long before anyone had asked about it, and the auditors want to know who had tipped it off. No one looked at the time of day anywhere.',

@@ -1,6 +1,6 @@
-import type { Vignette } from '../vignette.ts';
+import type { SpottingStory } from './story.ts';
 
-export const overloadVignettes: readonly Vignette[] = [
+export const overloadStories: readonly SpottingStory[] = [
   {
     id: 'full-second',
     text: 'A weather service restarts after an update, which takes it 30 seconds. A thousand display boards in railway stations depend on it; a board without an answer asks again on the next whole second, by the station’s exact time. The service comes up, receives a thousand requests within the same few milliseconds, runs out of memory, and is restarted. Thirty seconds later it comes up again, on a whole second or a little before. After two hours someone switches off half of the stations, and the boards come back to life.',

@@ -2,9 +2,9 @@
  * One invented outage for the spotting drill, with its answer. The answer stays on the server until the learner has
  * given theirs.
  */
-import type { ConceptId } from '../concepts/concept-ids.ts';
+import type { ConceptId } from '#content/concepts/concept-ids.ts';
 
-export interface Vignette {
+export interface SpottingStory {
   /** Goes to the browser, so it names the scene and never the concept. */
   id: string;
   /** 60 to 120 words, without the concept's name or its buzzwords. */

@@ -1,6 +1,6 @@
-import type { Vignette } from '../vignette.ts';
+import type { SpottingStory } from './story.ts';
 
-export const failureDetectorVignettes: readonly Vignette[] = [
+export const failureDetectorStories: readonly SpottingStory[] = [
   {
     id: 'nightly-backup',
     text: 'Twenty servers keep a film archive. Each must say “here” every 200 milliseconds, and one that misses a single turn is expelled and its films are copied again from the others. At two in the morning the backup starts and slows every disk a little. Six servers are a few milliseconds late; all six are expelled. Copying what they held keeps the remaining disks so busy that five more are late. By half past two, three servers are left, copying day and night, and not one machine has anything wrong with it.',

@@ -1,13 +1,7 @@
 /** Builds records for tests of the standing: attempts, and the work submitted in them. */
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { catalogue } from '../catalogue.ts';
-import type {
-  AttemptRecord,
-  ReviewState,
-  Reviewer,
-  SubmissionRecord,
-  WritingRecord,
-} from '../standing/standing-record.ts';
+import type { AttemptItem, ReviewState, Reviewer, SubmissionItem, WritingItem } from '../standing/work.ts';
 
 const minuteMs = 60_000;
 const monday = Date.UTC(2026, 10, 23, 9);
@@ -20,7 +14,7 @@ export const allOpen = catalogue.map((kata) => ({ ...kata, status: 'open' as con
 const limitMinutesOf = (kata: string): number => catalogue.find(({ slug }) => slug === kata)!.limitMinutes;
 
 /** Ended by the learner unless `more` says otherwise. Later calls get higher numbers and later dates. */
-export function attempt(kata: string, mode: Mode, more: Partial<AttemptRecord> = {}): AttemptRecord {
+export function attempt(kata: string, mode: Mode, more: Partial<AttemptItem> = {}): AttemptItem {
   const startedAt = new Date(monday + made * 24 * 60 * minuteMs);
   const deadline = new Date(startedAt.getTime() + limitMinutesOf(kata) * minuteMs);
   return {
@@ -38,14 +32,14 @@ export function attempt(kata: string, mode: Mode, more: Partial<AttemptRecord> =
 }
 
 /** `minutes` into the attempt. */
-export const into = ({ startedAt }: AttemptRecord, minutes: number): Date =>
+export const into = ({ startedAt }: AttemptItem, minutes: number): Date =>
   new Date(startedAt.getTime() + minutes * minuteMs);
 
 /** The moment `ms` after the deadline. */
-export const afterDeadline = ({ deadlineAt }: AttemptRecord, ms: number): Date => new Date(deadlineAt!.getTime() + ms);
+export const afterDeadline = ({ deadlineAt }: AttemptItem, ms: number): Date => new Date(deadlineAt!.getTime() + ms);
 
 /** A pass after ten minutes, in TypeScript, unless told otherwise. */
-export function submission(of: AttemptRecord, more: Partial<SubmissionRecord> = {}): SubmissionRecord {
+export function submission(of: AttemptItem, more: Partial<SubmissionItem> = {}): SubmissionItem {
   const at = more.at ?? into(of, 10);
   return {
     kind: 'submission',
@@ -67,7 +61,7 @@ export function submission(of: AttemptRecord, more: Partial<SubmissionRecord> = 
   };
 }
 
-function writing(kind: WritingRecord['kind'], kata: string, of: AttemptRecord | null, more: Partial<WritingRecord>) {
+function writing(kind: WritingItem['kind'], kata: string, of: AttemptItem | null, more: Partial<WritingItem>) {
   const at = more.at ?? (of ? into(of, 20) : new Date(monday + ++made * minuteMs));
   return {
     kind,
@@ -81,16 +75,16 @@ function writing(kind: WritingRecord['kind'], kata: string, of: AttemptRecord | 
     sentence: null,
     review: waiting,
     ...more,
-  } satisfies WritingRecord;
+  } satisfies WritingItem;
 }
 
-export const argument = (of: AttemptRecord, more: Partial<WritingRecord> = {}): WritingRecord =>
+export const argument = (of: AttemptItem, more: Partial<WritingItem> = {}): WritingItem =>
   writing('argument', of.kata, of, { words: 84, ...more });
 
-export const analysis = (of: AttemptRecord, more: Partial<WritingRecord> = {}): WritingRecord =>
+export const analysis = (of: AttemptItem, more: Partial<WritingItem> = {}): WritingItem =>
   writing('analysis', of.kata, of, more);
 
-export const explanation = (kata: string, more: Partial<WritingRecord> = {}): WritingRecord =>
+export const explanation = (kata: string, more: Partial<WritingItem> = {}): WritingItem =>
   writing('explanation', kata, null, { words: 9, sentence: 'Take the larger counter, then count.', ...more });
 
 export const waiting: ReviewState = { kind: 'waiting', for: 'instructor' };

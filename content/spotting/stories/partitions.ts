@@ -1,6 +1,6 @@
-import type { Vignette } from '../vignette.ts';
+import type { SpottingStory } from './story.ts';
 
-export const partitionVignettes: readonly Vignette[] = [
+export const partitionStories: readonly SpottingStory[] = [
   {
     id: 'ticket-offices',
     text: 'A concert hall sells its seats from two offices, each with the whole seating plan on its own computer; the two report every sale to each other immediately. On Saturday a cable is cut, and they cannot. Both offices go on selling, “to stay open”: the staff have been told never to send anyone away. On Monday the cable is repaired, and the computers compare records: 37 seats have been sold twice. The director asks for a second cable, and for an apology from whoever sold the second ticket.',
