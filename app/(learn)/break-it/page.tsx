@@ -3,7 +3,7 @@ import type { Metadata } from 'next';
 import { requireActor } from '#server/account/session.ts';
 import { listOwnCohorts } from '#server/cohort/own-memberships.ts';
 import { listLevels } from '#server/level/queries.ts';
-import { KeepFresh } from '#ui/attempt/keep-fresh.tsx';
+import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { KataSection, nextLevel } from './_list/kata-section.tsx';
 

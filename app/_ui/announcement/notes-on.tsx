@@ -5,7 +5,7 @@ import { createContext, use } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { InstructorNote } from '#contract/teaching/announcements.ts';
 import { icon } from '../icon.ts';
-import { PlainText } from '../prose/plain-text.tsx';
+import { PlainText } from '../text/plain-text.tsx';
 
 /** The notes for the verdict below it. */
 export const InstructorNotes = createContext<readonly InstructorNote[]>([]);

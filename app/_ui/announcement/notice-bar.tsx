@@ -6,7 +6,7 @@
 import { X } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { focusMain } from '../attempt/use-arrival-focus.ts';
+import { focusMain } from '../browser/use-arrival-focus.ts';
 import { Button } from '../button.tsx';
 import { icon } from '../icon.ts';
 import { NoticeLine } from './notice-line.tsx';

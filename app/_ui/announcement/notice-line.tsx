@@ -5,7 +5,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { Notice } from '#contract/teaching/announcements.ts';
 import { icon } from '../icon.ts';
 import { Moment } from '../moment.tsx';
-import { PlainText } from '../prose/plain-text.tsx';
+import { PlainText } from '../text/plain-text.tsx';
 
 interface NoticeLineProps {
   /** The cohort's name. */

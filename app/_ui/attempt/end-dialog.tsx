@@ -5,7 +5,7 @@
  */
 import { useId, type ReactNode } from 'react';
 import { Button } from '../button.tsx';
-import { RefusalNote } from './refusal-text.tsx';
+import { RefusalNote } from '../controls/refusal-text.tsx';
 import { Modal } from '../shell/modal.tsx';
 
 export type EndAs = 'handed-in' | 'abandoned';

@@ -1,6 +1,6 @@
 /** Replaces the prompt during an attempt from memory, and explains what is hidden and why. */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { WithCode } from '../prose/with-code.tsx';
+import { WithCode } from '../text/with-code.tsx';
 import { memoryTask } from './mode-words.ts';
 
 export function HiddenPrompt({ kata }: { kata: Kata }) {

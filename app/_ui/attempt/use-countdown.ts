@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { serverTimeSchema } from '#contract/attempt/attempt-events.ts';
 import { countdownAt, untilNextSecond, type Countdown } from './countdown.ts';
-import { saveAtDeadline } from '../draft/deadline-saves.ts';
+import { saveAtDeadline } from './deadline-saves.ts';
 import { createPageClock, type PageClock } from './server-clock.ts';
 import type { Timing } from './page-attempt.ts';
 

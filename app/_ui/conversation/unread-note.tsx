@@ -6,7 +6,7 @@ import { placePath, type UnreadComment } from '#contract/teaching/conversation.t
 import { buttonClass } from '../button.tsx';
 import { icon } from '../icon.ts';
 import { Link } from '../link.tsx';
-import { WithCode } from '../prose/with-code.tsx';
+import { WithCode } from '../text/with-code.tsx';
 import { placeInKata } from './words.ts';
 
 interface UnreadNoteProps {

@@ -7,7 +7,7 @@ import type { PageAttempt } from '../attempt/page-attempt.ts';
 import type { PageClock } from '../attempt/server-clock.ts';
 import { Timer, TimeRule } from '../attempt/timer.tsx';
 import type { Kept } from '../draft/draft-keeper.ts';
-import { OfflineBar } from '../draft/offline-bar.tsx';
+import { OfflineBar } from './offline-bar.tsx';
 import { SavedState } from '../draft/saved-state.tsx';
 import { smallIcon } from '../icon.ts';
 import { Link } from '../link.tsx';

@@ -6,7 +6,7 @@
  */
 import { createContext, use, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
-import { PaneSwitch, type PaneTab } from './pane-switch.tsx';
+import { PaneSwitch, type PaneTab } from '../controls/pane-switch.tsx';
 
 export interface Front<Name extends string> {
   pane: Name;

@@ -11,7 +11,7 @@ import { Modal } from '../shell/modal.tsx';
 import { LocalTime } from '../verdict/local-time.tsx';
 import type { DraftContent, ServerDraft } from './draft-sync.ts';
 import { MergeView } from './merge-view.tsx';
-import { RefusalText } from '../attempt/refusal-text.tsx';
+import { RefusalText } from '../controls/refusal-text.tsx';
 
 interface DivergedDialogProps {
   theirs: ServerDraft;

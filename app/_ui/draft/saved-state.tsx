@@ -20,10 +20,10 @@ interface Look {
 }
 
 /** How a leisure text ends: prose is submitted; a judgement is sent, or there is nothing left to judge. */
-export type LeisureEnd = 'submitted' | 'closed';
+export type StandaloneEnd = 'submitted' | 'closed';
 
 /** `leisure` says how the text ends if it is outside an attempt, with no clock running. */
-export function SavedState({ kept, leisure }: { kept: Kept; leisure?: LeisureEnd }) {
+export function SavedState({ kept, leisure }: { kept: Kept; leisure?: StandaloneEnd }) {
   const { tone, glyph, word, more, aloud } = lookOf(kept, leisure);
   const { revision, savedAt } = kept.sync.known;
   return (
@@ -39,7 +39,7 @@ export function SavedState({ kept, leisure }: { kept: Kept; leisure?: LeisureEnd
   );
 }
 
-function lookOf({ sync, inBrowser }: Kept, leisure: LeisureEnd | undefined): Look {
+function lookOf({ sync, inBrowser }: Kept, leisure: StandaloneEnd | undefined): Look {
   if (!inBrowser && isUnsaved(sync) && sync.kind !== 'saving')
     return trouble(
       TriangleAlert,
@@ -77,7 +77,7 @@ function lookOf({ sync, inBrowser }: Kept, leisure: LeisureEnd | undefined): Loo
 
 const endWords = { submitted: 'Submitted', closed: 'Closed', ended: 'Ended' } as const;
 
-function notSaved(what: Trouble, leisure: LeisureEnd | undefined): Look {
+function notSaved(what: Trouble, leisure: StandaloneEnd | undefined): Look {
   if (what.kind === 'refused') return trouble(TriangleAlert, 'Not saved', 'kept in this browser', what.message);
   return trouble(
     WifiOff,

@@ -1,6 +1,14 @@
 /** Durations as history shows them: exact while they are short, readable when practice went on for days. */
 import { clockText } from '../attempt/countdown.ts';
 
+/** Describes how much of its time limit an attempt used. */
+
+/** "58:47 of 60:00", "in practice mode" */
+export const usedText = ({ ms, limitMs, mode }: { ms: number; limitMs: number | null; mode: string }): string =>
+  limitMs === null || mode === 'practice'
+    ? 'in practice mode'
+    : `${clockText(Math.min(ms, limitMs))} of ${clockText(limitMs)}`;
+
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;
 

@@ -2,7 +2,7 @@
 import { ChevronRight } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
 import { smallIcon } from '../icon.ts';
-import { WithCode } from '../prose/with-code.tsx';
+import { WithCode } from '../text/with-code.tsx';
 
 /** In the titles, backticks mark code. */
 export interface PromptParts {

@@ -10,7 +10,7 @@ import { piecesOf } from '#content/katas/outage-postmortem/citations.ts';
 import { isConceptId } from '#content/concepts/concept-ids.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { Cite } from './cite.tsx';
-import { untranslated } from './untranslated.tsx';
+import { untranslated } from '../text/untranslated.tsx';
 
 /** The parts of a Markdown tree node that are used here. */
 interface Node {

@@ -1,7 +1,7 @@
 'use client';
 /** A page's single-key shortcuts, named as in shortcut.ts. They are off during typing and behind a dialog. */
 import { useLayoutEffect, useRef } from 'react';
-import { isTyping } from '../prose/use-mark-keys.ts';
+import { isTyping } from '../prose/review/use-mark-keys.ts';
 import { shortcutOf } from './shortcut.ts';
 
 export function useKeys(keys: Readonly<Record<string, (() => void) | undefined>>): void {

@@ -4,7 +4,7 @@ import { Lightbulb, RotateCcw, Undo2 } from 'lucide-react';
 import { type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Breach } from '#contract/game/steering.ts';
 import { Button } from '../button.tsx';
-import { PaneSwitch } from '../desk/pane-switch.tsx';
+import { PaneSwitch } from '../controls/pane-switch.tsx';
 import { smallIcon } from '../icon.ts';
 import { ExecutionPane } from './execution-pane.tsx';
 import { ChosenOffers, Flights } from './flights.tsx';

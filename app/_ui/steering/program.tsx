@@ -5,7 +5,7 @@ import type { Language } from '#contract/language/languages.ts';
 import type { Puzzle } from '#contract/game/level.ts';
 import { Button } from '../button.tsx';
 import { Listing } from '../listing/listing.tsx';
-import { WithCode } from '../prose/with-code.tsx';
+import { WithCode } from '../text/with-code.tsx';
 import { Modal } from '../shell/modal.tsx';
 
 export interface Program {

@@ -1,6 +1,6 @@
 /** Where the mistake starts: the rule that broke before the harm. Its own picture is among the further violations. */
 import { NotesOn } from '../announcement/notes-on.tsx';
-import { WithCode } from '../prose/with-code.tsx';
+import { WithCode } from '../text/with-code.tsx';
 import { withCode } from './cited-sentence.tsx';
 import type { LineLinks } from './ending-view.tsx';
 import type { Finding } from './findings.ts';

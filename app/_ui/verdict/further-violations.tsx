@@ -4,7 +4,7 @@ import { ChevronRight } from 'lucide-react';
 import { useState } from 'react';
 import { NotesOn } from '../announcement/notes-on.tsx';
 import { smallIcon } from '../icon.ts';
-import { WithCode } from '../prose/with-code.tsx';
+import { WithCode } from '../text/with-code.tsx';
 import type { Finding } from './findings.ts';
 import { type ViolationLinks, ViolationView } from './violation-view.tsx';
 

@@ -8,7 +8,7 @@ import { counted } from '#contract/text/counted.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Counterexample, Violation } from '#contract/verdict/verdict.ts';
 import { DiamondX } from '../diamond-x.ts';
-import { WithCode } from '../prose/with-code.tsx';
+import { WithCode } from '../text/with-code.tsx';
 import { SpaceTime } from '../space-time/space-time.tsx';
 import { Status } from '../status.tsx';
 import { executionFound } from '../viewer/execution.ts';

@@ -6,7 +6,7 @@ import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/
 import { NotesOn } from '../announcement/notes-on.tsx';
 import { DiamondX } from '../diamond-x.ts';
 import { smallIcon } from '../icon.ts';
-import { WithCode } from '../prose/with-code.tsx';
+import { WithCode } from '../text/with-code.tsx';
 import { type Tone, toneClass } from '../status.tsx';
 import { Fold } from './fold.tsx';
 import { bonusesOf, type RuleGroup, ruleGroups } from './rule-groups.ts';

@@ -8,7 +8,7 @@ import type { RunReport } from '#contract/verdict/run-report.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
 import { counted } from '#contract/text/counted.ts';
-import { WithCode } from '../prose/with-code.tsx';
+import { WithCode } from '../text/with-code.tsx';
 import { outcomes, Status } from '../status.tsx';
 import { sceneOf } from '../story/scene.ts';
 import { ConsoleOutput } from './console-output.tsx';

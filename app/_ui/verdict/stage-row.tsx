@@ -1,6 +1,6 @@
 /** A kata's stages as a row of steps, each with what became of it. */
 import type { StageResult } from '#contract/verdict/verdict.ts';
-import { WithCode } from '../prose/with-code.tsx';
+import { WithCode } from '../text/with-code.tsx';
 
 const words: Record<StageResult['outcome'], string> = {
   held: 'held',

@@ -8,7 +8,7 @@ import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Counterexample, Verdict } from '#contract/verdict/verdict.ts';
-import { WithCode } from '../prose/with-code.tsx';
+import { WithCode } from '../text/with-code.tsx';
 import { SpaceTime } from '../space-time/space-time.tsx';
 import { outcomes, Status } from '../status.tsx';
 import { StepThrough } from '../viewer/step-through.tsx';

@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { NotesOn } from '../announcement/notes-on.tsx';
 import { RuleLinks } from '../prompt/rule-links.tsx';
-import { WithCode } from '../prose/with-code.tsx';
+import { WithCode } from '../text/with-code.tsx';
 import { StepThrough } from '../viewer/step-through.tsx';
 import { CitedSentence } from './cited-sentence.tsx';
 import { type LineLinks, Place } from './ending-view.tsx';

@@ -6,7 +6,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { Execution } from '#contract/verdict/execution.ts';
 import { DiamondX } from '../diamond-x.ts';
 import { icon } from '../icon.ts';
-import { WithCode } from '../prose/with-code.tsx';
+import { WithCode } from '../text/with-code.tsx';
 import { outcomes, Status } from '../status.tsx';
 import { CitedSentence } from '../verdict/cited-sentence.tsx';
 

@@ -8,7 +8,7 @@ import { counted } from '#contract/text/counted.ts';
 import { EmptyRing } from '#ui/empty-ring.tsx';
 import { Link } from '#ui/link.tsx';
 import { Moment } from '#ui/moment.tsx';
-import { WithCode } from '#ui/prose/with-code.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 import { OutcomeStatus, outcomes, Status } from '#ui/status.tsx';
 import { whyNotCounted, recentEntries, type RecentAttempt } from './recent-entries.ts';
 

@@ -1,6 +1,6 @@
 /** Instructors' comments, each until the learner has seen it. */
 import { listUnread } from '#server/conversation/lists.ts';
-import { KeepFresh } from '#ui/attempt/keep-fresh.tsx';
+import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { UnreadNote } from '#ui/conversation/unread-note.tsx';
 
 /** The others move up as these are read. */

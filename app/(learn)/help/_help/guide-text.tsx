@@ -4,7 +4,7 @@ import ReactMarkdown, { type Components, type ExtraProps } from 'react-markdown'
 import remarkGfm from 'remark-gfm';
 import { picturesIn, readGuide, readPicture } from '#server/help/read-guide.ts';
 import { Link } from '#ui/link.tsx';
-import { untranslated } from '#ui/prose/untranslated.tsx';
+import { untranslated } from '#ui/text/untranslated.tsx';
 import { anchorOf, downloadTarget, linkTarget, type Guide } from './guides.ts';
 
 type Element = NonNullable<ExtraProps['node']>;

@@ -6,7 +6,7 @@ import { Children, cloneElement, isValidElement, type ReactElement, type ReactNo
 import ReactMarkdown, { type Components } from 'react-markdown';
 import rehypeHighlight from 'rehype-highlight';
 import remarkGfm from 'remark-gfm';
-import { untranslated } from '#ui/prose/untranslated.tsx';
+import { untranslated } from '#ui/text/untranslated.tsx';
 import { remarkRuleAnchors } from './rule-anchors.ts';
 
 // Next refuses to bundle it for a server component, so Node loads it.

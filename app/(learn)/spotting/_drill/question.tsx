@@ -6,7 +6,7 @@ import { useEffect, useLayoutEffect, useRef, useState, useTransition } from 'rea
 import type { ConceptId } from '#content/concepts/concept-ids.ts';
 import { submitSpotting } from '#server/spotting/actions.ts';
 import type { SpottingNow } from '#server/spotting/queries.ts';
-import { RefusalText } from '#ui/attempt/refusal-text.tsx';
+import { RefusalText } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/button.tsx';
 import { isShortcut } from '#ui/shell/shortcut.ts';
 import { Choices } from './choices.tsx';

@@ -19,7 +19,7 @@ import { clockText } from '#ui/attempt/countdown.ts';
 import { Link } from '#ui/link.tsx';
 import { Moment } from '#ui/moment.tsx';
 import { incidentName } from '#ui/prose/incident-name.ts';
-import { WithCode } from '#ui/prose/with-code.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 import { reasonWords, reviewWords } from '#ui/standing/counting-words.ts';
 import { OutcomeStatus, Status } from '#ui/status.tsx';
 

@@ -3,7 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { useState, useTransition } from 'react';
 import { makeOwnRecord } from '#server/record/actions.ts';
-import { RefusalText } from '#ui/attempt/refusal-text.tsx';
+import { RefusalText } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/button.tsx';
 
 export function MakeRecord() {

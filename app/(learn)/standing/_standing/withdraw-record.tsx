@@ -3,7 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { useId, useState, useTransition } from 'react';
 import { withdrawOwnRecord } from '#server/record/actions.ts';
-import { RefusalText } from '#ui/attempt/refusal-text.tsx';
+import { RefusalText } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/button.tsx';
 import { Modal } from '#ui/shell/modal.tsx';
 

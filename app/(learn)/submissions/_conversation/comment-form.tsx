@@ -4,7 +4,7 @@ import { type KeyboardEvent, type ReactNode, useId, useState } from 'react';
 import { commentLengthMax } from '#contract/teaching/conversation.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { plainText } from '#contract/text/plain-text.ts';
-import { RefusalText } from '#ui/attempt/refusal-text.tsx';
+import { RefusalText } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/button.tsx';
 import { isShortcut } from '#ui/shell/shortcut.ts';
 import { useWarningOnUnload } from '#ui/use-unsaved.ts';

@@ -7,7 +7,7 @@ import type { Comment, Conversation } from '#contract/teaching/conversation.ts';
 import { Button } from '#ui/button.tsx';
 import { placeWords } from '#ui/conversation/words.ts';
 import { Moment } from '#ui/moment.tsx';
-import { PlainText } from '#ui/prose/plain-text.tsx';
+import { PlainText } from '#ui/text/plain-text.tsx';
 import { initialsOf } from '#ui/shell/initials.ts';
 import { Status } from '#ui/status.tsx';
 import { CommentForm } from './comment-form.tsx';

@@ -6,7 +6,7 @@ import { onService } from '#content/kata-definition/variants.ts';
 import type { BrokenRule } from '#server/cohort/board.ts';
 import { Button } from '#ui/button.tsx';
 import { Link } from '#ui/link.tsx';
-import { WithCode } from '#ui/prose/with-code.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 
 /** As many as one lesson can cover. */
 const firstRules = 4;

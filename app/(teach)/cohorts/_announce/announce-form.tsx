@@ -3,7 +3,7 @@
 import { type FormEvent, type KeyboardEvent, type ReactNode, useId } from 'react';
 import type { ZodType } from 'zod';
 import { grouped } from '#contract/text/counted.ts';
-import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/button.tsx';
 import { isShortcut } from '#ui/shell/shortcut.ts';
 import type { Announcing } from './use-announcing.ts';

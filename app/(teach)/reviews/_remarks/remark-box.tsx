@@ -4,7 +4,7 @@ import { X } from 'lucide-react';
 import { useId, useLayoutEffect, useRef, type ComponentProps, type MouseEvent } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { savedRemarksMax } from '#contract/teaching/review-limits.ts';
-import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/button.tsx';
 import { smallIcon } from '#ui/icon.ts';
 import { useRemarkBox, type BoxedText, type RemarkBoxState } from './use-remark-box.ts';

@@ -2,7 +2,7 @@
 /** Edits a review's marks and remarks, and renders each remark's field for the right pane. */
 import type { ReactNode } from 'react';
 import type { Mark, Rubric } from '#content/prose/rubric.ts';
-import type { ReviewDraft } from '#ui/prose/review-prose.ts';
+import type { ReviewDraft } from '#ui/prose/review/review-prose.ts';
 import { RemarkField } from './remark-field.tsx';
 
 interface RemarksOptions {

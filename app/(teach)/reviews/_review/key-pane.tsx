@@ -5,7 +5,7 @@ import type { Mark, Marks, Rubric } from '#content/prose/rubric.ts';
 import type { WritingDetail } from '#server/review/queries.ts';
 import { Pane } from '#ui/desk/desk.tsx';
 import { Link } from '#ui/link.tsx';
-import { RubricMarks } from '#ui/prose/rubric-marks.tsx';
+import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';
 import { EarlierReviews, type EarlierReview } from './earlier-reviews.tsx';
 
 interface KeyPaneProps {

@@ -2,7 +2,7 @@
 /** Asks for reasons before a writing is returned. They are part of the draft, so they survive closing the dialog. */
 import { useId, type KeyboardEvent } from 'react';
 import { counted } from '#contract/text/counted.ts';
-import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/button.tsx';
 import { Modal } from '#ui/shell/modal.tsx';
 import { isShortcut } from '#ui/shell/shortcut.ts';

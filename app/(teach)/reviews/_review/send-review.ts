@@ -1,7 +1,7 @@
 /** Sends a review to the server. */
 import { submitReview } from '#server/review/actions.ts';
 import type { ReviewGiven } from '#server/review/record-review.ts';
-import { remarksOf, type ReviewDraft } from '#ui/prose/review-prose.ts';
+import { remarksOf, type ReviewDraft } from '#ui/prose/review/review-prose.ts';
 
 export interface ReviewToSend {
   writing: string;

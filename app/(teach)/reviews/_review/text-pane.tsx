@@ -8,7 +8,7 @@ import { Pane } from '#ui/desk/desk.tsx';
 import { Moment } from '#ui/moment.tsx';
 import type { Quoted } from '#ui/prose/quotation-state.tsx';
 import { ShortcomingsNote } from '#ui/prose/shortcomings-note.tsx';
-import { usedText } from '#ui/prose/used-text.ts';
+import { usedText } from '#ui/history/time-words.ts';
 import { WritingText } from '#ui/prose/writing-text.tsx';
 
 interface TextPaneProps {

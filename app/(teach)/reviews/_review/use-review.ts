@@ -2,9 +2,9 @@
 /** The review in progress: its draft, the current line of the key, and the decision to accept or return. */
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
-import { proseOfReview, reviewOf, type ReviewDraft } from '#ui/prose/review-prose.ts';
-import { useLeisureDraft } from '#ui/prose/use-leisure-draft.ts';
-import { useMarkKeys } from '#ui/prose/use-mark-keys.ts';
+import { proseOfReview, reviewOf, type ReviewDraft } from '#ui/prose/review/review-prose.ts';
+import { useStandaloneDraft } from '#ui/prose/drafting/use-standalone-draft.ts';
+import { useMarkKeys } from '#ui/prose/review/use-mark-keys.ts';
 import type { ReviewDeskProps } from './review-desk-props.ts';
 import { sendReview } from './send-review.ts';
 import { useRemarks } from '../_remarks/use-remarks.tsx';
@@ -12,7 +12,7 @@ import { useRemarks } from '../_remarks/use-remarks.tsx';
 export function useReview({ account, unsent, queue, writing, rubric }: ReviewDeskProps) {
   const router = useRouter();
   const { text, draft: server } = unsent;
-  const work = useLeisureDraft({ account, text, server, begin: {}, idle: !writing.may.review });
+  const work = useStandaloneDraft({ account, text, server, begin: {}, idle: !writing.may.review });
   const draft = reviewOf(work.prose);
   const write = (change: (before: ReviewDraft) => ReviewDraft) =>
     work.write((before) => proseOfReview(change(reviewOf(before))));

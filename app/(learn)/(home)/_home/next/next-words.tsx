@@ -8,7 +8,7 @@ import type { NextBestStep } from '#content/standing/standing.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import type { ButtonLook } from '#ui/button.tsx';
 import { Moment } from '#ui/moment.tsx';
-import { WithCode } from '#ui/prose/with-code.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 import type { NextStep } from './next-step.ts';
 
 interface Act {

@@ -9,7 +9,7 @@ import { selectWorkOwner } from '#server/cohort/sharing.ts';
 import { compareLines } from '#ui/editor/line-difference.ts';
 import { CompareForm } from '#ui/history/compare-form.tsx';
 import { CompareView } from '#ui/history/compare-view.tsx';
-import { proseText } from '#ui/history/prose-text.ts';
+import { proseText } from '#ui/prose/flat-prose.ts';
 import { Link } from '#ui/link.tsx';
 import { attemptTitle } from '../../_history/attempt-title.ts';
 import { comparedSide } from '../../_history/compared-side.tsx';

@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { requireActor } from '#server/account/session.ts';
 import { findLevel } from '#server/level/queries.ts';
-import { KeepFresh } from '#ui/attempt/keep-fresh.tsx';
+import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { LevelScreen } from './_level/level-screen.tsx';
 

@@ -9,18 +9,18 @@ import { countSentences, countWords } from '#content/prose/prose.ts';
 import type { LeisureText } from '#contract/attempt/draft.ts';
 import { counted } from '#contract/text/counted.ts';
 import { submitExplanation } from '#server/review/actions.ts';
-import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
-import { OfflineBar } from '#ui/draft/offline-bar.tsx';
+import { OfflineBar } from '#ui/desk/offline-bar.tsx';
 import { SavedState } from '#ui/draft/saved-state.tsx';
-import { useFreshPage } from '#ui/attempt/use-fresh-page.ts';
+import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
 import { Button } from '#ui/button.tsx';
-import { LeisureNotes } from '#ui/prose/leisure-notes.tsx';
-import { ProseDiverged } from '#ui/prose/prose-diverged.tsx';
-import { textShape } from '#ui/prose/prose-shape.ts';
-import { useLeisureText } from '#ui/prose/use-leisure-text.ts';
+import { StandaloneNotes } from '#ui/prose/drafting/standalone-notes.tsx';
+import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
+import { textShape } from '#ui/prose/drafting/prose-shape.ts';
+import { useStandaloneWriting } from '#ui/prose/drafting/use-standalone-writing.ts';
 import { Status } from '#ui/status.tsx';
-import { useShortcuts } from '#ui/desk/use-shortcuts.ts';
+import { useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
 
 interface SentenceFormProps {
   account: string;
@@ -38,7 +38,7 @@ export function SentenceForm({ account, kata, text, draft: server }: SentenceFor
   const id = useId();
   const again = text.kind === 'again';
   useFreshPage();
-  const work = useLeisureText({
+  const work = useStandaloneWriting({
     account,
     text,
     server,
@@ -60,7 +60,7 @@ export function SentenceForm({ account, kata, text, draft: server }: SentenceFor
           void work.handIn();
         }}
       >
-        <LeisureNotes work={work} to={again ? `/writings/${text.writing}` : `/explanations/${kata}`} />
+        <StandaloneNotes work={work} to={again ? `/writings/${text.writing}` : `/explanations/${kata}`} />
         <label htmlFor={id} className="field-label">
           {again ? 'New explanation' : 'Your explanation'}
         </label>

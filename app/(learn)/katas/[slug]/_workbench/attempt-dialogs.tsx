@@ -4,7 +4,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { checkArgument } from '#content/prose/argument.ts';
 import { DivergedDialog } from '#ui/draft/diverged-dialog.tsx';
 import { EndDialog, endings } from '#ui/attempt/end-dialog.tsx';
-import { StartDialog } from '#ui/attempt/start-dialog.tsx';
+import { StartDialog } from '#ui/attempt/start/start-dialog.tsx';
 import type { BenchState } from './use-workbench.ts';
 import type { Ending } from './use-ending.ts';
 import { argumentOf } from './editor/use-solution.ts';

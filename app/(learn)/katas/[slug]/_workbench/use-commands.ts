@@ -5,7 +5,7 @@ import { flushSync } from 'react-dom';
 import { crashName } from '#contract/verdict/execution.ts';
 import type { ReplayChoice } from '#contract/verdict/replay.ts';
 import type { Front } from '#ui/desk/desk.tsx';
-import { useCaughtKeys, useShortcuts } from '#ui/desk/use-shortcuts.ts';
+import { useCaughtKeys, useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
 import { unsavedFor } from '#ui/draft/draft-sync.ts';
 import { compareLines } from '#ui/editor/line-difference.ts';
 import { firstExecution } from '#ui/viewer/execution.ts';

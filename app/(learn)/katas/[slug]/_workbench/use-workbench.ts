@@ -3,10 +3,10 @@
 import { useState, type RefObject } from 'react';
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import { isFromMemory, timingOf } from '#ui/attempt/page-attempt.ts';
-import { focusMain, useArrivalFocus, useEndFocus } from '#ui/attempt/use-arrival-focus.ts';
+import { focusMain, useArrivalFocus, useEndFocus } from '#ui/browser/use-arrival-focus.ts';
 import { useAttempt } from '#ui/attempt/use-attempt.ts';
 import { useDeadlineSaves } from '#ui/attempt/use-countdown.ts';
-import { useHintNotes } from '#ui/attempt/use-hint-notes.ts';
+import { useHintNotes } from '#ui/attempt/hints/use-hint-notes.ts';
 import { lacksArgument } from './lacks-argument.ts';
 import { useRemarks } from './jobs/use-followed-submission.ts';
 import { useJobs } from './jobs/use-jobs.ts';

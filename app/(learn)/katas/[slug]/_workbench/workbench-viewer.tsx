@@ -4,7 +4,7 @@ import { useEffect, useMemo, type ReactNode } from 'react';
 import { executionOf } from '#contract/verdict/execution.ts';
 import { rulesOf } from '#contract/verdict/verdict.ts';
 import { Timer } from '#ui/attempt/timer.tsx';
-import { focusMain } from '#ui/attempt/use-arrival-focus.ts';
+import { focusMain } from '#ui/browser/use-arrival-focus.ts';
 import type { ActiveAttempt } from '#ui/desk/attempt-bar.tsx';
 import { executionFound, executionPath } from '#ui/viewer/execution.ts';
 import { Viewer, type ViewerProps } from '#ui/viewer/viewer.tsx';

@@ -3,7 +3,7 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
 import { requireActor } from '#server/account/session.ts';
-import { KeepFresh } from '#ui/attempt/keep-fresh.tsx';
+import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { BreakItOffer } from './_passed/break-it-offer.tsx';
 import { InTheWild } from './_passed/in-the-wild.tsx';

@@ -2,12 +2,12 @@
 /** The writing's status and, once the learner may see it, the key with its marks. */
 import { assess, type Rubric } from '#content/prose/rubric.ts';
 import type { WritingDetail } from '#server/review/queries.ts';
-import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/button.tsx';
 import { Pane } from '#ui/desk/desk.tsx';
 import { SavedState } from '#ui/draft/saved-state.tsx';
-import { markedCount } from '#ui/prose/marks.ts';
-import { RubricMarks } from '#ui/prose/rubric-marks.tsx';
+import { markedCount } from '#ui/prose/review/marks.ts';
+import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';
 import { HowItStands } from './how-it-stands.tsx';
 import type { AssessmentState } from './use-assessment.ts';
 

@@ -3,16 +3,16 @@
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import type { Mark } from '#content/prose/rubric.ts';
-import { proseOfReview, reviewOf } from '#ui/prose/review-prose.ts';
-import { useLeisureDraft } from '#ui/prose/use-leisure-draft.ts';
-import { useMarkKeys } from '#ui/prose/use-mark-keys.ts';
+import { proseOfReview, reviewOf } from '#ui/prose/review/review-prose.ts';
+import { useStandaloneDraft } from '#ui/prose/drafting/use-standalone-draft.ts';
+import { useMarkKeys } from '#ui/prose/review/use-mark-keys.ts';
 import type { WritingDeskProps } from './writing-desk-props.ts';
 
 export function useAssessment({ account, writing, draft: server, onAssess }: WritingDeskProps) {
   const router = useRouter();
   const { rubric, reviews, may } = writing;
   const assessing = may.selfAssess && rubric !== null;
-  const work = useLeisureDraft({
+  const work = useStandaloneDraft({
     account,
     text: { kind: 'assessment', writing: writing.id },
     server,

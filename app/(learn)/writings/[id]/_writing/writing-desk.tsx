@@ -1,14 +1,14 @@
 'use client';
 /** The desk for a submitted text: the text on the left, its status and key on the right. */
 import { counted } from '#contract/text/counted.ts';
-import { useFreshPage } from '#ui/attempt/use-fresh-page.ts';
+import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
 import { Desk, Pane, useFront } from '#ui/desk/desk.tsx';
 import { MarkingHead } from '#ui/desk/marking-head.tsx';
 import { Moment } from '#ui/moment.tsx';
-import { ProseDiverged } from '#ui/prose/prose-diverged.tsx';
-import { assessmentShape } from '#ui/prose/review-prose.ts';
+import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
+import { assessmentShape } from '#ui/prose/review/review-prose.ts';
 import { ShortcomingsNote } from '#ui/prose/shortcomings-note.tsx';
-import { usedText } from '#ui/prose/used-text.ts';
+import { usedText } from '#ui/history/time-words.ts';
 import { WritingText } from '#ui/prose/writing-text.tsx';
 import { MarksPane } from './marks-pane.tsx';
 import { useAssessment } from './use-assessment.ts';

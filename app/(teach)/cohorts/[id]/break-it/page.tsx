@@ -4,7 +4,7 @@ import { notFound } from 'next/navigation';
 import { selectManagedCohort } from '#server/cohort/managed.ts';
 import { selectCohortWins } from '#server/level/cohort-wins.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
-import { KeepFresh } from '#ui/attempt/keep-fresh.tsx';
+import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { SubpageHead } from '../../_cohort/subpage-head.tsx';

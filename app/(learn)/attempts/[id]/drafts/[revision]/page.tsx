@@ -11,7 +11,7 @@ import { selectWorkOwner } from '#server/cohort/sharing.ts';
 import { buttonClass } from '#ui/button.tsx';
 import { SourceView } from '#ui/editor/source-view.tsx';
 import { Fact } from '#ui/history/fact.tsx';
-import { proseText } from '#ui/history/prose-text.ts';
+import { proseText } from '#ui/prose/flat-prose.ts';
 import { spanText } from '#ui/history/time-words.ts';
 import { Link } from '#ui/link.tsx';
 import { Moment } from '#ui/moment.tsx';

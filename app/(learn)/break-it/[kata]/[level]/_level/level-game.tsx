@@ -6,7 +6,7 @@ import { useDeferredValue, useEffect, useRef, useState } from 'react';
 import type { Puzzle } from '#contract/game/level.ts';
 import { Button } from '#ui/button.tsx';
 import { smallIcon } from '#ui/icon.ts';
-import { WithCode } from '#ui/prose/with-code.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 import { Board } from '#ui/steering/board.tsx';
 import { Goal } from '#ui/steering/goal.tsx';
 import { Trouble } from '#ui/steering/notes.tsx';

@@ -6,7 +6,7 @@ import type { Lesson } from '#contract/game/level.ts';
 import type { Breach } from '#contract/game/steering.ts';
 import { counted } from '#contract/text/counted.ts';
 import { Coloured, hangingIndent, useColours } from '#ui/listing/coloured.tsx';
-import { WithCode } from '#ui/prose/with-code.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 import { Status } from '#ui/status.tsx';
 import type { GameState } from '#ui/steering/game-state.ts';
 import { BrokenRule } from '#ui/steering/notes.tsx';

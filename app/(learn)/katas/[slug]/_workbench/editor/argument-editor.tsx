@@ -8,7 +8,7 @@ import ReactMarkdown from 'react-markdown';
 import remarkGfm from 'remark-gfm';
 import { argumentLeastWords, checkArgument } from '#content/prose/argument.ts';
 import { Check, CircleDashed } from 'lucide-react';
-import { untranslated } from '#ui/prose/untranslated.tsx';
+import { untranslated } from '#ui/text/untranslated.tsx';
 import { Status } from '#ui/status.tsx';
 
 interface ArgumentEditorProps {

@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 import { useEditorSettings } from '#ui/editor/use-editor-settings.ts';
 import { useVim } from '#ui/editor/use-vim.ts';
-import { useCaughtKeys } from '#ui/desk/use-shortcuts.ts';
+import { useCaughtKeys } from '#ui/keyboard/use-shortcuts.ts';
 import type { Solution } from './use-solution.ts';
 
 /** `inCode` is false while the pane shows the argument instead, or the viewer covers it. */

@@ -2,7 +2,7 @@
 /** Shows a job in one of four states, all in the same place: none yet, in progress, refused or finished. */
 import type { ReactNode } from 'react';
 import type { RunState, SubmissionState } from '#contract/job/progress.ts';
-import { RefusalText } from '#ui/attempt/refusal-text.tsx';
+import { RefusalText } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/button.tsx';
 import type { LineLinks } from '#ui/verdict/ending-view.tsx';
 import type { Job, Followed, Subject } from '#ui/verdict/job.ts';

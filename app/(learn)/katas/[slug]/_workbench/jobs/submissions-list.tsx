@@ -6,7 +6,7 @@ import { languageRecords } from '#contract/language/languages.ts';
 import { resources } from '#contract/verdict/verdict.ts';
 import type { SubmissionRow } from '#server/submission/queries.ts';
 import { Link } from '#ui/link.tsx';
-import { WithCode } from '#ui/prose/with-code.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 import { outcomes, Status } from '#ui/status.tsx';
 import { LocalTime } from '#ui/verdict/local-time.tsx';
 import { exhaustedHeadings } from '#ui/verdict/words.ts';

@@ -15,7 +15,7 @@ import { useStepThroughKey } from '#ui/viewer/step-through.tsx';
 import { JobView, type LinksOf, type SubjectLinks } from './job-view.tsx';
 import type { Dock } from '../layout/pane-layout.ts';
 import { SubmissionsList } from './submissions-list.tsx';
-import { Tabs } from '#ui/desk/tabs.tsx';
+import { Tabs } from '#ui/controls/tabs.tsx';
 
 export type VerdictTab = 'verdict' | 'run' | 'submissions';
 

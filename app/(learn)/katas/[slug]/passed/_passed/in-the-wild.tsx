@@ -1,7 +1,7 @@
 /** Public reports of real systems that broke the same rules as the learner. */
 import { findRule } from '#content/kata-files/read-rules.ts';
 import type { RuleInTheWild } from '#server/solution/queries.ts';
-import { WithCode } from '#ui/prose/with-code.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 import type { Passed } from './load-passed.ts';
 
 export function InTheWild({ wild, pass }: Pick<Passed, 'wild' | 'pass'>) {

@@ -4,7 +4,7 @@ import { languageRecords } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { KataSolution } from '#server/solution/queries.ts';
 import { Link } from '#ui/link.tsx';
-import { WithCode } from '#ui/prose/with-code.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 import { excerptOf, linesOf, linesWith } from './excerpt.ts';
 import { Listing } from '#ui/listing/listing.tsx';
 import type { Compared } from './load-passed.ts';

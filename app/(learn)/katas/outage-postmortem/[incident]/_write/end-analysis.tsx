@@ -3,7 +3,7 @@
 import { leastWordsForReview, type Finding } from '#content/katas/outage-postmortem/findings.ts';
 import { EndDialog, endings, type EndAs } from '#ui/attempt/end-dialog.tsx';
 import { CheckList } from '#ui/prose/check-list.tsx';
-import { flagged } from '#ui/prose/live-findings.ts';
+import { flagged } from '#ui/prose/analysis/live-findings.ts';
 
 interface EndAnalysisProps {
   as: EndAs;

@@ -9,10 +9,10 @@ import type { EndAs } from '#ui/attempt/end-dialog.tsx';
 import { timingOf } from '#ui/attempt/page-attempt.ts';
 import { useAttempt, type AttemptActions } from '#ui/attempt/use-attempt.ts';
 import { useDeadlineSaves } from '#ui/attempt/use-countdown.ts';
-import { useHintNotes } from '#ui/attempt/use-hint-notes.ts';
+import { useHintNotes } from '#ui/attempt/hints/use-hint-notes.ts';
 import { incidentInSentence } from '#ui/prose/incident-name.ts';
-import { liveFindings } from '#ui/prose/live-findings.ts';
-import { useQuotationCheck } from '#ui/prose/use-quotation-check.ts';
+import { liveFindings } from '#ui/prose/analysis/live-findings.ts';
+import { useQuotationCheck } from '#ui/prose/analysis/use-quotation-check.ts';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { useAnalysis } from './use-analysis.ts';
 

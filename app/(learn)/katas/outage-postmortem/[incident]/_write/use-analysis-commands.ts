@@ -2,9 +2,9 @@
 /** Submit, cite and focus a pane. Each command also brings the right pane to the front. */
 import { useRef, useState } from 'react';
 import { useFront } from '#ui/desk/desk.tsx';
-import { useShortcuts } from '#ui/desk/use-shortcuts.ts';
-import type { AnalysisSheetHandle } from '#ui/prose/analysis-sheet.tsx';
-import { holds } from '#ui/prose/live-findings.ts';
+import { useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
+import type { AnalysisSheetHandle } from '#ui/prose/analysis/analysis-sheet.tsx';
+import { holds } from '#ui/prose/analysis/live-findings.ts';
 import type { AnalysisState } from './use-analysis-attempt.ts';
 
 const paneNames = ['incident', 'write', 'checks'] as const;

@@ -6,8 +6,8 @@ import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 import type { CopyOwner } from '#ui/draft/local-copy.ts';
-import { analysisOf, proseOf } from '#ui/prose/analysis-draft.ts';
-import { useProseDraft } from '#ui/prose/use-prose-draft.ts';
+import { analysisOf, proseOf } from '#ui/prose/analysis/analysis-draft.ts';
+import { useProseDraft } from '#ui/prose/drafting/use-prose-draft.ts';
 
 export interface AnalysisSettings {
   owner: CopyOwner;

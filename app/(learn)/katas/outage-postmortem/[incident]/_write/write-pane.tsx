@@ -5,9 +5,9 @@ import type { WritingRow } from '#server/review/queries.ts';
 import { buttonClass } from '#ui/button.tsx';
 import { Pane } from '#ui/desk/desk.tsx';
 import { Link } from '#ui/link.tsx';
-import { AnalysisSheet, type AnalysisSheetHandle } from '#ui/prose/analysis-sheet.tsx';
+import { AnalysisSheet, type AnalysisSheetHandle } from '#ui/prose/analysis/analysis-sheet.tsx';
 import { QuotationState } from '#ui/prose/quotation-state.tsx';
-import type { QuotationKnown } from '#ui/prose/use-quotation-check.ts';
+import type { QuotationKnown } from '#ui/prose/analysis/use-quotation-check.ts';
 import { notReviewedSentence } from './how-it-ended.ts';
 import type { AnalysisInHand } from './use-analysis.ts';
 

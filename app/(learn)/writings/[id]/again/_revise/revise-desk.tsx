@@ -1,15 +1,15 @@
 'use client';
 /** The desk for a returned text: the feedback, the new version and, for an analysis, the checks. */
 import type { WritingDetail } from '#server/review/queries.ts';
-import { useFreshPage } from '#ui/attempt/use-fresh-page.ts';
+import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
 import { Desk, Pane } from '#ui/desk/desk.tsx';
-import type { PaneTab } from '#ui/desk/pane-switch.tsx';
-import { OfflineBar } from '#ui/draft/offline-bar.tsx';
+import type { PaneTab } from '#ui/controls/pane-switch.tsx';
+import { OfflineBar } from '#ui/desk/offline-bar.tsx';
 import { CheckList } from '#ui/prose/check-list.tsx';
 import { ConceptList } from '#ui/prose/concept-list.tsx';
-import { ProseDiverged } from '#ui/prose/prose-diverged.tsx';
-import { analysisShape, textShape } from '#ui/prose/prose-shape.ts';
-import { RubricMarks } from '#ui/prose/rubric-marks.tsx';
+import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
+import { analysisShape, textShape } from '#ui/prose/drafting/prose-shape.ts';
+import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';
 import { HowItStands } from '../../_writing/how-it-stands.tsx';
 import type { ReviseDeskProps } from './revise-desk-props.ts';
 import { useRevision, type PaneName, type RevisionState } from './use-revision.ts';

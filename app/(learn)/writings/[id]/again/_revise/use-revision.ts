@@ -6,12 +6,12 @@ import { checkQuotation } from '#server/publication/actions.ts';
 import { submitRevision } from '#server/review/actions.ts';
 import type { WritingDetail } from '#server/review/queries.ts';
 import { useFront } from '#ui/desk/desk.tsx';
-import { useShortcuts } from '#ui/desk/use-shortcuts.ts';
-import { analysisOf, proseOf } from '#ui/prose/analysis-draft.ts';
-import type { AnalysisSheetHandle } from '#ui/prose/analysis-sheet.tsx';
-import { holds, liveFindings } from '#ui/prose/live-findings.ts';
-import { useLeisureText } from '#ui/prose/use-leisure-text.ts';
-import { useQuotationCheck } from '#ui/prose/use-quotation-check.ts';
+import { useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
+import { analysisOf, proseOf } from '#ui/prose/analysis/analysis-draft.ts';
+import type { AnalysisSheetHandle } from '#ui/prose/analysis/analysis-sheet.tsx';
+import { holds, liveFindings } from '#ui/prose/analysis/live-findings.ts';
+import { useStandaloneWriting } from '#ui/prose/drafting/use-standalone-writing.ts';
+import { useQuotationCheck } from '#ui/prose/analysis/use-quotation-check.ts';
 import type { ReviseDeskProps } from './revise-desk-props.ts';
 
 export type PaneName = 'feedback' | 'write' | 'checks';
@@ -19,7 +19,7 @@ export type PaneName = 'feedback' | 'write' | 'checks';
 export function useRevision({ account, writing, draft: server, stored }: ReviseDeskProps) {
   const incident = writing.incident ?? '';
   const isAnalysis = writing.kind === 'analysis';
-  const work = useLeisureText({
+  const work = useStandaloneWriting({
     account,
     text: { kind: 'again', writing: writing.id },
     server,

@@ -2,13 +2,13 @@
 /** The fields of the new version, with the reviewer's remarks beside them. */
 import { useEffect, useRef } from 'react';
 import type { WritingDetail } from '#server/review/queries.ts';
-import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/button.tsx';
 import { Pane } from '#ui/desk/desk.tsx';
 import { SavedState } from '#ui/draft/saved-state.tsx';
-import { analysisOf, proseOf } from '#ui/prose/analysis-draft.ts';
-import { AnalysisSheet } from '#ui/prose/analysis-sheet.tsx';
-import { LeisureNotes } from '#ui/prose/leisure-notes.tsx';
+import { analysisOf, proseOf } from '#ui/prose/analysis/analysis-draft.ts';
+import { AnalysisSheet } from '#ui/prose/analysis/analysis-sheet.tsx';
+import { StandaloneNotes } from '#ui/prose/drafting/standalone-notes.tsx';
 import { QuotationState } from '#ui/prose/quotation-state.tsx';
 import { ArgumentField } from './argument-field.tsx';
 import type { RevisionState } from './use-revision.ts';
@@ -34,7 +34,7 @@ export function VersionPane({ name, writing, revision }: FieldsProps & { name: s
       </div>
       <div className="pane-body" tabIndex={-1}>
         <div className="mx-auto max-w-[41rem]">
-          <LeisureNotes work={work} to={`/writings/${writing.id}`} />
+          <StandaloneNotes work={work} to={`/writings/${writing.id}`} />
         </div>
         <RefusalNote
           ref={alert}

@@ -4,7 +4,7 @@ import { Plus } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { startTransition, useState } from 'react';
 import { chooseIncidents } from '#server/incident/actions.ts';
-import { RefusalText } from '#ui/attempt/refusal-text.tsx';
+import { RefusalText } from '#ui/controls/refusal-text.tsx';
 import { Button, buttonClass } from '#ui/button.tsx';
 import { smallIcon } from '#ui/icon.ts';
 import { Link } from '#ui/link.tsx';

@@ -3,11 +3,11 @@
 import type { MouseEvent } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
-import { RefusalNote } from '#ui/attempt/refusal-text.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Button, buttonClass } from '#ui/button.tsx';
 import { Desk, Pane, useFront } from '#ui/desk/desk.tsx';
 import { Link } from '#ui/link.tsx';
-import { RubricMarks } from '#ui/prose/rubric-marks.tsx';
+import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';
 import { useKeys } from '#ui/shell/use-keys.ts';
 import { NothingWaits } from '#app/(teach)/reviews/_queue/nothing-waits.tsx';
 import { AcceptedNote } from './accepted-note.tsx';

@@ -4,11 +4,11 @@ import { placePath } from '#contract/teaching/conversation.ts';
 import { requireActor } from '#server/account/session.ts';
 import type { LearnerPlace } from '#server/cohort/learner.ts';
 import { listConversationsOf, type ListedConversation } from '#server/conversation/lists.ts';
-import { KeepFresh } from '#ui/attempt/keep-fresh.tsx';
+import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { placeInKata } from '#ui/conversation/words.ts';
 import { Link } from '#ui/link.tsx';
 import { Moment } from '#ui/moment.tsx';
-import { WithCode } from '#ui/prose/with-code.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 import { Status } from '#ui/status.tsx';
 
 /** The rest are folded away. */

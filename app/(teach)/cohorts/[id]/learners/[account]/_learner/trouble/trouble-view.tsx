@@ -7,7 +7,7 @@ import { placePath } from '#contract/teaching/conversation.ts';
 import type { Trouble } from '#server/cohort/trouble.ts';
 import { buttonClass } from '#ui/button.tsx';
 import { Link } from '#ui/link.tsx';
-import { WithCode } from '#ui/prose/with-code.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 import { excerptOf, type ExcerptLine } from './excerpt.ts';
 import { TroubleFigure } from './trouble-figure.tsx';
 

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { CohortRule } from '#server/cohort/rule.ts';
 import { Link } from '#ui/link.tsx';
-import { WithCode } from '#ui/prose/with-code.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 
 interface RuleHeadProps extends CohortRule {
   /** Whether to link to the kata's solutions. */

@@ -10,7 +10,7 @@ import { ofKata } from '#content/words/lookup.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { Button } from '#ui/button.tsx';
 import { icon } from '#ui/icon.ts';
-import { WithCode } from '#ui/prose/with-code.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 import { useKeys } from '#ui/shell/use-keys.ts';
 import { upToTheBreak } from '#ui/verdict/up-to.ts';
 import { framesOf } from './frames.ts';

@@ -1,0 +1,38 @@
+'use client';
+/** Explains, before the clock starts, what an attempt from memory hides and turns off. */
+import { useId } from 'react';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { Button } from '#ui/button.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
+import { Modal } from '#ui/shell/modal.tsx';
+import { memoryTask } from '../mode-words.ts';
+
+interface FromMemoryDialogProps {
+  kata: Kata;
+  limitMinutes: number;
+  onStart(): void;
+  onClose(): void;
+}
+
+export function FromMemoryDialog({ kata, limitMinutes, onStart, onClose }: FromMemoryDialogProps) {
+  const id = useId();
+  return (
+    <Modal label={{ id }} onClose={onClose} className="w-[30rem]">
+      <div className="p-5">
+        <h2 id={id}>From memory, {limitMinutes} minutes</h2>
+        <p className="mt-2 text-ink-2">
+          <WithCode>{memoryTask(kata)}</WithCode> You start with just the signatures. The prompt, contract, hints and
+          your earlier attempts are hidden, and you can’t paste or drop text. The clock starts when you select Start.
+        </p>
+        <p className="mt-4 flex gap-2">
+          <Button look="primary" onClick={onStart}>
+            Start, {limitMinutes}:00
+          </Button>
+          <Button data-first-focus onClick={onClose}>
+            Not now
+          </Button>
+        </p>
+      </div>
+    </Modal>
+  );
+}

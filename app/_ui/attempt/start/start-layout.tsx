@@ -1,0 +1,81 @@
+'use client';
+/** The frame of every kata's start page: a wide text to read, and beside it the form that starts an attempt. */
+import { Check } from 'lucide-react';
+import { Fragment, useRef, type ReactNode } from 'react';
+import { catalogue } from '#content/catalogue.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { isVariant, kataFamily, numberOf, onService } from '#content/kata-definition/variants.ts';
+import { useCaughtKeys } from '#ui/keyboard/use-shortcuts.ts';
+import { icon } from '#ui/icon.ts';
+import { Link } from '#ui/link.tsx';
+import type { Person } from '#ui/shell/account-menu.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
+
+interface StartLayoutProps {
+  person: Person;
+  kata: Kata;
+  /** The kata's own page, if this page is below it. */
+  href?: string;
+  title: ReactNode;
+  /** How the last attempt ended and what to do next. A print leaves them out. */
+  notes: ReactNode;
+  /** The form's heading. */
+  attempt: string;
+  form: ReactNode;
+  /** The texts. */
+  children: ReactNode;
+}
+
+export function StartLayout({ person, kata, href, title, notes, attempt, form, children }: StartLayoutProps) {
+  const panel = useRef<HTMLElement>(null);
+  useCaughtKeys({ 'Ctrl+Enter': () => panel.current?.querySelector<HTMLElement>('[type=submit]')?.click() });
+  return (
+    <>
+      <TopBar person={person} />
+      <main id="main" tabIndex={-1} className="page start-page outline-none">
+        <div className="min-w-0">
+          <p className="text-13 text-ink-3">
+            Kata {numberOf(kata, catalogue)} · {href === undefined ? kata.title : <Link href={href}>{kata.title}</Link>}
+            <Relatives kata={kata} />
+          </p>
+          <h1 className="mt-1">{title}</h1>
+          <div className="print:hidden">
+            <p className="mt-2 flex gap-2 text-ink-2">
+              <Check {...icon} className="mt-0.5 flex-none text-held" />
+              <span>
+                <b className="text-held">Reading is free.</b> No clock runs and no attempt begins until you press Start.
+              </span>
+            </p>
+            <a href="#start" className="sr-only focus:not-sr-only">
+              Skip to the start
+            </a>
+            {notes}
+          </div>
+          {children}
+        </div>
+        <section ref={panel} id="start" tabIndex={-1} className="start-panel outline-none" aria-label="Start">
+          <h2>{attempt}</h2>
+          {form}
+        </section>
+      </main>
+    </>
+  );
+}
+
+/** Links to the rest of the kata's family. */
+function Relatives({ kata }: { kata: Kata }) {
+  const others = kataFamily(kata, catalogue).filter(({ slug, status }) => slug !== kata.slug && status === 'open');
+  const shown = isVariant(kata) ? others.filter((other) => !isVariant(other)) : others;
+  if (shown.length === 0) return null;
+  return (
+    <span className="print:hidden">
+      {isVariant(kata) ? ' · A variant of ' : ' · Variants: '}
+      {shown.map((other, index) => (
+        <Fragment key={other.slug}>
+          {index > 0 && ', '}
+          <Link href={`/katas/${other.slug}`}>{isVariant(other) ? onService(other) : other.title}</Link>
+        </Fragment>
+      ))}
+    </span>
+  );
+}
