@@ -1,3 +1,3 @@
 /** Next runs this in the browser before any module of a page. */
-import './app/_ui/zod-without-eval.ts';
-import './app/_ui/came-back.ts';
+import './app/_ui/browser/zod-without-eval.ts';
+import './app/_ui/browser/came-back.ts';

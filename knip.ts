@@ -3,9 +3,9 @@ import type { KnipConfig } from 'knip';
 export default {
   entry: [
     'app/**/{page,layout,loading,error,not-found,global-error,route,template,default}.{ts,tsx}',
-    'app/_ui/editor/{bundle,python,go,*.worker}.ts',
+    'app/_ui/editor/{bundle,python/python,go/go,*/*.worker}.ts',
     // ops/build/editor-bundle.ts substitutes it for one of Monaco's modules.
-    'app/_ui/editor/create-worker.ts',
+    'app/_ui/editor/monaco/create-worker.ts',
     'worker/main.ts',
     'worker/mail/main.ts',
     'ops/benchmarks/judge/fresh-process.ts',

@@ -75,9 +75,12 @@ export default {
     },
     {
       files: ['app/**/*.{ts,tsx}'],
-      excludeFiles: ['app/_ui/link.tsx'],
+      excludeFiles: ['app/_ui/controls/link.tsx'],
       rules: {
-        'no-restricted-imports': ['error', { name: 'next/link', message: 'It prefetches: use app/_ui/link.tsx.' }],
+        'no-restricted-imports': [
+          'error',
+          { name: 'next/link', message: 'It prefetches: use app/_ui/controls/link.tsx.' },
+        ],
       },
     },
     {

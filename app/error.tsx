@@ -2,9 +2,9 @@
 import { useRouter } from 'next/navigation';
 import { startTransition } from 'react';
 import { bodyTooLarge, isTooLarge } from '#contract/access/body-limits.ts';
-import { Button } from '#ui/button.tsx';
-import { OurFault } from '#ui/our-fault.tsx';
-import { StatePage } from '#ui/state-page.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { OurFault } from '#ui/shell/our-fault.tsx';
+import { StatePage } from '#ui/shell/state-page.tsx';
 
 export default function ErrorPage({ error, reset }: { error: Error & { digest?: string }; reset: () => void }) {
   const router = useRouter();

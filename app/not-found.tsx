@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
-import { buttonClass } from '#ui/button.tsx';
-import { EmptyRing } from '#ui/empty-ring.tsx';
-import { Link } from '#ui/link.tsx';
-import { StatePage } from '#ui/state-page.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { EmptyRing } from '#ui/signs/empty-ring.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { StatePage } from '#ui/shell/state-page.tsx';
 
 export const metadata: Metadata = { title: 'Page not found' };
 

@@ -45,7 +45,7 @@ test('a browser’s translator leaves code, keys, ids, rule names, state and quo
 });
 
 test('every event stream closes in a hidden tab, because only `followStream` opens one', () => {
-  expect(filesWith(/new EventSource/)).toEqual(['_ui/event-stream.ts']);
+  expect(filesWith(/new EventSource/)).toEqual(['_ui/browser/event-stream.ts']);
 });
 
 test('no listener compares a key with a character itself, which would fail on other keyboard layouts', () => {

@@ -2,9 +2,9 @@
  * Finds JavaScript's words in what another language's learner would read. JavaScript's verdicts serve too, reworded as
  * if they were that language's: their mutants reach far more sentences, and are judged anyway.
  */
-import type { Cited } from '#ui/story/scene.ts';
-import { stateReaderOf } from '#ui/story/state.ts';
-import { tellingOf } from '#ui/story/telling.ts';
+import type { Cited } from '#ui/execution/story/scene.ts';
+import { stateReaderOf } from '#ui/execution/story/state.ts';
+import { tellingOf } from '#ui/execution/story/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { quoted, type Wording } from '#contract/language/vocabulary.ts';

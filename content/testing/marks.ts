@@ -2,8 +2,8 @@
  * Reads a violation's sentence as a learner does, and checks each numbered mark: its event must have the time that the
  * words before it name, and involve the node that they are about. It knows the sentences' grammar, not the rules.
  */
-import { citedParts, type Citing } from '#ui/verdict/citations.ts';
-import { upToTheBreak } from '#ui/verdict/up-to.ts';
+import { citedParts, type Citing } from '#ui/execution/story/citations.ts';
+import { upToTheBreak } from '#ui/execution/story/up-to.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { ofKata } from '../words/lookup.ts';

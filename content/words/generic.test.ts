@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { stateReaderOf } from '#ui/story/state.ts';
-import { tellingOf } from '#ui/story/telling.ts';
+import { stateReaderOf } from '#ui/execution/story/state.ts';
+import { tellingOf } from '#ui/execution/story/telling.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { wordsOf } from './lookup.ts';
 

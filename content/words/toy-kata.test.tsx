@@ -53,10 +53,10 @@ vi.doMock('../generated/words.ts', () => ({
   ],
 }));
 const { ViolationView } = await import('#ui/verdict/violation-view.tsx');
-const { layoutSpaceTime } = await import('#ui/space-time/layout.ts');
-const { legendOf } = await import('#ui/space-time/legend.ts');
-const { stateReaderOf } = await import('#ui/story/state.ts');
-const { storyText } = await import('#ui/take-along/story-text.ts');
+const { layoutSpaceTime } = await import('#ui/execution/diagram/layout/layout.ts');
+const { legendOf } = await import('#ui/execution/diagram/layout/legend.ts');
+const { stateReaderOf } = await import('#ui/execution/story/state.ts');
+const { storyText } = await import('#ui/execution/export/story-text.ts');
 
 afterAll(() => {
   vi.doUnmock('../generated/words.ts');

@@ -10,7 +10,7 @@ import { root } from './root.ts';
 
 const source = (name: string): string => join(root, 'app/_ui/editor', name);
 
-/** Next serves `nextFolder`'s static files at /_next/static, where app/_ui/editor/editor-files.ts expects these. */
+/** Next serves `nextFolder`'s static files at /_next/static, where app/_ui/editor/files/editor-files.ts expects these. */
 const optionsFor = (nextFolder: string): BuildOptions => ({
   absWorkingDir: root,
   outdir: join(nextFolder, 'static/editor'),
@@ -34,10 +34,12 @@ const optionsFor = (nextFolder: string): BuildOptions => ({
       // The replacement explains why.
       name: 'create-worker',
       setup: (bundler) =>
-        bundler.onResolve({ filter: /\/internal\/common\/workers\.js$/ }, () => ({ path: source('create-worker.ts') })),
+        bundler.onResolve({ filter: /\/internal\/common\/workers\.js$/ }, () => ({
+          path: source('monaco/create-worker.ts'),
+        })),
     },
     {
-      // Python's tokenizer imports all of Monaco for one constant, in a rule that python-syntax.ts replaces.
+      // Python's tokenizer imports all of Monaco for one constant, in a rule that python/syntax.ts replaces.
       name: 'tokenizer-alone',
       setup(bundler) {
         bundler.onResolve({ filter: /\/editor\.api\.js$/ }, ({ importer, path }) =>
@@ -51,8 +53,10 @@ const optionsFor = (nextFolder: string): BuildOptions => ({
   ],
 });
 
-const scripts = ['bundle.ts', 'python.ts', 'go.ts'].map(source);
-const workers = ['editor', 'typescript', 'prettier', 'ruff'].map((name) => source(`${name}.worker.ts`));
+const scripts = ['bundle.ts', 'python/python.ts', 'go/go.ts'].map(source);
+const workers = ['monaco/editor', 'typescript/typescript', 'typescript/prettier', 'python/ruff'].map((name) =>
+  source(`${name}.worker.ts`),
+);
 /** The package's worker is ready to run, and 17 MB, so it is copied instead of bundled. */
 const copyPyright = (options: BuildOptions) =>
   ({
@@ -84,7 +88,7 @@ export async function watchEditor(distDir = process.env.NEXT_DIST_DIR ?? '.next'
   const entryPoints = [...scripts, ...workers];
   const options = optionsFor(join(distDir, 'dev'));
   await build(copyPyright(options));
-  const editor = { ...options, entryPoints, assetNames: '[name]', define: namesAre('{}') };
+  const editor = { ...options, entryPoints, entryNames: '[name]', assetNames: '[name]', define: namesAre('{}') };
   // While it watches, esbuild's own process would outlive this one.
   process.once('exit', () => void stop());
   for (const one of [editor, ...runnerBuilds(options)]) await (await context(one)).watch();

@@ -2,7 +2,7 @@
 /** The last step of a first sign-on. It works without scripts. */
 import { useActionState, useEffect, useRef } from 'react';
 import { type FormState, idle } from '#contract/site/form-state.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { EmailField, PasswordField } from './field.tsx';
 import { Refusal } from './refusal.tsx';
 

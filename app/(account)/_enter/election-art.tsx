@@ -1,7 +1,7 @@
 /** Draws the election in election.ts to fill the available space. It is decoration, so screen readers skip it. */
-import { Drawing } from '#ui/space-time/drawing.tsx';
+import { Drawing } from '#ui/execution/diagram/svg/drawing.tsx';
 import { election } from './election.ts';
-import { layoutSpaceTime } from '#ui/space-time/layout.ts';
+import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
 
 const width = 620;
 const height = 900;

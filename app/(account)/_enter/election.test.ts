@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { election } from './election.ts';
-import { layoutSpaceTime } from '#ui/space-time/layout.ts';
+import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
 
 test('an election that goes well shows candidates, leaders, a crash and a restart', () => {
   const { lanes, messages } = layoutSpaceTime(election, { size: 'art', width: 620 });

@@ -1,5 +1,5 @@
 /** Signs in and goes to `to` with a full page load, because the previous page was rendered for a visitor. */
-import { signIn } from '#ui/auth-client.ts';
+import { signIn } from '#ui/shell/auth-client.ts';
 
 /** Returns null once the browser is navigating, or else a sentence that says why not. */
 export async function enterWith(email: string, password: string, to: string): Promise<string | null> {

@@ -4,7 +4,7 @@ import { Eye, EyeOff } from 'lucide-react';
 import { type ComponentProps, type FormEvent, useId, useState } from 'react';
 import { fieldLengthMax } from '#contract/site/form-state.ts';
 import { isEmailAddress, plainEmail } from '#domain/account/email-address.ts';
-import { icon } from '#ui/icon.ts';
+import { icon } from '#ui/signs/icon.ts';
 
 interface FieldProps extends ComponentProps<'input'> {
   label: string;

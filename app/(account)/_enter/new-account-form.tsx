@@ -2,7 +2,7 @@
 /** Creates an account and signs in. The first account needs the token from the printed link. */
 import { useActionState, useEffect, useRef, useState } from 'react';
 import { idle, type FormField, type FormState } from '#contract/site/form-state.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
 import { enterWith } from './enter-with.ts';
 import { EmailField, Field, PasswordField } from './field.tsx';

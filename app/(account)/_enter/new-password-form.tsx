@@ -3,7 +3,7 @@
 import { useActionState, useEffect, useRef, useState } from 'react';
 import { type FormState, idle } from '#contract/site/form-state.ts';
 import { setPasswordByLink } from '#server/account/password-actions.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
 import { enterWith } from './enter-with.ts';
 import { PasswordField } from './field.tsx';

@@ -1,7 +1,7 @@
 /** The way to the provider, if there is one. */
 import { publicUrl, signOnSettings } from '#server/settings.ts';
 import { signOnPath } from '#server/sign-on/paths.ts';
-import { buttonClass } from '#ui/button.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
 
 /** With `reset`, a reset link's token, it links that link's account. */
 export function SignOnLink({ to, reset }: { to: string; reset?: string }) {

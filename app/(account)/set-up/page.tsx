@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import { setUp } from '#server/account/actions.ts';
 import { selectOptionalSetUpLink } from '#server/account/queries.ts';
 import { installationStatus } from '#server/installation/queries.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { EnterPage } from '../_enter/enter-page.tsx';
 import { InstallationList } from '../_enter/installation-list.tsx';
 import { NewAccountForm } from '../_enter/new-account-form.tsx';

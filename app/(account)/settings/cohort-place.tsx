@@ -4,10 +4,10 @@
 import { visibleText } from '#content/words/visible-text.ts';
 import { leaveCohortByForm } from '#server/cohort/actions.ts';
 import type { Place } from '#server/cohort/agreement.ts';
-import { AskFirst } from '#ui/ask-first.tsx';
-import { Button } from '#ui/button.tsx';
-import { Link } from '#ui/link.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { AskFirst } from '#ui/controls/ask-first.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { SeenList } from '#ui/sharing/seen-list.tsx';
 import { neverSeen, reachOfSharing, seenOfEveryLearner, seenOfSharedWork } from '#ui/sharing/what-instructors-see.ts';
 

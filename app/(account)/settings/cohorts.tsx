@@ -5,8 +5,8 @@ import { useActionState, useState } from 'react';
 import { idle, type FormState } from '#contract/site/form-state.ts';
 import { answerSharingByForm } from '#server/cohort/actions.ts';
 import type { Place } from '#server/cohort/agreement.ts';
-import { Link } from '#ui/link.tsx';
-import { Told } from '#ui/told.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { Told } from '#ui/controls/told.tsx';
 import { CohortPlace } from './cohort-place.tsx';
 
 export function Cohorts({ places }: { places: readonly Place[] }) {

@@ -3,8 +3,8 @@
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useActionState, useEffect, useRef, useState } from 'react';
 import { type FormField, type FormState, idle } from '#contract/site/form-state.ts';
-import { Button } from '#ui/button.tsx';
-import { Told } from '#ui/told.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Told } from '#ui/controls/told.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
 
 type Action = (state: FormState, data: FormData) => Promise<FormState>;

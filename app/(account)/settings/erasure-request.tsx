@@ -4,9 +4,9 @@ import { useActionState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { type FormState, idle } from '#contract/site/form-state.ts';
 import { askForErasureByForm, withdrawErasureByForm } from '#server/erasure/actions.ts';
-import { Button } from '#ui/button.tsx';
-import { Moment } from '#ui/moment.tsx';
-import { Told } from '#ui/told.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Moment } from '#ui/time/moment.tsx';
+import { Told } from '#ui/controls/told.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
 import { ProofField } from './proof-field.tsx';
 

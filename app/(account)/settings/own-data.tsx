@@ -5,8 +5,8 @@ import type { Actor } from '#server/account/actor.ts';
 import { listOperatorNames, whyNoDownload } from '#server/account/own-data.ts';
 import { selectOwnRequest } from '#server/erasure/queries.ts';
 import { mayAskForErasure } from '#server/erasure/requests.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { smallIcon } from '#ui/icon.ts';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { ErasureRequest } from './erasure-request.tsx';
 
 const anyOf = new Intl.ListFormat('en-GB', { type: 'disjunction' });

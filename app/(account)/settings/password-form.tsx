@@ -3,8 +3,8 @@
 import { useActionState, useEffect, useRef } from 'react';
 import { changePassword } from '#server/account/actions.ts';
 import { type FormField, idle } from '#contract/site/form-state.ts';
-import { Button } from '#ui/button.tsx';
-import { Held } from '#ui/status.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Held } from '#ui/signs/status.tsx';
 import { PasswordField } from '../_enter/field.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
 import { ProofField, useWaysIn } from './proof-field.tsx';

@@ -3,7 +3,7 @@
 import { createContext, type ReactNode, use } from 'react';
 import type { WaysIn } from '#server/account/proof.ts';
 import { signOnPath } from '#server/sign-on/paths.ts';
-import { Held } from '#ui/status.tsx';
+import { Held } from '#ui/signs/status.tsx';
 import { PasswordField } from '../_enter/field.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
 

@@ -2,9 +2,9 @@
 /** Lists the account's sessions, each with a button to end it. */
 import { useState } from 'react';
 import { endSessionByForm } from '#server/account/session-actions.ts';
-import { AskFirst } from '#ui/ask-first.tsx';
-import { Moment } from '#ui/moment.tsx';
-import { Told } from '#ui/told.tsx';
+import { AskFirst } from '#ui/controls/ask-first.tsx';
+import { Moment } from '#ui/time/moment.tsx';
+import { Told } from '#ui/controls/told.tsx';
 
 interface Session {
   id: string;

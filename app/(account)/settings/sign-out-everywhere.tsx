@@ -3,7 +3,7 @@
 import { useActionState, useEffect } from 'react';
 import { signOutEverywhere } from '#server/account/actions.ts';
 import { idle } from '#contract/site/form-state.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
 
 export function SignOutEverywhere() {

@@ -6,7 +6,7 @@ import { ownPath, signInPath } from '#server/account/own-path.ts';
 import { installationIsNew } from '#server/account/queries.ts';
 import { currentActor } from '#server/account/session.ts';
 import { signUpSetting } from '#server/settings.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { EnterPage } from '../_enter/enter-page.tsx';
 import { SignInForm } from '../_enter/sign-in-form.tsx';
 import { SignOnLink } from '../_enter/sign-on-link.tsx';

@@ -7,7 +7,7 @@ import { maySignUp } from '#server/account/policy.ts';
 import { installationIsNew } from '#server/account/queries.ts';
 import { currentActor } from '#server/account/session.ts';
 import { signUpSetting } from '#server/settings.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { EnterPage } from '../_enter/enter-page.tsx';
 import { NewAccountForm } from '../_enter/new-account-form.tsx';
 import { SignOnLink } from '../_enter/sign-on-link.tsx';

@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
 import { concepts } from '#content/concepts/concepts.ts';
 import { requireActor } from '#server/account/session.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { Link } from '#ui/link.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { SpottingLink } from '../spotting/_drill/spotting-link.tsx';
 
 export const metadata: Metadata = { title: 'Concepts' };

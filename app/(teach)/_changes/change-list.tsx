@@ -1,9 +1,9 @@
 /** A page of the log: when, who, what, and about whom. */
 import { visibleText } from '#content/words/visible-text.ts';
 import type { ChangePage } from '#server/change/queries.ts';
-import { LedgerHead } from '#ui/ledger-head.tsx';
-import { Link } from '#ui/link.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { LedgerHead } from '#ui/controls/ledger-head.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { changeWords } from './change-words.ts';
 
 interface ChangeListProps extends ChangePage {

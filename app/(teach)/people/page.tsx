@@ -3,7 +3,7 @@ import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { listPeople } from '#server/account/people.ts';
 import { requireOperator } from '#server/account/session.ts';
 import { listOpenErasures } from '#server/erasure/queries.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { AccountTable } from './_people/account-table.tsx';
 import { Erasures } from './_people/erasures.tsx';

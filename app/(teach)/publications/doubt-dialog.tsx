@@ -1,8 +1,8 @@
 /** Shows what a doubtful file holds, and asks whether to store it. */
 import { useId } from 'react';
 import type { Doubted } from '#domain/publication/keep-text.ts';
-import { Button } from '#ui/button.tsx';
-import { Modal } from '#ui/shell/modal.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Modal } from '#ui/controls/modal.tsx';
 
 interface DoubtDialogProps {
   /** The incident's title. */

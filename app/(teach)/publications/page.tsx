@@ -3,7 +3,7 @@ import type { Metadata } from 'next';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { requireOperator } from '#server/account/session.ts';
 import { listPublications } from '#server/publication/queries.ts';
-import { LedgerHead } from '#ui/ledger-head.tsx';
+import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { PublicationLine } from './publication-line.tsx';
 

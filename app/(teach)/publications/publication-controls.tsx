@@ -6,7 +6,7 @@ import { removePublication, undoPublication } from '#server/publication/actions.
 import type { PublicationRow } from '#server/publication/queries.ts';
 import { refused } from '#domain/publication/reading/report.ts';
 import type { Uploaded } from '#server/publication/upload.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { DoubtDialog } from './doubt-dialog.tsx';
 import { sendFile } from './send-file.ts';
 

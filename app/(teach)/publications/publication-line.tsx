@@ -4,9 +4,9 @@ import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { PublicationRow } from '#server/publication/queries.ts';
 import { inWords } from '#domain/publication/reading/report.ts';
-import { Link } from '#ui/link.tsx';
-import { Moment } from '#ui/moment.tsx';
-import { Status } from '#ui/status.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { Moment } from '#ui/time/moment.tsx';
+import { Status } from '#ui/signs/status.tsx';
 import { PublicationControls } from './publication-controls.tsx';
 
 export function PublicationLine({ incident, row }: { incident: Incident; row: PublicationRow }) {

@@ -4,7 +4,7 @@ import { GraduationCap } from 'lucide-react';
 import { createContext, use } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { InstructorNote } from '#contract/teaching/announcements.ts';
-import { icon } from '../icon.ts';
+import { icon } from '../signs/icon.ts';
 import { PlainText } from '../text/plain-text.tsx';
 
 /** The notes for the verdict below it. */

@@ -7,8 +7,8 @@ import { X } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { focusMain } from '../browser/use-arrival-focus.ts';
-import { Button } from '../button.tsx';
-import { icon } from '../icon.ts';
+import { Button } from '../controls/button.tsx';
+import { icon } from '../signs/icon.ts';
 import { NoticeLine } from './notice-line.tsx';
 import type { Notices } from './use-notices.ts';
 

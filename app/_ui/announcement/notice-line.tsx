@@ -3,8 +3,8 @@ import { Megaphone } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Notice } from '#contract/teaching/announcements.ts';
-import { icon } from '../icon.ts';
-import { Moment } from '../moment.tsx';
+import { icon } from '../signs/icon.ts';
+import { Moment } from '../time/moment.tsx';
 import { PlainText } from '../text/plain-text.tsx';
 
 interface NoticeLineProps {

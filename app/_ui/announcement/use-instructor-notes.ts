@@ -8,7 +8,7 @@ import {
   instructorNoteSchema,
 } from '#contract/teaching/announcements.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
-import type { Followed } from '../verdict/job.ts';
+import type { Followed } from '../job/job.ts';
 
 /** A whole class hears of a note at once, so each page waits for a random part of this before it asks. */
 const spreadMs = 3000;

@@ -4,9 +4,9 @@
  * submitting.
  */
 import { useId, type ReactNode } from 'react';
-import { Button } from '../button.tsx';
+import { Button } from '../controls/button.tsx';
 import { RefusalNote } from '../controls/refusal-text.tsx';
-import { Modal } from '../shell/modal.tsx';
+import { Modal } from '../controls/modal.tsx';
 
 export type EndAs = 'handed-in' | 'abandoned';
 

@@ -3,7 +3,7 @@
 import { useSelectedLayoutSegments } from 'next/navigation';
 import { memo, useEffect } from 'react';
 import type { SubmissionState } from '#contract/job/progress.ts';
-import type { Followed } from '../verdict/job.ts';
+import type { Followed } from '../job/job.ts';
 import type { PageClock } from './server-clock.ts';
 import { timingOf, type PageAttempt, type Timing } from './page-attempt.ts';
 import { tabClock, tabVerdict } from './tab-words.ts';

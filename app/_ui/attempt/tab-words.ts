@@ -1,8 +1,8 @@
 /** The text that a running attempt puts before the tab's title. Pure. */
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
-import { outcomes } from '../status.tsx';
-import type { Followed } from '../verdict/job.ts';
+import { outcomes } from '../signs/status.tsx';
+import type { Followed } from '../job/job.ts';
 import { minutesLeft, type Countdown } from './countdown.ts';
 
 /** Whole minutes only, because a screen reader may read out every change of title. */

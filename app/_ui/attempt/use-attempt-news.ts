@@ -2,7 +2,7 @@
 /** Follows the server's news about an open attempt: granted minutes, its end, and saves from other editors. */
 import { useState } from 'react';
 import { attemptNewsSchema, type AttemptNews } from '#contract/attempt/attempt-events.ts';
-import { useEventStream } from '../use-event-stream.ts';
+import { useEventStream } from '../browser/use-event-stream.ts';
 
 /** Returns the latest news about attempt `id`, or null before the first. */
 export function useAttemptNews(id: string | null, onNews: (news: AttemptNews) => void): AttemptNews | null {

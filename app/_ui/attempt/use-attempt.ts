@@ -9,7 +9,7 @@ import type { EndAs } from './end-dialog.tsx';
 import { afterNews, phaseOf, type PageAttempt } from './page-attempt.ts';
 import { useAttemptNews } from './use-attempt-news.ts';
 import { useServerClock } from './use-countdown.ts';
-import { useRefresh } from '../use-refresh.ts';
+import { useRefresh } from '../browser/use-refresh.ts';
 
 type Answer = { kind: string; message?: string };
 /** The attempt that is now open: the requested one, or another that was already open. */

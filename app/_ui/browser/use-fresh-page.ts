@@ -1,8 +1,8 @@
 'use client';
 import { usePathname } from 'next/navigation';
 import { useEffect } from 'react';
-import { takeCameBack } from '../came-back.ts';
-import { useRefresh } from '../use-refresh.ts';
+import { takeCameBack } from './came-back.ts';
+import { useRefresh } from './use-refresh.ts';
 
 /** Refreshes a page reached by Back or Forward, which would otherwise show its first render. */
 export function useFreshPage(): void {

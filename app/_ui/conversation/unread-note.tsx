@@ -3,9 +3,9 @@ import { MessageSquareText } from 'lucide-react';
 import type { MouseEventHandler } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { placePath, type UnreadComment } from '#contract/teaching/conversation.ts';
-import { buttonClass } from '../button.tsx';
-import { icon } from '../icon.ts';
-import { Link } from '../link.tsx';
+import { buttonClass } from '../controls/button.tsx';
+import { icon } from '../signs/icon.ts';
+import { Link } from '../controls/link.tsx';
 import { WithCode } from '../text/with-code.tsx';
 import { placeInKata } from './words.ts';
 

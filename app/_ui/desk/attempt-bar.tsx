@@ -9,8 +9,8 @@ import { Timer, TimeRule } from '../attempt/timer.tsx';
 import type { Kept } from '../draft/draft-keeper.ts';
 import { OfflineBar } from './offline-bar.tsx';
 import { SavedState } from '../draft/saved-state.tsx';
-import { smallIcon } from '../icon.ts';
-import { Link } from '../link.tsx';
+import { smallIcon } from '../signs/icon.ts';
+import { Link } from '../controls/link.tsx';
 import { Brand } from '../shell/brand.tsx';
 
 /** The attempt whose work is on the desk. */

@@ -4,7 +4,7 @@
  * bar may have no room for that.
  */
 import { TriangleAlert, WifiOff } from 'lucide-react';
-import { smallIcon } from '../icon.ts';
+import { smallIcon } from '../signs/icon.ts';
 import type { Kept } from '../draft/draft-keeper.ts';
 import { RefusalText } from '../controls/refusal-text.tsx';
 import type { PageClock } from '../attempt/server-clock.ts';

@@ -5,10 +5,10 @@
  */
 import { useId, useState } from 'react';
 import { counted } from '#contract/text/counted.ts';
-import { Button } from '../button.tsx';
-import { compareLines } from '../editor/line-difference.ts';
-import { Modal } from '../shell/modal.tsx';
-import { LocalTime } from '../verdict/local-time.tsx';
+import { Button } from '../controls/button.tsx';
+import { compareLines } from '../text/line-difference.ts';
+import { Modal } from '../controls/modal.tsx';
+import { LocalTime } from '../time/local-time.tsx';
 import type { DraftContent, ServerDraft } from './draft-sync.ts';
 import { MergeView } from './merge-view.tsx';
 import { RefusalText } from '../controls/refusal-text.tsx';

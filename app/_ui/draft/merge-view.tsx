@@ -6,7 +6,7 @@
 import { useRef, useState } from 'react';
 import type { Prose } from '#contract/attempt/draft.ts';
 import { languageRecords } from '#contract/language/languages.ts';
-import { Button } from '../button.tsx';
+import { Button } from '../controls/button.tsx';
 import { DiffEditor } from '../editor/diff-editor.tsx';
 import type { DraftContent } from './draft-sync.ts';
 

@@ -1,8 +1,8 @@
 'use client';
 /** Shows whether the work is saved, always in the same place and at the same width. */
 import { Check, CircleDashed, GitCompareArrows, Lock, TriangleAlert, WifiOff, type LucideIcon } from 'lucide-react';
-import { Status, type Tone } from '../status.tsx';
-import { LocalTime } from '../verdict/local-time.tsx';
+import { Status, type Tone } from '../signs/status.tsx';
+import { LocalTime } from '../time/local-time.tsx';
 import type { Kept } from './draft-keeper.ts';
 import { isUnsaved, type Trouble } from './draft-sync.ts';
 

@@ -2,13 +2,13 @@
  * The entry of the editor's bundle, which holds Monaco and everything of ours that imports it. ops/build/editor-bundle.ts
  * builds it, and pages get it from load-editor.ts. They may import only types from these modules.
  */
-import { addLanguage } from './language-support.ts';
-import { typescriptSupport } from './typescript.ts';
+import { addLanguage } from './monaco/language-support.ts';
+import { typescriptSupport } from './typescript/typescript.ts';
 
 addLanguage('typescript', typescriptSupport);
 addLanguage('javascript', typescriptSupport);
 
 export { addLanguage };
-export { mountEditor } from './mount-editor.ts';
-export { mountDiff } from './mount-diff.ts';
-export { mountSource } from './mount-source.ts';
+export { mountEditor } from './mount/mount-editor.ts';
+export { mountDiff } from './mount/mount-diff.ts';
+export { mountSource } from './mount/mount-source.ts';

@@ -2,9 +2,9 @@
 /** The editor's container. It has the same height before and after Monaco loads. */
 import { useEffect, useImperativeHandle, useRef, useState, type ReactNode, type Ref } from 'react';
 import type { Language } from '#contract/language/languages.ts';
-import { Button } from '../button.tsx';
+import { Button } from '../controls/button.tsx';
 import { loadEditor } from './load-editor.ts';
-import type { EditorHandle, EditorOptions } from './mount-editor.ts';
+import type { EditorHandle, EditorOptions } from './mount/mount-editor.ts';
 
 export interface CodeEditorProps {
   /** The language whose script loads alongside Monaco. */

@@ -1,8 +1,8 @@
 'use client';
 /** The container for a diff editor. It reads its options once, so change its `key` to apply new ones. */
-import { Button } from '../button.tsx';
+import { Button } from '../controls/button.tsx';
 import { loadEditor } from './load-editor.ts';
-import type { DiffHandle, DiffOptions } from './mount-diff.ts';
+import type { DiffHandle, DiffOptions } from './mount/mount-diff.ts';
 import { useMounted } from './use-mounted.ts';
 
 interface DiffEditorProps {

@@ -1,8 +1,8 @@
 /** Loads the editor's bundle, its styles and a language's script, once per page. Client only. */
 import type { Language } from '#contract/language/languages.ts';
 import type * as bundle from './bundle.ts';
-import { addressOf, filesOf, type EditorFile } from './editor-files.ts';
-import type { SupportFor } from './language-support.ts';
+import { addressOf, filesOf, type EditorFile } from './files/editor-files.ts';
+import type { SupportFor } from './monaco/language-support.ts';
 
 type Bundle = typeof bundle;
 

@@ -3,9 +3,9 @@
  * A read-only source view that grows with its content, up to a limit. It reads its options once, so change its `key` to
  * apply new ones.
  */
-import { Button } from '../button.tsx';
+import { Button } from '../controls/button.tsx';
 import { loadEditor } from './load-editor.ts';
-import type { SourceHandle, SourceOptions } from './mount-source.ts';
+import type { SourceHandle, SourceOptions } from './mount/mount-source.ts';
 import { useMounted } from './use-mounted.ts';
 
 interface SourceViewProps {

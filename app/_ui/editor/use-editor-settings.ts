@@ -1,7 +1,7 @@
 'use client';
 /** The editor's settings, kept in this browser and shared by its tabs. */
 import { useMemo, useSyncExternalStore } from 'react';
-import { readSettings, type EditorSettings } from './settings.ts';
+import { readSettings, type EditorSettings } from './monaco/settings.ts';
 
 const storageKey = 'editor-settings';
 const narrowWindow = '(max-width: 900px)';

@@ -1,7 +1,7 @@
 /** How the text of a submission arrived, for instructors. */
 import { ClipboardPaste } from 'lucide-react';
 import { arrivalWords, isPasted } from '#content/attempt/arrival.ts';
-import { smallIcon } from '../icon.ts';
+import { smallIcon } from '../signs/icon.ts';
 
 /** Renders nothing for a submission from before this was recorded. */
 export function Arrival({ pastedPercent }: { pastedPercent: number | null }) {

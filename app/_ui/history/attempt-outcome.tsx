@@ -3,8 +3,8 @@ import { Check, Circle, CircleDashed, CircleDot, CircleSlash, Hourglass, type Lu
 import { isGivenUp } from '#content/standing/evidence.ts';
 import type { End, Mode } from '#contract/attempt/attempt.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
-import { DiamondX } from '../diamond-x.ts';
-import { Status, type Tone } from '../status.tsx';
+import { DiamondX } from '../signs/diamond-x.ts';
+import { Status, type Tone } from '../signs/status.tsx';
 
 export type AttemptOutcome =
   | 'open'

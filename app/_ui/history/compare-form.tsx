@@ -1,8 +1,8 @@
 /** Chooses two versions to compare. It is a plain form, so each comparison has its own URL. */
 import { ChevronDown } from 'lucide-react';
 import Form from 'next/form';
-import { Button } from '../button.tsx';
-import { smallIcon } from '../icon.ts';
+import { Button } from '../controls/button.tsx';
+import { smallIcon } from '../signs/icon.ts';
 
 export interface Choice {
   /** As it appears in the URL. */

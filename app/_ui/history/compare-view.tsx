@@ -3,13 +3,13 @@
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Language } from '#contract/language/languages.ts';
-import { Button } from '../button.tsx';
+import { Button } from '../controls/button.tsx';
 import { DiffEditor } from '../editor/diff-editor.tsx';
-import type { DiffHandle } from '../editor/mount-diff.ts';
-import { smallIcon } from '../icon.ts';
-import { Link } from '../link.tsx';
-import { PrintedText } from '../printed-text.tsx';
-import { isShortcut } from '../shell/shortcut.ts';
+import type { DiffHandle } from '../editor/mount/mount-diff.ts';
+import { smallIcon } from '../signs/icon.ts';
+import { Link } from '../controls/link.tsx';
+import { PrintedText } from '../text/printed-text.tsx';
+import { isShortcut } from '../keyboard/shortcut.ts';
 
 export interface ComparedSide {
   name: string;

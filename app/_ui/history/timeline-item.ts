@@ -1,5 +1,5 @@
 /** One line of a timeline, ready to draw. */
-import type { Outcome } from '../status.tsx';
+import type { Outcome } from '../signs/status.tsx';
 
 export type TimelineGlyph =
   | { kind: 'started' | 'draft' | 'hint' | 'granted' | 'writing' | 'deadline' | 'ended' }

@@ -1,7 +1,7 @@
 /** An event's sign on the axis: a plain stop, or for a submission the glyph of its outcome. */
 import { Clock, Flag, Lightbulb, Pencil, Play, Plus, type LucideIcon } from 'lucide-react';
-import { smallIcon } from '../icon.ts';
-import { outcomes, toneClass } from '../status.tsx';
+import { smallIcon } from '../signs/icon.ts';
+import { outcomes, toneClass } from '../signs/status.tsx';
 import type { TimelineGlyph } from './timeline-item.ts';
 
 const glyphs: Record<Exclude<TimelineGlyph['kind'], 'draft' | 'submission'>, LucideIcon> = {

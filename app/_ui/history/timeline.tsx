@@ -2,10 +2,9 @@
 /** An attempt from start to end along a vertical axis. The mouse or the C key marks versions to compare. */
 import { useEffect, useRef, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { Link } from '../link.tsx';
-import { isWriting } from '../shell/keys.ts';
-import { shortcutOf } from '../shell/shortcut.ts';
-import { outcomes, toneClass } from '../status.tsx';
+import { Link } from '../controls/link.tsx';
+import { isWriting, shortcutOf } from '../keyboard/shortcut.ts';
+import { outcomes, toneClass } from '../signs/status.tsx';
 import { CompareForm } from './compare-form.tsx';
 import { suggestedPair } from './suggested-pair.ts';
 import { spanText, pauseText } from './time-words.ts';

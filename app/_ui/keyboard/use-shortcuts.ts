@@ -1,7 +1,7 @@
 'use client';
 /** A desk's keyboard shortcuts. They work inside Monaco too, because the listener catches keys in the capture phase. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
-import { shortcutOf } from '../shell/shortcut.ts';
+import { shortcutOf } from './shortcut.ts';
 
 interface Shortcuts {
   submit(): void;

@@ -2,7 +2,7 @@
 /** A form that is one button, with its answer beside it. It works without scripts. */
 import { type ReactNode, useActionState } from 'react';
 import { type FormState, idle } from '#contract/site/form-state.ts';
-import { Button } from '../button.tsx';
+import { Button } from '../controls/button.tsx';
 
 interface ButtonFormProps {
   action: (state: FormState, data: FormData) => Promise<FormState>;

@@ -1,7 +1,7 @@
 /** Lays out a prompt: the short part, then the fine print in folds that open without scripts. */
 import { ChevronRight } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
-import { smallIcon } from '../icon.ts';
+import { smallIcon } from '../signs/icon.ts';
 import { WithCode } from '../text/with-code.tsx';
 
 /** In the titles, backticks mark code. */

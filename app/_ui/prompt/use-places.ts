@@ -1,11 +1,13 @@
 'use client';
 /** Follows links to a rule's sentence or to a hint on a kata's page, whether clicked there or given as its address. */
 import { useEffect, useRef, type RefObject } from 'react';
-import type { HintsHandle } from '../attempt/hints/hints.tsx';
 import { anchorOf, placeOf, type Place } from './place.ts';
 
 /** `prepare` must render the place's tab and pane before it returns. A click adds no entry to the history. */
-export function usePlaces(hints: RefObject<HintsHandle | null>, prepare?: (place: Place) => void): void {
+export function usePlaces(
+  hints: RefObject<{ open(hint: number): void } | null>,
+  prepare?: (place: Place) => void,
+): void {
   const latest = useRef(prepare);
   useEffect(() => {
     latest.current = prepare;

@@ -1,7 +1,7 @@
 /** The checks that an analysis must pass before it is submitted, one per line with its status. */
 import { Check, CircleDashed, Flag } from 'lucide-react';
 import { totalWords, type Finding } from '#content/katas/outage-postmortem/findings.ts';
-import { Status } from '../status.tsx';
+import { Status } from '../signs/status.tsx';
 
 export function CheckList({ findings }: { findings: readonly Finding[] }) {
   return (

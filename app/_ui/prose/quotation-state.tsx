@@ -2,8 +2,8 @@
 import { CircleDashed, ExternalLink, Flag, Quote } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Verbatim } from '#content/katas/outage-postmortem/findings.ts';
-import { smallIcon } from '../icon.ts';
-import { Status } from '../status.tsx';
+import { smallIcon } from '../signs/icon.ts';
+import { Status } from '../signs/status.tsx';
 import { quotationLink } from './quotation-link.ts';
 
 export function QuotationState({ state }: { state: Verbatim }) {

@@ -1,7 +1,7 @@
 /** Marks an analysis that the deadline submitted with what it lacks. Its reviewer and its writer see the same note. */
 import { Flag } from 'lucide-react';
 import { shortcomingsOf } from '#content/katas/outage-postmortem/shortcomings.ts';
-import { smallIcon } from '../icon.ts';
+import { smallIcon } from '../signs/icon.ts';
 import type { WrittenText } from './writing-text.tsx';
 
 export function ShortcomingsNote({

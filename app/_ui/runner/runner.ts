@@ -1,6 +1,6 @@
 /** Keeps one worker ready with a kata's world, and replaces it if it ends. Client only. */
 import type { Purpose, RunnerRequest, WorldFile } from '#contract/judge/runner.ts';
-import { addressOf, type EditorFile } from '../editor/editor-files.ts';
+import { addressOf, type EditorFile } from '../editor/files/editor-files.ts';
 import { type Reply, startWalledWorker, type WalledWorker } from './walled-worker.ts';
 
 /** For a download, and again for the worker's start. */

@@ -2,7 +2,7 @@
  * A worker without network, cookies or storage. It lives in a sandboxed frame, from which it inherits an opaque origin
  * and a policy that allows no request. Client only.
  */
-import { addressOf } from '../editor/editor-files.ts';
+import { addressOf } from '../editor/files/editor-files.ts';
 
 export type Reply = { kind: 'answered'; value: unknown } | { kind: 'too-slow' } | { kind: 'failed' };
 

@@ -1,10 +1,10 @@
 'use client';
 /** The signed-in user's name and account actions. */
 import { Activity, CircleHelp, FileText, GraduationCap, LogOut, ScrollText, Settings, Users } from 'lucide-react';
-import { signOut } from '../auth-client.ts';
-import { icon } from '../icon.ts';
-import { Link } from '../link.tsx';
-import { Disclosure, panelItem } from './disclosure.tsx';
+import { signOut } from './auth-client.ts';
+import { icon } from '../signs/icon.ts';
+import { Link } from '../controls/link.tsx';
+import { Disclosure, panelItem } from '../controls/disclosure.tsx';
 import { initialsOf } from './initials.ts';
 
 export interface Person {

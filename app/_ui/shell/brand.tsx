@@ -1,7 +1,7 @@
 /**
  * The logo: five nodes on a ring. Three are joined, which is a quorum, and the stroke between the other two makes a Q.
  */
-import { Link } from '../link.tsx';
+import { Link } from '../controls/link.tsx';
 
 /** `ground`: the colour behind it, which shows through the two open nodes. */
 export function Mark({ ground = 'panel', size = 24 }: { ground?: 'panel' | 'page'; size?: number }) {

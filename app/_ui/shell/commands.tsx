@@ -4,9 +4,8 @@ import { usePathname, useRouter } from 'next/navigation';
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { type Destination, mainPages, type Teaching } from './destinations.ts';
 import { GoTo } from './go-to.tsx';
-import { isWriting } from './keys.ts';
+import { isWriting, isShortcut } from '../keyboard/shortcut.ts';
 import { KeySheet } from './key-sheet.tsx';
-import { isShortcut } from './shortcut.ts';
 
 interface Commands {
   goTo: () => void;

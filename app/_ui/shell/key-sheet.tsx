@@ -1,7 +1,7 @@
 'use client';
 /** What `?` shows: the keys that work here. */
 import { useId } from 'react';
-import { Button } from '../button.tsx';
+import { Button } from '../controls/button.tsx';
 import {
   cohorts,
   diagram,
@@ -17,7 +17,7 @@ import {
   viewer,
   workbench,
 } from './keys.ts';
-import { Modal } from './modal.tsx';
+import { Modal } from '../controls/modal.tsx';
 
 export function KeySheet({ path, onClose }: { path: string; onClose: () => void }) {
   const id = useId();

@@ -83,13 +83,6 @@ export const diagram: readonly KeyHelp[] = [
   { keys: ['Home', 'End'], does: 'First and last event' },
 ];
 
-/** Whether a key press goes to a text field rather than to the page. */
-export function isWriting(target: EventTarget | null): boolean {
-  return (
-    target instanceof Element && target.closest('input, textarea, select, [contenteditable], .monaco-editor') !== null
-  );
-}
-
 export const game: readonly KeyHelp[] = [
   { keys: ['↑', '↓'], does: 'Choose a message or call, or type its letter' },
   { keys: ['↵'], does: 'Let the chosen one through. Other moves show their keys on their buttons' },

@@ -2,14 +2,14 @@
 /** The bar above every page but the workbench, which has one of its own made of the same parts. */
 import { CircleHelp, Keyboard, Menu, Search } from 'lucide-react';
 import { usePathname } from 'next/navigation';
-import { buttonClass } from '../button.tsx';
-import { icon, smallIcon } from '../icon.ts';
-import { Link, useLinkStatus } from '../link.tsx';
+import { buttonClass } from '../controls/button.tsx';
+import { icon, smallIcon } from '../signs/icon.ts';
+import { Link, useLinkStatus } from '../controls/link.tsx';
 import { AccountMenu, type Person } from './account-menu.tsx';
 import { Brand } from './brand.tsx';
 import { useCommands } from './commands.tsx';
 import { isWithin, mainPages, teachingPages } from './destinations.ts';
-import { Disclosure, panelItem } from './disclosure.tsx';
+import { Disclosure, panelItem } from '../controls/disclosure.tsx';
 
 export function TopBar({ person }: { person: Person }) {
   const path = usePathname();

@@ -2,8 +2,8 @@
 import { conceptOf } from '#content/concepts/concepts.ts';
 import { conceptNumber } from '#content/katas/outage-postmortem/citations.ts';
 import type { ConceptAccuracy } from '#content/concepts/accuracy.ts';
-import { LedgerHead } from '../ledger-head.tsx';
-import { Link } from '../link.tsx';
+import { LedgerHead } from '../controls/ledger-head.tsx';
+import { Link } from '../controls/link.tsx';
 
 interface AccuracyTableProps {
   accuracy: readonly ConceptAccuracy[];

@@ -1,8 +1,8 @@
 /** Which concepts a group misses, the most missed first. */
 import { conceptOf } from '#content/concepts/concepts.ts';
 import type { MissedConcept } from '#content/concepts/missed.ts';
-import { LedgerHead } from '../ledger-head.tsx';
-import { Link } from '../link.tsx';
+import { LedgerHead } from '../controls/ledger-head.tsx';
+import { Link } from '../controls/link.tsx';
 
 export function MissedTable({ missed }: { missed: readonly MissedConcept[] }) {
   return (

@@ -1,7 +1,7 @@
 /** The standard's next step, shown at the end of a piece of work. */
 import type { NextBestStep } from '#content/standing/standing.ts';
-import { buttonClass } from '../button.tsx';
-import { Link } from '../link.tsx';
+import { buttonClass } from '../controls/button.tsx';
+import { Link } from '../controls/link.tsx';
 
 interface NextStepNoteProps {
   step: NextBestStep;

@@ -1,7 +1,7 @@
 /** Where the mistake starts: the rule that broke before the harm. Its own picture is among the further violations. */
 import { NotesOn } from '../announcement/notes-on.tsx';
 import { WithCode } from '../text/with-code.tsx';
-import { withCode } from './cited-sentence.tsx';
+import { withCode } from '../execution/story/cited-sentence.tsx';
 import type { LineLinks } from './ending-view.tsx';
 import type { Finding } from './findings.ts';
 import { Pointers } from './violation-view.tsx';

@@ -3,10 +3,10 @@
 import { ChevronRight } from 'lucide-react';
 import { useState } from 'react';
 import { NotesOn } from '../announcement/notes-on.tsx';
-import { smallIcon } from '../icon.ts';
+import { smallIcon } from '../signs/icon.ts';
 import { WithCode } from '../text/with-code.tsx';
 import type { Finding } from './findings.ts';
-import { type ViolationLinks, ViolationView } from './violation-view.tsx';
+import { ViolationView, type ViolationLinks } from './violation-view.tsx';
 
 interface FurtherViolationsProps extends ViolationLinks {
   findings: readonly Finding[];

@@ -3,7 +3,7 @@ import { CircleDashed } from 'lucide-react';
 import { languageRecords } from '#contract/language/languages.ts';
 import type { RunState, SubmissionState } from '#contract/job/progress.ts';
 import { budgetMs } from '#contract/job/turns.ts';
-import { Status } from '../status.tsx';
+import { Status } from '../signs/status.tsx';
 import { count } from './words.ts';
 
 type Waiting = Extract<SubmissionState | RunState, { kind: 'queued' | 'running' }>;

@@ -1,6 +1,6 @@
 /** Answers "Did my fix help?" from a replay's report. No answer may sound like a pass. */
 import type { ReplayReport } from '#contract/verdict/run-report.ts';
-import type { Tone } from '../status.tsx';
+import type { Tone } from '../signs/status.tsx';
 
 export interface ReplayAnswer {
   tone: Extract<Tone, 'broken' | 'held' | 'caution'>;

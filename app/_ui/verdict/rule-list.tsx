@@ -2,14 +2,14 @@
 import { Check, CircleDashed, type LucideIcon } from 'lucide-react';
 import type { RuleNotes } from '#contract/job/progress.ts';
 import { counted } from '#contract/text/counted.ts';
-import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
+import { rulesOf, violationsOf, type RuleResult, type Verdict } from '#contract/verdict/verdict.ts';
 import { NotesOn } from '../announcement/notes-on.tsx';
-import { DiamondX } from '../diamond-x.ts';
-import { smallIcon } from '../icon.ts';
+import { DiamondX } from '../signs/diamond-x.ts';
+import { smallIcon } from '../signs/icon.ts';
 import { WithCode } from '../text/with-code.tsx';
-import { type Tone, toneClass } from '../status.tsx';
-import { Fold } from './fold.tsx';
-import { bonusesOf, type RuleGroup, ruleGroups } from './rule-groups.ts';
+import { toneClass, type Tone } from '../signs/status.tsx';
+import { Fold } from '../controls/fold.tsx';
+import { bonusesOf, ruleGroups, type RuleGroup } from './rule-groups.ts';
 
 type Outcome = RuleResult['outcome'];
 

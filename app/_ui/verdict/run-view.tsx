@@ -9,15 +9,15 @@ import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
 import { counted } from '#contract/text/counted.ts';
 import { WithCode } from '../text/with-code.tsx';
-import { outcomes, Status } from '../status.tsx';
-import { sceneOf } from '../story/scene.ts';
+import { outcomes, Status } from '../signs/status.tsx';
+import { sceneOf } from '../execution/story/scene.ts';
 import { ConsoleOutput } from './console-output.tsx';
 import { EndingView, type LineLinks } from './ending-view.tsx';
-import { LocalTime } from './local-time.tsx';
+import { LocalTime } from '../time/local-time.tsx';
 import { Remarks } from './remarks.tsx';
-import { RunTrace } from './run-trace.tsx';
+import { RunTrace } from '../execution/inline/run-trace.tsx';
 import { StageRow } from './stage-row.tsx';
-import { withoutIdleTimers } from './up-to.ts';
+import { withoutIdleTimers } from '../execution/story/up-to.ts';
 import { headingOf, seconds, stagesOf, summariseUnfinished } from './words.ts';
 
 export interface RunViewProps extends LineLinks {

@@ -1,14 +1,14 @@
 'use client';
 /** One violation: its sentence with numbered causes, where to look, a short execution, and why the rule matters. */
-import { type ReactNode, useState } from 'react';
+import { useState, type ReactNode } from 'react';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { NotesOn } from '../announcement/notes-on.tsx';
 import { RuleLinks } from '../prompt/rule-links.tsx';
 import { WithCode } from '../text/with-code.tsx';
-import { StepThrough } from '../viewer/step-through.tsx';
-import { CitedSentence } from './cited-sentence.tsx';
-import { type LineLinks, Place } from './ending-view.tsx';
-import { Execution, useTelling } from './execution.tsx';
+import { StepThrough } from './step-through.tsx';
+import { CitedSentence } from '../execution/story/cited-sentence.tsx';
+import { Place, type LineLinks } from './ending-view.tsx';
+import { Execution, useTelling } from '../execution/inline/counterexample.tsx';
 
 export interface ViolationLinks extends LineLinks {
   /** The submission's id. */

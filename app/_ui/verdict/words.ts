@@ -10,7 +10,7 @@ import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { notStartedSentence } from '#contract/verdict/stages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
-import { outcomes } from '../status.tsx';
+import { outcomes } from '../signs/status.tsx';
 
 const number = new Intl.NumberFormat('en-GB');
 /** "1,204" */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { writeExecution } from '#ui/take-along/execution.ts';
+import { writeExecution } from '#ui/execution/export/execution-file.ts';
 import { chooseReplay, parseSaved } from './read-replay.ts';
 
 const trace = { nodes: 1, events: [{ at: 0, node: 0, kind: 'local' as const, state: {} }] };

@@ -5,7 +5,7 @@ import { database } from '#server/database.ts';
 import { linkToken } from '#server/link-token.ts';
 import { confirmAddressByForm } from '#server/mail/actions.ts';
 import { confirmationWords } from '#server/mail/confirmation-words.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { ButtonForm } from '#ui/mail/button-form.tsx';
 import { EnterPage } from '../../_enter/enter-page.tsx';
 

@@ -8,7 +8,7 @@ import { database } from '#server/database.ts';
 import { linkToken } from '#server/link-token.ts';
 import { signOnSettings } from '#server/settings.ts';
 import { isLinked } from '#server/sign-on/identities.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { EnterPage } from '../../_enter/enter-page.tsx';
 import { NewPasswordForm } from '../../_enter/new-password-form.tsx';
 import { SignOnLink } from '../../_enter/sign-on-link.tsx';

@@ -9,7 +9,7 @@ import { linkSignOn, signUpBySignOn } from '#server/sign-on/actions.ts';
 import { type Arrival, thisArrival } from '#server/sign-on/cookies.ts';
 import { mayHaveNewAccount } from '#server/sign-on/new-account.ts';
 import { problemPath } from '#server/sign-on/problems.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { ArrivalForm } from '../../_enter/arrival-form.tsx';
 import { ArrivedAs } from '../../_enter/arrived-as.tsx';
 import { EnterPage } from '../../_enter/enter-page.tsx';

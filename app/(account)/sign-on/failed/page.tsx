@@ -3,7 +3,7 @@ import { ownPath, signInPath } from '#server/account/own-path.ts';
 import { optionalActor } from '#server/account/session.ts';
 import { signOnPath } from '#server/sign-on/paths.ts';
 import { isProblem, type Problem, problems } from '#server/sign-on/problems.ts';
-import { buttonClass } from '#ui/button.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
 import { EnterPage } from '../../_enter/enter-page.tsx';
 import { Refusal } from '../../_enter/refusal.tsx';
 

@@ -8,7 +8,7 @@ import { selectOptionalDemo } from '#server/account/demo.ts';
 import { maySignUp } from '#server/account/policy.ts';
 import { installationIsNew } from '#server/account/queries.ts';
 import { signUpSetting } from '#server/settings.ts';
-import { buttonClass } from '#ui/button.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
 import { Mark } from '#ui/shell/brand.tsx';
 import { WayIn } from '#app/(account)/_enter/way-in.tsx';
 import { LazyPlayer } from './lazy-player.tsx';

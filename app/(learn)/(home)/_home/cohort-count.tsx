@@ -1,7 +1,7 @@
 /** The cohort's count of met requirements, for a learner whose own standing counts more. */
 import { counted } from '#contract/text/counted.ts';
 import type { CohortStanding } from '#server/standing/progress.ts';
-import { listedNames } from '#ui/listed-names.ts';
+import { listedNames } from '#ui/text/listed-names.ts';
 
 export function CohortCount({ names, standing: { met, waiting, requirements } }: CohortStanding) {
   const returned = requirements

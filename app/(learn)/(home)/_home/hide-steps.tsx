@@ -1,7 +1,7 @@
 'use client';
 /** Hides the first steps for good in this browser, for an operator who runs the site to learn alone. */
 import { useRouter } from 'next/navigation';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { stepsCookie } from './installation-steps.ts';
 
 const yearSeconds = 31_536_000;

@@ -1,6 +1,6 @@
 /** The home page's two columns. */
 import type { ReactNode } from 'react';
-import { listedNames } from '#ui/listed-names.ts';
+import { listedNames } from '#ui/text/listed-names.ts';
 
 interface HomeFrameProps {
   /** The names of the learner's cohorts. */

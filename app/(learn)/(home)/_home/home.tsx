@@ -1,7 +1,7 @@
 /** The home page: the next step, a row per kata, and the learner's standing. */
 import { requireActor } from '#server/account/session.ts';
 import { selectOptionalQuestion } from '#server/cohort/agreement.ts';
-import { Checklist } from '#ui/checklist.tsx';
+import { Checklist } from '#ui/controls/checklist.tsx';
 import { DiskNotice } from '#ui/disk/disk-notice.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { HideSteps } from './hide-steps.tsx';

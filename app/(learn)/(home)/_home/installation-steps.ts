@@ -1,7 +1,7 @@
 /** The operator's first steps on a new installation. */
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import type { InstallationSteps } from '#server/installation/first-steps.ts';
-import type { Step } from '#ui/checklist.tsx';
+import type { Step } from '#ui/controls/checklist.tsx';
 
 /** Set to `hidden` once the operator dismisses the steps. */
 export const stepsCookie = 'first-steps';

@@ -5,7 +5,7 @@ import type { SecondWay } from '#content/standing/distinctions.ts';
 import { wayInto } from '#content/standing/next-best-step.ts';
 import { onService } from '#content/kata-definition/variants.ts';
 import { languageRecords } from '#contract/language/languages.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { dueWords } from './due-words.ts';
 import type { Home } from './load-home.ts';
 

@@ -1,7 +1,7 @@
 /** A compact standing, beside the katas. */
 import { awaited, type Standing } from '#content/standing/standing.ts';
 import type { CohortStanding } from '#server/standing/progress.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { RequirementGlyph, requirementWord } from '#ui/standing/requirement-state.tsx';
 import { StandingRing } from '#ui/standing/ring.tsx';
 import { CohortCount } from './cohort-count.tsx';

@@ -3,12 +3,12 @@ import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Timeline } from '#server/attempt/timeline.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
-import { buttonClass } from '#ui/button.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
 import { AttemptOutcomeStatus, outcomeOf } from '#ui/history/attempt-outcome.tsx';
 import { Fact } from '#ui/history/fact.tsx';
 import { spanText } from '#ui/history/time-words.ts';
-import { Link } from '#ui/link.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { incidentTitle } from '#ui/prose/incident-name.ts';
 
 interface AttemptHeadProps {

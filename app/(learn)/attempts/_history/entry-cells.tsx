@@ -10,9 +10,9 @@ import type { HistoryEntry } from '#server/attempt/history-page.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { AttemptOutcomeStatus, outcomeOf } from '#ui/history/attempt-outcome.tsx';
 import { spanText } from '#ui/history/time-words.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { incidentTitle } from '#ui/prose/incident-name.ts';
-import { Status, type StatusProps } from '#ui/status.tsx';
+import { Status, type StatusProps } from '#ui/signs/status.tsx';
 
 export const heads = [
   { name: 'Outcome', figures: false },

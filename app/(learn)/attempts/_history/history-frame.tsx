@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { catalogue } from '#content/catalogue.ts';
 import { isVariant, onService } from '#content/kata-definition/variants.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 
 /** A variant follows its kata, so its service names it, and the filters fit on one line. */
 const filters = [

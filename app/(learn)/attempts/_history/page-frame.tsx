@@ -2,7 +2,7 @@
 import { Fragment, type ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { WorkOwner } from '#server/cohort/sharing.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 
 export interface Crumb {
   title: string;

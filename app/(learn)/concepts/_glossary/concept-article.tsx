@@ -2,7 +2,7 @@
 import type { Concept } from '#content/concepts/concept.ts';
 import { conceptOf } from '#content/concepts/concepts.ts';
 import { conceptNumber } from '#content/katas/outage-postmortem/citations.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 
 export function ConceptArticle({ concept }: { concept: Concept }) {
   const { id, name, definition, goesWrong, confusedWith } = concept;

@@ -3,7 +3,7 @@ import type { Concept } from '#content/concepts/concept.ts';
 import { katasDrilling } from '#content/concepts/concepts.ts';
 import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import type { ConceptAccuracy } from '#content/concepts/accuracy.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { incidentName } from '#ui/prose/incident-name.ts';
 import { SpottingLink } from '../../spotting/_drill/spotting-link.tsx';
 

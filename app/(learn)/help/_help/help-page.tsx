@@ -3,7 +3,7 @@ import { optionalLanguages } from '#contract/language/languages.ts';
 import { isOffered } from '#server/account/offered-languages.ts';
 import { requireActor } from '#server/account/session.ts';
 import { listHidings } from '#server/attempt/hiding.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { renderGuide } from './guide-text.tsx';
 import { addressOf, guides, isGuide, quotesRules, type Guide } from './guides.ts';

@@ -1,6 +1,6 @@
 /** A field for a join code or a link. A plain form, so that it works before the page's scripts have loaded. */
 import { typedCodeLimit } from '#domain/cohort/typed-code.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 
 export function CodeField() {
   return (

@@ -3,8 +3,8 @@
 import { type ReactNode, useActionState } from 'react';
 import { idle } from '#contract/site/form-state.ts';
 import { joinCohortByForm } from '#server/cohort/actions.ts';
-import { Button, buttonClass } from '#ui/button.tsx';
-import { Link } from '#ui/link.tsx';
+import { Button, buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { Joined } from './joined.tsx';
 
 interface JoinFormProps {

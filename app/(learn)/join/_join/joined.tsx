@@ -2,8 +2,8 @@
 /** Replaces the question for a member of the cohort, and links to the next step. */
 import { useEffect, useRef } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { Link } from '#ui/link.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
 
 export function Joined({ name, message }: { name: string; message: string }) {
   // The button that had the focus is gone.

@@ -10,7 +10,7 @@ import { listOffers } from '#server/incident/for-learner.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { selectReportLengths } from '#server/publication/queries.ts';
 import { listWritings } from '#server/review/queries.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { dayOf, incidentName } from '#ui/prose/incident-name.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Prompt } from '../_prompt/prompt.tsx';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { conceptIds } from '#content/concepts/concept-ids.ts';
-import { press } from '#ui/shell/testing/press.ts';
+import { press } from '#ui/keyboard/testing/press.ts';
 import { conceptAt, keyOfConcept } from './concept-keys.ts';
 
 it('gives each concept a key of its own, and finds it by that key in either case', () => {

@@ -1,4 +1,4 @@
-import { shortcutOf, type KeyPress } from '#ui/shell/shortcut.ts';
+import { shortcutOf, type KeyPress } from '#ui/keyboard/shortcut.ts';
 
 /** The shortcuts for the fifteen concepts: 1 to 9, then A to F. */
 const keys = [...'123456789abcdef'];

@@ -1,7 +1,7 @@
 /** Shown when no story is left: says when to come back, and how to continue anyway. */
 import type { SpottingNow } from '#server/spotting/queries.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { Link } from '#ui/link.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { DueMoment } from './due-moment.tsx';
 
 export function Done({ returnAt, held }: Pick<Extract<SpottingNow, { kind: 'done' }>, 'returnAt' | 'held'>) {

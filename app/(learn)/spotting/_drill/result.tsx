@@ -4,9 +4,9 @@ import type { Ref } from 'react';
 import type { ConceptId } from '#content/concepts/concept-ids.ts';
 import { conceptOf } from '#content/concepts/concepts.ts';
 import type { SpottingResult } from '#server/spotting/answer.ts';
-import { Button } from '#ui/button.tsx';
-import { Link } from '#ui/link.tsx';
-import { Status } from '#ui/status.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { Status } from '#ui/signs/status.tsx';
 import { DueMoment } from './due-moment.tsx';
 
 interface ResultProps {

@@ -1,7 +1,7 @@
 'use client';
 /** Links from the glossary to the drill, or back to the story that is open there. */
 import { useSyncExternalStore } from 'react';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { hasPlace } from './place.ts';
 
 interface SpottingLinkProps {

@@ -4,7 +4,7 @@ import { useRouter } from 'next/navigation';
 import { useState, useTransition } from 'react';
 import { makeOwnRecord } from '#server/record/actions.ts';
 import { RefusalText } from '#ui/controls/refusal-text.tsx';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 
 export function MakeRecord() {
   const router = useRouter();

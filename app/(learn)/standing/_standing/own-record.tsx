@@ -1,9 +1,9 @@
 'use client';
 /** The learner's valid record: a link to open or copy, and a button to withdraw it after confirming. */
 import { useState } from 'react';
-import { Button } from '#ui/button.tsx';
-import { Link } from '#ui/link.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { WithdrawRecord } from './withdraw-record.tsx';
 
 export function OwnRecord({ token, issuedAtMs }: { token: string; issuedAtMs: number }) {

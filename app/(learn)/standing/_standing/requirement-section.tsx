@@ -1,8 +1,8 @@
 /** One requirement: its sentence, the work still missing, and its evidence. */
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Evidence, RequirementStanding } from '#content/standing/standing.ts';
-import { LedgerHead } from '#ui/ledger-head.tsx';
-import { Link } from '#ui/link.tsx';
+import { LedgerHead } from '#ui/controls/ledger-head.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { RequirementStatus } from '#ui/standing/requirement-state.tsx';
 import { EvidenceRow } from './evidence-row.tsx';
 

@@ -1,6 +1,6 @@
 /** The learner's spotting accuracy per concept, shown beside the standard. */
 import type { ConceptAccuracy } from '#content/concepts/accuracy.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { AccuracyTable } from '#ui/spotting/accuracy-table.tsx';
 
 export function SpottingSection({ accuracy }: { accuracy: readonly ConceptAccuracy[] }) {

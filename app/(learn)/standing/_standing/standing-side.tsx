@@ -2,10 +2,10 @@
 import { Circle, CircleCheck } from 'lucide-react';
 import { distinctionForWins, type KataScores } from '#content/standing/level-scores.ts';
 import type { Distinction, Standing } from '#content/standing/standing.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { smallIcon } from '#ui/icon.ts';
-import { Link } from '#ui/link.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
+import { Link } from '#ui/controls/link.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { StandingRing } from '#ui/standing/ring.tsx';
 import { RecordActions } from './record-actions.tsx';
 

@@ -4,8 +4,8 @@ import { useRouter } from 'next/navigation';
 import { useId, useState, useTransition } from 'react';
 import { withdrawOwnRecord } from '#server/record/actions.ts';
 import { RefusalText } from '#ui/controls/refusal-text.tsx';
-import { Button } from '#ui/button.tsx';
-import { Modal } from '#ui/shell/modal.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Modal } from '#ui/controls/modal.tsx';
 
 export function WithdrawRecord({ token, onClose }: { token: string; onClose: () => void }) {
   const heading = useId();

@@ -7,9 +7,9 @@ import { modeNames } from '#ui/attempt/mode-words.ts';
 import { Arrival } from '#ui/history/arrival.tsx';
 import { Fact } from '#ui/history/fact.tsx';
 import { spanText } from '#ui/history/time-words.ts';
-import { Link } from '#ui/link.tsx';
-import { Moment } from '#ui/moment.tsx';
-import { outcomes } from '#ui/status.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { Moment } from '#ui/time/moment.tsx';
+import { outcomes } from '#ui/signs/status.tsx';
 
 interface SubmissionFactsProps {
   submission: SubmissionDetail;

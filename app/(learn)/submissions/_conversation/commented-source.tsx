@@ -4,7 +4,7 @@ import { Plus } from 'lucide-react';
 import { type KeyboardEvent, memo, useEffect, useRef, useState } from 'react';
 import type { Side } from '#contract/teaching/conversation.ts';
 import type { Language } from '#contract/language/languages.ts';
-import { smallIcon } from '#ui/icon.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
 import type { Token } from '#ui/listing/colour-lines.ts';
 import { Coloured, hangingIndent, useColours } from '#ui/listing/coloured.tsx';
 import { AtPlace, focusPlace, invitation } from './at-place.tsx';

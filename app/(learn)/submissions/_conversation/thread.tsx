@@ -1,17 +1,17 @@
 'use client';
 /** One conversation: its comments, how it stands, and a field for the next comment. */
 import { Check, Hourglass } from 'lucide-react';
-import { type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState, type RefObject } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Comment, Conversation } from '#contract/teaching/conversation.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { placeWords } from '#ui/conversation/words.ts';
-import { Moment } from '#ui/moment.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { PlainText } from '#ui/text/plain-text.tsx';
 import { initialsOf } from '#ui/shell/initials.ts';
-import { Status } from '#ui/status.tsx';
+import { Status } from '#ui/signs/status.tsx';
 import { CommentForm } from './comment-form.tsx';
-import { type Talk, writesIn } from './use-discussion.ts';
+import { writesIn, type Talk } from './use-discussion.ts';
 
 interface ThreadProps {
   talk: Talk;

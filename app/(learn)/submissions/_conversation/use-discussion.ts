@@ -9,7 +9,7 @@ import {
   type Place,
 } from '#contract/teaching/conversation.ts';
 import { endWait, noteSeen, sendComment } from '#server/conversation/actions.ts';
-import { useEventStream } from '#ui/use-event-stream.ts';
+import { useEventStream } from '#ui/browser/use-event-stream.ts';
 
 /** Each change resolves to why it failed, or to null. */
 export interface Talk extends Discussion {

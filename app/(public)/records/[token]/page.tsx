@@ -9,7 +9,7 @@ import { inWords } from '#server/limit/in-words.ts';
 import { linkToken } from '#server/link-token.ts';
 import { selectSharedRecord } from '#server/record/queries.ts';
 import { publicUrl } from '#server/settings.ts';
-import { StatePage } from '#ui/state-page.tsx';
+import { StatePage } from '#ui/shell/state-page.tsx';
 import { RecordSheet } from './_record/record-sheet.tsx';
 
 interface Params {

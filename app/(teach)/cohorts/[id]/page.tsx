@@ -9,7 +9,7 @@ import { selectOptionalCohort } from '#server/cohort/queries.ts';
 import { selectOptionalBoard } from '#server/cohort/select-board.ts';
 import { countWaitingIn, requireTeacher } from '#server/review/teaching.ts';
 import { NoticeLine } from '#ui/announcement/notice-line.tsx';
-import { Checklist } from '#ui/checklist.tsx';
+import { Checklist } from '#ui/controls/checklist.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Board } from '../_board/board.tsx';
 import { CohortDetails } from '../_cohort/cohort-details.tsx';

@@ -5,7 +5,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { countdownAt, timerText } from '#ui/attempt/countdown.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { GrantMinutes } from './grant-minutes.tsx';
 
 export interface AtWorkEntry {

@@ -4,8 +4,8 @@ import { useState } from 'react';
 import { variants } from '#content/catalogue.ts';
 import { onService } from '#content/kata-definition/variants.ts';
 import type { BrokenRule } from '#server/cohort/board.ts';
-import { Button } from '#ui/button.tsx';
-import { Link } from '#ui/link.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 
 /** As many as one lesson can cover. */

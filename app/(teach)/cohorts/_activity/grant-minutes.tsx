@@ -4,8 +4,8 @@ import { useRouter } from 'next/navigation';
 import { useId, useState, type FormEvent } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { grantMinutes } from '#server/attempt/actions.ts';
-import { Button } from '#ui/button.tsx';
-import { Modal } from '#ui/shell/modal.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Modal } from '#ui/controls/modal.tsx';
 
 export function GrantMinutes({ attempt, name }: { attempt: string; name: string }) {
   const id = useId();

@@ -1,7 +1,7 @@
 /** One learner under "Who needs you": a link, an age and a sentence. */
 import type { ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 
 interface NeedLineProps {
   name: string;

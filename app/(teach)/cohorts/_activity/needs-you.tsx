@@ -2,7 +2,7 @@
 import { Fragment, type ReactNode } from 'react';
 import { findKata } from '#content/catalogue.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { agoText } from '../_board/cell-words.ts';
 import { NeedLine } from './need-line.tsx';
 import type { Needs, StuckLearner } from './needs.ts';

@@ -1,7 +1,7 @@
 'use client';
 /** The requests for help that wait. Each name leads to the place where an instructor answers. */
 import { useState } from 'react';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { NeedLine } from './need-line.tsx';
 
 interface RequestEntry {

@@ -1,11 +1,11 @@
 'use client';
 /** The field and buttons for a notice or a note. */
-import { type FormEvent, type KeyboardEvent, type ReactNode, useId } from 'react';
+import { useId, type FormEvent, type KeyboardEvent, type ReactNode } from 'react';
 import type { ZodType } from 'zod';
 import { grouped } from '#contract/text/counted.ts';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { Button } from '#ui/button.tsx';
-import { isShortcut } from '#ui/shell/shortcut.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import type { Announcing } from './use-announcing.ts';
 
 interface AnnounceFormProps {

@@ -3,8 +3,8 @@
 import { useId, useState } from 'react';
 import { noticeLengthMax, noticeTextSchema } from '#contract/teaching/announcements.ts';
 import { setNotice } from '#server/announcement/actions.ts';
-import { Button } from '#ui/button.tsx';
-import { Modal } from '#ui/shell/modal.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Modal } from '#ui/controls/modal.tsx';
 import { AnnounceForm } from './announce-form.tsx';
 import { useAnnouncing } from './use-announcing.ts';
 

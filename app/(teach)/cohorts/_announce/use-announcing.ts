@@ -3,7 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { useState, useTransition } from 'react';
 import type { CohortDone } from '#server/cohort/cohorts.ts';
-import { useUnsaved } from '#ui/use-unsaved.ts';
+import { useUnsaved } from '#ui/browser/use-unsaved.ts';
 
 const unreachable = {
   kind: 'refused',

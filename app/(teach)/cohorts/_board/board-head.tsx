@@ -2,7 +2,7 @@
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { counted } from '#contract/text/counted.ts';
 import type { BoardRow } from '#server/cohort/board.ts';
-import { smallIcon } from '#ui/icon.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { dueWords } from './board-dues.tsx';
 import type { RowLayout } from './board-row.tsx';
 import type { BoardView } from './board-view.ts';

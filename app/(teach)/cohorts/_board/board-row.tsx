@@ -2,9 +2,9 @@
 import { memo } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { BoardCell, BoardRow as Row } from '#server/cohort/board.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { RequirementRing } from '#ui/standing/ring.tsx';
-import { Tip } from '#ui/tip.tsx';
+import { Tip } from '#ui/controls/tip.tsx';
 import type { ShownColumn } from './board-view.ts';
 import { CellGlyph } from './cell-glyph.tsx';
 import { agoText, cellWords, lateWords, lineWords } from './cell-words.ts';

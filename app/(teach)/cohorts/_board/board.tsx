@@ -12,8 +12,7 @@ import {
   useSyncExternalStore,
 } from 'react';
 import type { BoardColumn, ColumnSet } from '#server/cohort/board.ts';
-import { isWriting } from '#ui/shell/keys.ts';
-import { isShortcut } from '#ui/shell/shortcut.ts';
+import { isWriting, isShortcut } from '#ui/keyboard/shortcut.ts';
 import { BoardFilters } from './board-filters.tsx';
 import { DuesLine } from './board-dues.tsx';
 import { BoardHead } from './board-head.tsx';

@@ -5,9 +5,9 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { fieldLengthMax } from '#contract/site/form-state.ts';
 import { appointInstructorByForm } from '#server/cohort/actions.ts';
 import { type Found, findAppointeeByEmail } from '#server/cohort/find-appointee.ts';
-import { Question } from '#ui/ask-first.tsx';
-import { Button } from '#ui/button.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { Question } from '#ui/controls/ask-first.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 
 export function AppointInstructor({ cohort }: { cohort: string }) {
   const id = useId();

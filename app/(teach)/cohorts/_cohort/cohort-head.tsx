@@ -5,8 +5,8 @@ import { counted } from '#contract/text/counted.ts';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
 import type { CohortDetail } from '#server/cohort/queries.ts';
 import { queueAddress } from '#server/review/queue-filter.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { Link } from '#ui/link.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { NoticeButton } from '../_announce/notice-button.tsx';
 import { ExportMenu } from './export-menu.tsx';
 

@@ -4,9 +4,9 @@ import { Download, Sheet } from 'lucide-react';
 import { useState } from 'react';
 import { checkGradebook, type Checked } from '#server/gradebook/actions.ts';
 import type { GradebookFile } from '#server/gradebook/select-gradebook.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { icon, smallIcon } from '#ui/icon.ts';
-import { Disclosure, panelItem } from '#ui/shell/disclosure.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { icon, smallIcon } from '#ui/signs/icon.ts';
+import { Disclosure, panelItem } from '#ui/controls/disclosure.tsx';
 import { GradebookCaveats } from './gradebook-caveats.tsx';
 
 const otherLayouts: Record<Exclude<GradebookFile, 'gradebook.xlsx'>, string> = {

@@ -2,8 +2,8 @@
 /** The join code, large enough to read from the back of a room, and its link. */
 import { Check, Copy } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { Button } from '#ui/button.tsx';
-import { smallIcon } from '#ui/icon.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 
 /** How long "Copied" shows. */
 const copiedMs = 2500;

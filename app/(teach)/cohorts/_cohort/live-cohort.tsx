@@ -2,8 +2,8 @@
 /** Refreshes the cohort's page when something happens, at most once a second. Typed text, choices and focus stay. */
 import { useEffect, useRef, useState } from 'react';
 import { z } from 'zod';
-import { useEventStream } from '#ui/use-event-stream.ts';
-import { useRefresh } from '#ui/use-refresh.ts';
+import { useEventStream } from '#ui/browser/use-event-stream.ts';
+import { useRefresh } from '#ui/browser/use-refresh.ts';
 
 const everyMs = 1000;
 

@@ -3,7 +3,7 @@
 import { useActionState, useId } from 'react';
 import { fieldLengthMax, idle } from '#contract/site/form-state.ts';
 import { makeCohortByForm } from '#server/cohort/actions.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 
 /** Only the browser knows its zone, so the server leaves the field empty. */
 function fillInZone(field: HTMLInputElement | null): void {

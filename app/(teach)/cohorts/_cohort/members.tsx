@@ -5,8 +5,8 @@
 import { useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { dismissMemberByForm } from '#server/cohort/actions.ts';
-import { AskFirst } from '#ui/ask-first.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { AskFirst } from '#ui/controls/ask-first.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 
 interface Member {
   id: string;

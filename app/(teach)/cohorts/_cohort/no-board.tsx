@@ -1,5 +1,5 @@
 /** Replaces the board of an archived cohort. */
-import { EmptyRing } from '#ui/empty-ring.tsx';
+import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 
 export function NoBoard() {
   return (

@@ -3,8 +3,8 @@ import { useRouter } from 'next/navigation';
 import { useActionState, useId } from 'react';
 import { fieldLengthMax, type FormState, idle } from '#contract/site/form-state.ts';
 import { renameCohortByForm } from '#server/cohort/actions.ts';
-import { Button } from '#ui/button.tsx';
-import { Held } from '#ui/status.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Held } from '#ui/signs/status.tsx';
 
 export function RenameCohort({ cohort, name }: { cohort: string; name: string }) {
   const id = useId();

@@ -1,6 +1,6 @@
 /** The heading of one of a cohort's pages, under a link back to the cohort. */
 import { visibleText } from '#content/words/visible-text.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 
 export function SubpageHead({ cohort, title }: { cohort: { id: string; name: string }; title: string }) {
   return (

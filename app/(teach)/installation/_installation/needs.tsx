@@ -13,10 +13,10 @@ import {
   type LucideIcon,
 } from 'lucide-react';
 import type { Warning } from '#server/installation/warnings.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { icon } from '#ui/icon.ts';
-import { Link } from '#ui/link.tsx';
-import { Held } from '#ui/status.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { icon } from '#ui/signs/icon.ts';
+import { Link } from '#ui/controls/link.tsx';
+import { Held } from '#ui/signs/status.tsx';
 import { Section } from './section.tsx';
 import { warningWords } from './warning-words.ts';
 

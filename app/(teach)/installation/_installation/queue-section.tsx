@@ -2,7 +2,7 @@
 import { counted } from '#contract/text/counted.ts';
 import type { Figures } from '#server/installation/figures.ts';
 import { recentMinutes, type KataWork } from '#server/installation/queue-figures.ts';
-import { LedgerHead } from '#ui/ledger-head.tsx';
+import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { percent, spanWords } from './figure-words.ts';
 import { Fact, Section } from './section.tsx';
 

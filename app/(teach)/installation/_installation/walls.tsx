@@ -1,8 +1,8 @@
 /** The sandbox's walls, as each worker found them when it started. */
 import { Check, TriangleAlert } from 'lucide-react';
 import type { Figures } from '#server/installation/figures.ts';
-import { LedgerHead } from '#ui/ledger-head.tsx';
-import { Status } from '#ui/status.tsx';
+import { LedgerHead } from '#ui/controls/ledger-head.tsx';
+import { Status } from '#ui/signs/status.tsx';
 import { Section } from './section.tsx';
 
 /** More columns than this do not fit, so further workers get further tables. */

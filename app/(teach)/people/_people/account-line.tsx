@@ -2,9 +2,9 @@
 /** One row of the people table, followed by the password link once there is one. */
 import { useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { Link } from '#ui/link.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import type { ListedAccount } from './listed-account.ts';
 import { ManageAccount } from './manage-account.tsx';
 import { MadeLink, PasswordLinkButton, usePasswordLink } from './password-link.tsx';

@@ -1,6 +1,6 @@
 /** The accounts that were found, one line each. */
 import type { PersonRow } from '#server/account/people.ts';
-import { LedgerHead } from '#ui/ledger-head.tsx';
+import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { AccountLine } from './account-line.tsx';
 
 export function AccountTable({ rows, own }: { rows: readonly PersonRow[]; own: string }) {

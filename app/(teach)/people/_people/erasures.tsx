@@ -2,8 +2,8 @@
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { OpenErasures } from '#server/erasure/queries.ts';
-import { Link } from '#ui/link.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { erasureHref } from './view.ts';
 
 export function Erasures({ requests, lingering }: OpenErasures) {

@@ -2,7 +2,7 @@
 /** Searches names and emails as the user types. */
 import { useRouter } from 'next/navigation';
 import { useEffect, useRef, useState } from 'react';
-import { isShortcut } from '#ui/shell/shortcut.ts';
+import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import { peopleHref } from './view.ts';
 
 /** The delay between a key press and the request. */

@@ -13,9 +13,9 @@ import {
   removeAccount,
   restoreAccountByForm,
 } from '#server/account/people-actions.ts';
-import { Button } from '#ui/button.tsx';
-import { Moment } from '#ui/moment.tsx';
-import { Modal } from '#ui/shell/modal.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Moment } from '#ui/time/moment.tsx';
+import { Modal } from '#ui/controls/modal.tsx';
 import type { ListedAccount } from './listed-account.ts';
 
 const deeds = {

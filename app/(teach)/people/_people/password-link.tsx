@@ -5,9 +5,9 @@ import { useRouter } from 'next/navigation';
 import { startTransition, useActionState, useState } from 'react';
 import { type FormState, idle } from '#contract/site/form-state.ts';
 import { makePasswordLinkByForm } from '#server/account/people-actions.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { copyText } from '#ui/copy-text.ts';
-import { smallIcon } from '#ui/icon.ts';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { copyText } from '#ui/browser/copy-text.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { untilLabel } from './until-label.ts';
 
 export type PasswordLink = ReturnType<typeof usePasswordLink>;

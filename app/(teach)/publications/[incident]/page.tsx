@@ -5,7 +5,7 @@ import { findIncident } from '#content/katas/outage-postmortem/incidents/inciden
 import { requireOperator } from '#server/account/session.ts';
 import { selectOptionalPublication } from '#server/publication/queries.ts';
 import { summaryOf } from '#domain/publication/reading/report.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { incidentName } from '#ui/prose/incident-name.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';

@@ -1,6 +1,6 @@
 /** The message in place of an empty queue. */
 import type { ReactNode } from 'react';
-import { EmptyRing } from '#ui/empty-ring.tsx';
+import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 
 export function NothingWaits({ title, children }: { title: string; children: ReactNode }) {
   return (

@@ -5,8 +5,8 @@ import { useId, useLayoutEffect, useRef, type ComponentProps, type MouseEvent } 
 import { visibleText } from '#content/words/visible-text.ts';
 import { savedRemarksMax } from '#contract/teaching/review-limits.ts';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { Button } from '#ui/button.tsx';
-import { smallIcon } from '#ui/icon.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { useRemarkBox, type BoxedText, type RemarkBoxState } from './use-remark-box.ts';
 
 type RemarkBoxProps = BoxedText & Omit<ComponentProps<'textarea'>, keyof BoxedText | 'ref'>;

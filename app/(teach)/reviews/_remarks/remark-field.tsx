@@ -1,8 +1,8 @@
 'use client';
 /** The field for a remark, beside its subject, or the button that starts one. */
 import { useEffect, useRef } from 'react';
-import { Button } from '#ui/button.tsx';
-import { isShortcut } from '#ui/shell/shortcut.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import { RemarkBox } from './remark-box.tsx';
 
 interface RemarkFieldProps {

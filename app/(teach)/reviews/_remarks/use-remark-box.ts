@@ -2,7 +2,7 @@
 /** What a field needs to save its text as a remark, and to insert and remove saved ones. */
 import { use, useState, type KeyboardEvent, type RefObject } from 'react';
 import type { SavedRemark } from '#server/review/saved-remarks.ts';
-import { shortcutOf } from '#ui/shell/shortcut.ts';
+import { shortcutOf } from '#ui/keyboard/shortcut.ts';
 import { matching, slashAt } from './slash.ts';
 import { SavedRemarksContext } from './use-saved-remarks.ts';
 

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { Mark, Marks, Rubric } from '#content/prose/rubric.ts';
 import type { WritingDetail } from '#server/review/queries.ts';
 import { Pane } from '#ui/desk/desk.tsx';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';
 import { EarlierReviews, type EarlierReview } from './earlier-reviews.tsx';
 

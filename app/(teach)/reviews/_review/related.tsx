@@ -1,9 +1,9 @@
 /** What a reviewer may want beside a text: an argument's code, or the other explanations of its kata. */
 import { ExternalLink, ListChecks } from 'lucide-react';
 import type { ArgumentCode } from '#server/review/argument-code.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { smallIcon } from '#ui/icon.ts';
-import { Link } from '#ui/link.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
+import { Link } from '#ui/controls/link.tsx';
 
 const look = buttonClass({}, 'btn-slim');
 

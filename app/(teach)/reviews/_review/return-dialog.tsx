@@ -3,9 +3,9 @@
 import { useId, type KeyboardEvent } from 'react';
 import { counted } from '#contract/text/counted.ts';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { Button } from '#ui/button.tsx';
-import { Modal } from '#ui/shell/modal.tsx';
-import { isShortcut } from '#ui/shell/shortcut.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Modal } from '#ui/controls/modal.tsx';
+import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import { RemarkBox } from '../_remarks/remark-box.tsx';
 
 interface ReturnDialogProps {

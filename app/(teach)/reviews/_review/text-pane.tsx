@@ -5,7 +5,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { WritingDetail } from '#server/review/queries.ts';
 import { Pane } from '#ui/desk/desk.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import type { Quoted } from '#ui/prose/quotation-state.tsx';
 import { ShortcomingsNote } from '#ui/prose/shortcomings-note.tsx';
 import { usedText } from '#ui/history/time-words.ts';

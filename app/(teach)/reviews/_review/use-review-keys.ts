@@ -1,7 +1,7 @@
 'use client';
 /** J and K move through the queue, N writes a remark, A accepts and R returns. */
 import { useRouter } from 'next/navigation';
-import { useKeys } from '#ui/shell/use-keys.ts';
+import { useKeys } from '#ui/keyboard/use-keys.ts';
 import type { QueueView } from '../_queue/queue-view.ts';
 import type { ReviewState } from './use-review.ts';
 

@@ -5,7 +5,7 @@
  */
 import { useImperativeHandle, useState, type ReactNode, type Ref } from 'react';
 import { flushSync } from 'react-dom';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { anchorOf } from '#ui/prompt/place.ts';
 import type { HintNotes } from './use-hint-notes.ts';
 

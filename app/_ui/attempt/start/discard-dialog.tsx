@@ -1,8 +1,8 @@
 'use client';
 /** Asks before deleting text that only this browser has. Deleting can't be undone. */
 import { useId } from 'react';
-import { Button } from '#ui/button.tsx';
-import { Modal } from '#ui/shell/modal.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Modal } from '#ui/controls/modal.tsx';
 
 interface DiscardDialogProps {
   /** The attempt's name. */

@@ -2,9 +2,9 @@
 /** Explains, before the clock starts, what an attempt from memory hides and turns off. */
 import { useId } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
-import { Modal } from '#ui/shell/modal.tsx';
+import { Modal } from '#ui/controls/modal.tsx';
 import { memoryTask } from '../mode-words.ts';
 
 interface FromMemoryDialogProps {

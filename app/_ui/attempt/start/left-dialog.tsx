@@ -2,12 +2,12 @@
 /** Shows a text that this browser kept beside its attempt's final draft, for reading and copying. */
 import { Copy } from 'lucide-react';
 import { useId, useState } from 'react';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { DiffEditor } from '#ui/editor/diff-editor.tsx';
 import { proseText } from '#ui/prose/flat-prose.ts';
-import { smallIcon } from '#ui/icon.ts';
-import { Moment } from '#ui/moment.tsx';
-import { Modal } from '#ui/shell/modal.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
+import { Moment } from '#ui/time/moment.tsx';
+import { Modal } from '#ui/controls/modal.tsx';
 import type { Left } from './use-left-behind.ts';
 
 const partNames = { code: 'Code', prose: 'Prose' };

@@ -6,9 +6,9 @@
 import { Check } from 'lucide-react';
 import { useState } from 'react';
 import type { Mode } from '#contract/attempt/attempt.ts';
-import { Button } from '#ui/button.tsx';
-import { smallIcon } from '#ui/icon.ts';
-import { Moment } from '#ui/moment.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
+import { Moment } from '#ui/time/moment.tsx';
 import { DiscardDialog } from './discard-dialog.tsx';
 import { LeftDialog } from './left-dialog.tsx';
 import { differenceOf, extentOf } from './left-words.ts';

@@ -2,7 +2,7 @@
 import { countWords } from '#content/prose/prose.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 import { counted } from '#contract/text/counted.ts';
-import { compareLines } from '#ui/editor/line-difference.ts';
+import { compareLines } from '#ui/text/line-difference.ts';
 import type { DraftContent } from '#ui/draft/draft-sync.ts';
 
 type Text = Omit<DraftContent, 'language'>;

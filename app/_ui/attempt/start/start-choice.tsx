@@ -7,7 +7,7 @@ import { useCallback, useEffect, useId, useRef, useState, type ReactNode } from 
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { modes, type Mode } from '#contract/attempt/attempt.ts';
 import { languageRecords, type Language } from '#contract/language/languages.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { FromMemoryDialog } from './from-memory-dialog.tsx';
 import { modeNames, type Offer } from '../mode-words.ts';

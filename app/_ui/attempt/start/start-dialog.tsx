@@ -1,8 +1,8 @@
 'use client';
 /** Starts another attempt while one is open or in overtime, after explaining what will happen to that one. */
 import { useId } from 'react';
-import { Button } from '#ui/button.tsx';
-import { Modal } from '#ui/shell/modal.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Modal } from '#ui/controls/modal.tsx';
 import { codingOffers } from '../mode-words.ts';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import type { Phase } from '../page-attempt.ts';

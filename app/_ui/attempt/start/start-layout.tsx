@@ -6,8 +6,8 @@ import { catalogue } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { isVariant, kataFamily, numberOf, onService } from '#content/kata-definition/variants.ts';
 import { useCaughtKeys } from '#ui/keyboard/use-shortcuts.ts';
-import { icon } from '#ui/icon.ts';
-import { Link } from '#ui/link.tsx';
+import { icon } from '#ui/signs/icon.ts';
+import { Link } from '#ui/controls/link.tsx';
 import type { Person } from '#ui/shell/account-menu.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 

@@ -7,7 +7,7 @@
 import { useId, useImperativeHandle, useLayoutEffect, useRef, useState, type KeyboardEvent, type Ref } from 'react';
 import type { Concept } from '#content/concepts/concept.ts';
 import { conceptNumber } from '#content/katas/outage-postmortem/citations.ts';
-import { shortcutOf } from '#ui/shell/shortcut.ts';
+import { shortcutOf } from '#ui/keyboard/shortcut.ts';
 import { ConceptMenu } from './concept-menu.tsx';
 import { findConcepts } from './find-concepts.ts';
 import { PaintedText } from './painted-text.tsx';

@@ -6,9 +6,9 @@ import { counted } from '#contract/text/counted.ts';
 import type { Kept } from '#ui/draft/draft-keeper.ts';
 import type { DraftContent, ServerDraft } from '#ui/draft/draft-sync.ts';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { Button } from '#ui/button.tsx';
-import { Modal } from '#ui/shell/modal.tsx';
-import { LocalTime } from '#ui/verdict/local-time.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Modal } from '#ui/controls/modal.tsx';
+import { LocalTime } from '#ui/time/local-time.tsx';
 import { choiceOf, choices, differences, merge, type Choice } from './merge-texts.ts';
 import type { ProseShape } from './prose-shape.ts';
 

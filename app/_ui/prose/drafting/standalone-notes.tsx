@@ -1,7 +1,7 @@
 'use client';
 /** Notices above a leisure draft: that changes were restored, or that the draft is closed. */
 import { useEffect, useRef, type ReactNode } from 'react';
-import { buttonClass } from '#ui/button.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
 import type { StandaloneDraft } from './use-standalone-draft.ts';
 
 interface StandaloneNotesProps {

@@ -4,7 +4,7 @@ import { Check, CircleDashed, Circle } from 'lucide-react';
 import { useId, type ReactNode } from 'react';
 import type { Mark, Marks, Rubric } from '#content/prose/rubric.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { Status, type Tone } from '#ui/status.tsx';
+import { Status, type Tone } from '#ui/signs/status.tsx';
 import { markNames, markOrder } from './marks.ts';
 import { ProseText } from '../prose-text.tsx';
 

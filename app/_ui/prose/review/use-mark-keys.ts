@@ -2,7 +2,7 @@
 /** The keys 1, 2 and 3 mark the current line and move to the next, except while the user types in a field. */
 import { useLayoutEffect, useRef } from 'react';
 import type { Mark, Marks, Rubric } from '#content/prose/rubric.ts';
-import { isShortcut } from '#ui/shell/shortcut.ts';
+import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import { markOrder, nextLine } from './marks.ts';
 
 export interface Marking {

@@ -1,5 +1,5 @@
 /** Gives a browser test's page the runner's functions, so that it can play many programs without an editor. */
-import '#ui/zod-without-eval.ts';
+import '#ui/browser/zod-without-eval.ts';
 import { openRuns } from '../runs.ts';
 import { openSteering } from '../steering.ts';
 import { startWalledWorker } from '../walled-worker.ts';

@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import { EventTable } from '#ui/verdict/event-table.tsx';
+import { EventTable } from '#ui/execution/inline/event-table.tsx';
 import type { Trace } from '#contract/verdict/trace.ts';
 
 const asked = { id: 0, from: 0, to: 1, type: 'insert', body: { key: 'k', record: { status: 'in_progress' } } };

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { sceneOf } from '#ui/story/scene.ts';
+import { sceneOf } from '#ui/execution/story/scene.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { faults } from '#contract/verdict/faults.ts';
 import { electionRows } from './rows.ts';

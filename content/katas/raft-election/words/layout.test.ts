@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { describeTrace, spokenEvent } from '#ui/space-time/describe.ts';
-import { causality, causalPast } from '#ui/space-time/happened-before.ts';
-import { layoutSpaceTime } from '#ui/space-time/layout.ts';
+import { describeTrace, spokenEvent } from '#ui/execution/story/describe.ts';
+import { causality, causalPast } from '#ui/execution/story/happened-before.ts';
+import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { messageWith, traceOf } from '#content/words/testing/traces.ts';
 

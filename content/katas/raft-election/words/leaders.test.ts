@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { sceneOf } from '#ui/story/scene.ts';
+import { sceneOf } from '#ui/execution/story/scene.ts';
 import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { leadersInWords } from './leaders.ts';
 

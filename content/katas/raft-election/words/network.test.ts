@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { linesOf } from '#ui/story/fold.ts';
-import { tellingOf } from '#ui/story/telling.ts';
+import { linesOf } from '#ui/execution/story/fold.ts';
+import { tellingOf } from '#ui/execution/story/telling.ts';
 import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 
 const state = { currentTerm: 1, votedFor: 0, state: 'Follower' };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sceneOf } from '#ui/story/scene.ts';
+import { sceneOf } from '#ui/execution/story/scene.ts';
 import { electionTableNote } from './table.ts';
 
 test('the note below the diagram names the one node, or the several, that the judge plays', () => {

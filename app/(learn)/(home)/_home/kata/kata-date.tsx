@@ -4,8 +4,8 @@ import { CalendarCheck, CalendarClock, Clock, Lock } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { NextDate } from '#server/assignment/next-date.ts';
-import { smallIcon } from '#ui/icon.ts';
-import { Status } from '#ui/status.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
+import { Status } from '#ui/signs/status.tsx';
 import { useDateWords } from '#app/(learn)/_course/use-date-words.ts';
 
 const calendar = <CalendarClock {...smallIcon} className="text-ink-3" />;

@@ -5,9 +5,9 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { RequirementStep } from '#content/standing/next-best-step.ts';
 import { languageRecords, type Language } from '#contract/language/languages.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { smallIcon } from '#ui/icon.ts';
-import { Link } from '#ui/link.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
+import { Link } from '#ui/controls/link.tsx';
 import type { KataSummary } from './kata-summary.ts';
 import { ProgressCell } from './progress-cell.tsx';
 

@@ -1,10 +1,10 @@
 /** The next step, with the page's only filled button. */
 import { standard } from '#content/standing/standard.ts';
-import { buttonClass } from '#ui/button.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
 import type { Violation } from '#contract/verdict/verdict.ts';
-import { Link } from '#ui/link.tsx';
-import { exchange } from '#ui/space-time/exchange.ts';
-import { SpaceTimeThumbnail } from '#ui/space-time/thumbnail.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { exchange } from '#ui/execution/diagram/exchange.ts';
+import { SpaceTimeThumbnail } from '#ui/execution/diagram/thumbnail.tsx';
 import { Seal } from '#ui/standing/seal.tsx';
 import type { NextStep } from './next-step.ts';
 import { nextWords } from './next-words.tsx';

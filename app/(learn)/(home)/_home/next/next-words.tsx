@@ -6,8 +6,8 @@ import { wayInto } from '#content/standing/next-best-step.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
-import type { ButtonLook } from '#ui/button.tsx';
-import { Moment } from '#ui/moment.tsx';
+import type { ButtonLook } from '#ui/controls/button.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import type { NextStep } from './next-step.ts';
 

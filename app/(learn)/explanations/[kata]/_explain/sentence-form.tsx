@@ -14,12 +14,12 @@ import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 import { OfflineBar } from '#ui/desk/offline-bar.tsx';
 import { SavedState } from '#ui/draft/saved-state.tsx';
 import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { StandaloneNotes } from '#ui/prose/drafting/standalone-notes.tsx';
 import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
 import { textShape } from '#ui/prose/drafting/prose-shape.ts';
 import { useStandaloneWriting } from '#ui/prose/drafting/use-standalone-writing.ts';
-import { Status } from '#ui/status.tsx';
+import { Status } from '#ui/signs/status.tsx';
 import { useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
 
 interface SentenceFormProps {

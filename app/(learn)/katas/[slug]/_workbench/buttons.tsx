@@ -2,8 +2,8 @@
 /** Run, Submit and the ways to end: in the top bar of a wide window, and in the footer of a small one. */
 import { Play } from 'lucide-react';
 import { endings } from '#ui/attempt/end-dialog.tsx';
-import { Button } from '#ui/button.tsx';
-import { smallIcon } from '#ui/icon.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 import type { BenchCommands } from './use-commands.ts';
 import type { BenchState } from './use-workbench.ts';
 import type { Ending } from './use-ending.ts';

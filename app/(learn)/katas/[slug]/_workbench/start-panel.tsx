@@ -9,7 +9,7 @@ import { clockTerms, codingOffers, extraText, modeNames } from '#ui/attempt/mode
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Chosen, StartChoice } from '#ui/attempt/start/start-choice.tsx';
 import type { useStart } from '#ui/attempt/start/use-start.ts';
-import { fetchAhead, filesAhead } from '#ui/editor/fetch-ahead.ts';
+import { fetchAhead, filesAhead } from '#ui/editor/files/fetch-ahead.ts';
 import { loadEditor } from '#ui/editor/load-editor.ts';
 import { personalBestMs } from './props/result.ts';
 import { firstMode } from './props/start-defaults.ts';

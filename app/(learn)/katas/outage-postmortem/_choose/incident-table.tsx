@@ -1,9 +1,9 @@
 /** The incidents to choose from, with publisher, date, duration and the learner's progress. */
 import { Check, Circle, CircleDashed, Hourglass, RotateCcw } from 'lucide-react';
 import { useId } from 'react';
-import { LedgerHead } from '#ui/ledger-head.tsx';
-import { Link } from '#ui/link.tsx';
-import { Status } from '#ui/status.tsx';
+import { LedgerHead } from '#ui/controls/ledger-head.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { Status } from '#ui/signs/status.tsx';
 import type { HowFar } from './how-far.ts';
 import type { IncidentGroup } from './incident-groups.ts';
 import type { IncidentRow } from './incident-rows.ts';

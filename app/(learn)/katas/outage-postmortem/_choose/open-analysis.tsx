@@ -2,8 +2,8 @@
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { AttemptDetail } from '#server/attempt/queries.ts';
 import { attemptName } from '#ui/attempt/mode-words.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { Link } from '#ui/link.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { incidentName } from '#ui/prose/incident-name.ts';
 
 interface OpenAnalysisProps {

@@ -1,7 +1,7 @@
 import { fileNameIn } from '#contract/language/languages.ts';
 import { currentActor } from '#server/account/session.ts';
 import { selectOptionalSubmission } from '#server/submission/queries.ts';
-import { missingFile } from '#ui/missing-file.ts';
+import { missingFile } from '#ui/shell/missing-file.ts';
 
 export const dynamic = 'force-dynamic';
 

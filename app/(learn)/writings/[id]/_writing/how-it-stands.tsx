@@ -4,10 +4,10 @@ import type { ReactNode } from 'react';
 import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { WritingDetail } from '#server/review/queries.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { Link } from '#ui/link.tsx';
-import { Moment } from '#ui/moment.tsx';
-import { Status } from '#ui/status.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { Moment } from '#ui/time/moment.tsx';
+import { Status } from '#ui/signs/status.tsx';
 
 /** `bare` leaves out the actions, for a page that already is one of them. */
 export function HowItStands({ writing, bare = false }: { writing: WritingDetail; bare?: boolean }) {

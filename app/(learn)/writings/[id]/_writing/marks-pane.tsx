@@ -3,7 +3,7 @@
 import { assess, type Rubric } from '#content/prose/rubric.ts';
 import type { WritingDetail } from '#server/review/queries.ts';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { Pane } from '#ui/desk/desk.tsx';
 import { SavedState } from '#ui/draft/saved-state.tsx';
 import { markedCount } from '#ui/prose/review/marks.ts';

@@ -4,7 +4,7 @@ import { counted } from '#contract/text/counted.ts';
 import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
 import { Desk, Pane, useFront } from '#ui/desk/desk.tsx';
 import { MarkingHead } from '#ui/desk/marking-head.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
 import { assessmentShape } from '#ui/prose/review/review-prose.ts';
 import { ShortcomingsNote } from '#ui/prose/shortcomings-note.tsx';

@@ -4,7 +4,7 @@ import { signInPath } from '#server/account/own-path.ts';
 import { signOnByLink, signUpByLink } from '#server/roster/join-actions.ts';
 import { type Arrival, thisArrival } from '#server/sign-on/cookies.ts';
 import { mayHaveNewAccount } from '#server/sign-on/new-account.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { ArrivalForm } from '#app/(account)/_enter/arrival-form.tsx';
 import { ArrivedAs } from '#app/(account)/_enter/arrived-as.tsx';
 import { NewAccountForm } from '#app/(account)/_enter/new-account-form.tsx';

@@ -1,6 +1,6 @@
 /** Explains why a link is not valid, and what to do next. */
-import { buttonClass } from '#ui/button.tsx';
-import { Link } from '#ui/link.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
 
 export function LinkRefused({ message, signedIn }: { message: string; signedIn: boolean }) {
   return (

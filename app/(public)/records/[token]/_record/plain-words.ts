@@ -2,7 +2,7 @@
 import type { Requirement } from '#content/kata-definition/requirement.ts';
 import { standard } from '#content/standing/standard.ts';
 import type { RecordEntry } from '#server/record/queries.ts';
-import { listedNames } from '#ui/listed-names.ts';
+import { listedNames } from '#ui/text/listed-names.ts';
 
 /** Describes the requirement that a record stored under this number. Undefined if the standard no longer has it. */
 export const whatWasAsked = (number: number): Requirement['plainWords'] | undefined =>

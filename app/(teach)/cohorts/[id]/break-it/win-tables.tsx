@@ -4,8 +4,8 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { ManagedCohort } from '#server/cohort/managed.ts';
 import type { CohortWins, KataWins } from '#server/level/cohort-wins.ts';
 import { whyClosed } from '#server/level/policy.ts';
-import { LedgerHead, type Column } from '#ui/ledger-head.tsx';
-import { Link } from '#ui/link.tsx';
+import { LedgerHead, type Column } from '#ui/controls/ledger-head.tsx';
+import { Link } from '#ui/controls/link.tsx';
 
 export function ByLevel({ kata, name, access, levels, sharing }: KataWins & Pick<CohortWins, 'sharing'>) {
   return (

@@ -4,7 +4,7 @@ import { notFound } from 'next/navigation';
 import { listMissedConcepts } from '#server/cohort/concepts.ts';
 import { listSharing, selectManagedCohort } from '#server/cohort/managed.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
-import { EmptyRing } from '#ui/empty-ring.tsx';
+import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { MissedTable } from '#ui/spotting/missed-table.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';

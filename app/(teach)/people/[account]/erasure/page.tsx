@@ -3,10 +3,10 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { requireOperator } from '#server/account/session.ts';
 import { selectOptionalCase } from '#server/erasure/queries.ts';
-import { Link } from '#ui/link.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
-import { Told } from '#ui/told.tsx';
+import { Told } from '#ui/controls/told.tsx';
 import { CandidateSheet } from './_erasure/candidate-sheet.tsx';
 import { Copies } from './_erasure/copies.tsx';
 

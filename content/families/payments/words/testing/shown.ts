@@ -1,8 +1,8 @@
 /** Plays a few lines of a handler on a store, and returns what a learner would see. */
-import { layoutSpaceTime } from '#ui/space-time/layout.ts';
-import { legendOf } from '#ui/space-time/legend.ts';
-import { stateReaderOf } from '#ui/story/state.ts';
-import { sceneOf } from '#ui/story/scene.ts';
+import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
+import { legendOf } from '#ui/execution/diagram/layout/legend.ts';
+import { stateReaderOf } from '#ui/execution/story/state.ts';
+import { sceneOf } from '#ui/execution/story/scene.ts';
 import { traceSchema } from '#contract/verdict/trace.ts';
 import { silent } from '#grader/kit/log.ts';
 import { subjectOf } from '#grader/kit/subject.ts';

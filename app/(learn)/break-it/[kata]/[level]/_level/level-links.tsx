@@ -1,8 +1,8 @@
 /** The ways out of a level: back to the list, and on after a win. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import { Button, buttonClass } from '#ui/button.tsx';
-import { icon, smallIcon } from '#ui/icon.ts';
-import { Link } from '#ui/link.tsx';
+import { Button, buttonClass } from '#ui/controls/button.tsx';
+import { icon, smallIcon } from '#ui/signs/icon.ts';
+import { Link } from '#ui/controls/link.tsx';
 import { Brand } from '#ui/shell/brand.tsx';
 import type { FoundLevel } from '#server/level/queries.ts';
 

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { type Puzzle, puzzleSchema, winSchema } from '#contract/game/level.ts';
 import { steeredSchema } from '#contract/game/steering.ts';
 import { openSteering } from '#ui/runner/steering.ts';
-import type { Engine } from '#ui/steering/game.ts';
+import type { Engine } from '#ui/execution/steering/game.ts';
 import { lookingAhead } from './look-ahead.ts';
 
 export interface LevelName {

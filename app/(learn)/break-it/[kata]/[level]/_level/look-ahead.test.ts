@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { offeredIn, type Steered } from '#contract/game/steering.ts';
-import { levels } from '#ui/steering/testing/levels.ts';
+import { levels } from '#ui/execution/steering/testing/levels.ts';
 import { lookingAhead } from './look-ahead.ts';
 
 const level = levels[0]!;

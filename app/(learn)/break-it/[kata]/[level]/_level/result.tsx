@@ -7,9 +7,9 @@ import type { Breach } from '#contract/game/steering.ts';
 import { counted } from '#contract/text/counted.ts';
 import { Coloured, hangingIndent, useColours } from '#ui/listing/coloured.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
-import { Status } from '#ui/status.tsx';
-import type { GameState } from '#ui/steering/game-state.ts';
-import { BrokenRule } from '#ui/steering/notes.tsx';
+import { Status } from '#ui/signs/status.tsx';
+import type { GameState } from '#ui/execution/steering/game-state.ts';
+import { BrokenRule } from '#ui/execution/steering/notes.tsx';
 
 interface ResultProps {
   state: GameState;

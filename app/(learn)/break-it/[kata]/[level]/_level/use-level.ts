@@ -2,7 +2,7 @@
 /** A level's game, which resumes after a reload and reports its wins. */
 import { useEffect, useRef, useState } from 'react';
 import type { Puzzle } from '#contract/game/level.ts';
-import { useGame } from '#ui/steering/use-game.ts';
+import { useGame } from '#ui/execution/steering/use-game.ts';
 import { keptMoves } from './kept-moves.ts';
 import { type LevelName, openLevel, sendWin } from './level-routes.ts';
 import { openWins, type WinsState } from './wins.ts';

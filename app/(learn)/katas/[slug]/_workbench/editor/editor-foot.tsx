@@ -7,8 +7,8 @@ import type { Ref } from 'react';
 import type { Kata, LineLimit } from '#content/kata-definition/kata.ts';
 import type { LineCount } from '#content/source/line-count.ts';
 import { limitedFunctionIn, lineLimitOf } from '#content/source/line-limit.ts';
-import { describeTypes } from '#ui/editor/type-state.ts';
-import { useLineCount } from '#ui/editor/use-line-count.ts';
+import { describeTypes } from '#ui/editor/checks/type-state.ts';
+import { useLineCount } from '#ui/editor/checks/use-line-count.ts';
 import type { Solution } from './use-solution.ts';
 
 interface EditorFootProps {

@@ -2,10 +2,10 @@
 /** The menu in the editor's head: formatting, word wrap, font size and vim keys. */
 import { Minus, Plus, SlidersHorizontal } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { Button, buttonClass } from '#ui/button.tsx';
-import { stepFontSize, type EditorSettings } from '#ui/editor/settings.ts';
-import { smallIcon } from '#ui/icon.ts';
-import { Disclosure, panelItem } from '#ui/shell/disclosure.tsx';
+import { Button, buttonClass } from '#ui/controls/button.tsx';
+import { stepFontSize, type EditorSettings } from '#ui/editor/monaco/settings.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
+import { Disclosure, panelItem } from '#ui/controls/disclosure.tsx';
 
 interface SettingsProps {
   settings: EditorSettings;

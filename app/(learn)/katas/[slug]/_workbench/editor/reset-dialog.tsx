@@ -1,8 +1,8 @@
 'use client';
 /** Asks before the starter replaces a draft. Ctrl+Z or the undo button reverses it. */
 import { useId } from 'react';
-import { Button } from '#ui/button.tsx';
-import { Modal } from '#ui/shell/modal.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { Modal } from '#ui/controls/modal.tsx';
 
 interface ResetDialogProps {
   file: string;

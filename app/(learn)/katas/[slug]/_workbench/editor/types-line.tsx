@@ -5,9 +5,9 @@
 import { Info } from 'lucide-react';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { byteLength } from '#contract/text/codec.ts';
-import { describeFormat } from '#ui/editor/format-report.ts';
-import { describeContract, describeTypes } from '#ui/editor/type-state.ts';
-import { smallIcon } from '#ui/icon.ts';
+import { describeFormat } from '#ui/editor/checks/format-report.ts';
+import { describeContract, describeTypes } from '#ui/editor/checks/type-state.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
 import type { Solution } from './use-solution.ts';
 
 export function TypesLine({ solution }: { solution: Solution }) {

@@ -9,13 +9,13 @@ import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { DraftContent, ServerDraft } from '#ui/draft/draft-sync.ts';
 import type { CopyOwner } from '#ui/draft/local-copy.ts';
 import { useDraft } from '#ui/draft/use-draft.ts';
-import { filesOf } from '#ui/editor/editor-files.ts';
-import type { FormatReport } from '#ui/editor/format-report.ts';
+import { filesOf } from '#ui/editor/files/editor-files.ts';
+import type { FormatReport } from '#ui/editor/checks/format-report.ts';
 import { knowsLanguage } from '#ui/editor/load-editor.ts';
-import type { EditorHandle, EditorOptions, Materials } from '#ui/editor/mount-editor.ts';
-import type { EditorSettings } from '#ui/editor/settings.ts';
-import type { TabState } from '#ui/editor/tab-key.ts';
-import type { TypeState } from '#ui/editor/type-state.ts';
+import type { EditorHandle, EditorOptions, Materials } from '#ui/editor/mount/mount-editor.ts';
+import type { EditorSettings } from '#ui/editor/monaco/settings.ts';
+import type { TabState } from '#ui/editor/monaco/tab-key.ts';
+import type { TypeState } from '#ui/editor/checks/type-state.ts';
 import { useLanguageScript } from '#ui/editor/use-language-script.ts';
 
 export interface SolutionSettings {

@@ -3,9 +3,9 @@
 import type { ReactNode } from 'react';
 import type { RunState, SubmissionState } from '#contract/job/progress.ts';
 import { RefusalText } from '#ui/controls/refusal-text.tsx';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import type { LineLinks } from '#ui/verdict/ending-view.tsx';
-import type { Job, Followed, Subject } from '#ui/verdict/job.ts';
+import type { Job, Followed, Subject } from '#ui/job/job.ts';
 import { JobProgress } from '#ui/verdict/job-progress.tsx';
 
 export type SubjectLinks = LineLinks & { edited: number };

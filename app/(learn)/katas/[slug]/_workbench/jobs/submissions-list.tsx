@@ -5,10 +5,10 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { languageRecords } from '#contract/language/languages.ts';
 import { resources } from '#contract/verdict/verdict.ts';
 import type { SubmissionRow } from '#server/submission/queries.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
-import { outcomes, Status } from '#ui/status.tsx';
-import { LocalTime } from '#ui/verdict/local-time.tsx';
+import { outcomes, Status } from '#ui/signs/status.tsx';
+import { LocalTime } from '#ui/time/local-time.tsx';
 import { exhaustedHeadings } from '#ui/verdict/words.ts';
 
 const resourceSchema = z.enum(resources);

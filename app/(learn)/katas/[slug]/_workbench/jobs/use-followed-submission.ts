@@ -2,8 +2,8 @@
 /** Connects the shown submission to the URL and the editor's markers. */
 import { useEffect } from 'react';
 import type { SubmissionState } from '#contract/job/progress.ts';
-import { compareLines } from '#ui/editor/line-difference.ts';
-import type { Followed } from '#ui/verdict/job.ts';
+import { compareLines } from '#ui/text/line-difference.ts';
+import type { Followed } from '#ui/job/job.ts';
 import { explainEnding, headingOf, lineOf } from '#ui/verdict/words.ts';
 import type { ShownSubmission } from '../props/select-shown.ts';
 import type { Solution } from '../editor/use-solution.ts';

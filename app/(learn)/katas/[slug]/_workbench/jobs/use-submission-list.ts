@@ -3,8 +3,8 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { submissionListSchema, submissionsAddress, type SubmissionRow } from '#contract/job/submit.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
-import { useRefresh } from '#ui/use-refresh.ts';
-import type { Followed } from '#ui/verdict/job.ts';
+import { useRefresh } from '#ui/browser/use-refresh.ts';
+import type { Followed } from '#ui/job/job.ts';
 import { outdatesPage } from './after-verdict.ts';
 import type { WorkbenchProps } from '../props/workbench-props.ts';
 

@@ -3,7 +3,7 @@ import type { Actor } from '#server/account/session.ts';
 import { listSubmissions, selectOptionalSubmission, type SubmissionRow } from '#server/submission/queries.ts';
 import { listedMax } from '#contract/job/submit.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
-import type { Followed } from '#ui/verdict/job.ts';
+import type { Followed } from '#ui/job/job.ts';
 
 export type ShownSubmission = Followed<SubmissionState>;
 export type Shown =

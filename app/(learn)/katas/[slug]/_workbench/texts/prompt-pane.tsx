@@ -7,7 +7,7 @@ import { HiddenPrompt } from '#ui/attempt/hidden-prompt.tsx';
 import type { HintNotes } from '#ui/attempt/hints/use-hint-notes.ts';
 import { Hints, type HintsHandle } from '#ui/attempt/hints/hints.tsx';
 import { Tabs } from '#ui/controls/tabs.tsx';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { PromptView } from '#ui/prompt/prompt-view.tsx';
 import { usePlaces } from '#ui/prompt/use-places.ts';
 import type { RenderedTexts } from '../props/workbench-props.ts';

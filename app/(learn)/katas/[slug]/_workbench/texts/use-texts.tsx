@@ -2,7 +2,7 @@
 /** A page carries a kata's texts only for the languages in use. These hooks fetch those of another, and keep them. */
 import { useEffect, useState } from 'react';
 import type { Language } from '#contract/language/languages.ts';
-import { useRefresh } from '#ui/use-refresh.ts';
+import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { AwaitedLanguage } from './awaited-language.tsx';
 import { textsCookieText } from '../props/texts-cookie.ts';
 import type { RenderedTexts, TextsByLanguage } from '../props/workbench-props.ts';

@@ -1,7 +1,7 @@
 /** Leads to the kata's levels of Break it, which open with its solutions. */
 import { levelCounts } from '#content/levels/counts.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { Link } from '#ui/link.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
 
 export function BreakItOffer({ kata }: { kata: string }) {
   const count = levelCounts[kata];

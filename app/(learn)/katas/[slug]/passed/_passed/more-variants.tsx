@@ -3,7 +3,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { isVariant, kataFamily } from '#content/kata-definition/variants.ts';
 import { passesOf } from '#server/solution/policy.ts';
 import type { Progress } from '#server/standing/progress.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 
 export function MoreVariants({ kata, progress: { katas, read } }: { kata: Kata; progress: Progress }) {
   const left = kataFamily(kata, katas).filter(

@@ -1,8 +1,8 @@
 /** The steps that the course and the standard still require, best first. The first button is the page's only filled one. */
 import { nextBestStep } from '#content/standing/next-best-step.ts';
 import type { Progress } from '#server/standing/progress.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { Link } from '#ui/link.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { NextStepNote } from '#ui/standing/next-step-note.tsx';
 import { RequirementGlyph, requirementWord } from '#ui/standing/requirement-state.tsx';
 import { stepsAfterPass } from './after-pass.ts';

@@ -3,7 +3,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { languageRecords } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { KataSolution } from '#server/solution/queries.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { excerptOf, linesOf, linesWith } from './excerpt.ts';
 import { Listing } from '#ui/listing/listing.tsx';

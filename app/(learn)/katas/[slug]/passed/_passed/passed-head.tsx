@@ -2,7 +2,7 @@
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { attemptName } from '#ui/attempt/mode-words.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { StandingRing } from '#ui/standing/ring.tsx';
 import { summarisePassed } from '#ui/verdict/words.ts';

@@ -2,9 +2,9 @@
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { RefusedSolutions } from '#server/solution/queries.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { EmptyRing } from '#ui/empty-ring.tsx';
-import { Link } from '#ui/link.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { EmptyRing } from '#ui/signs/empty-ring.tsx';
+import { Link } from '#ui/controls/link.tsx';
 
 export function Refused({ kata, why }: { kata: Kata; why: RefusedSolutions }) {
   const { title, text, act } = wordsOf(kata, why);

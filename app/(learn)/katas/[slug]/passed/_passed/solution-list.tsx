@@ -2,8 +2,8 @@
 /** The solutions to choose from. Each choice makes a request, so the server checks the policy every time. */
 import { useRouter } from 'next/navigation';
 import { startTransition, useEffect, useOptimistic, useRef } from 'react';
-import { Link } from '#ui/link.tsx';
-import { useKeys } from '#ui/shell/use-keys.ts';
+import { Link } from '#ui/controls/link.tsx';
+import { useKeys } from '#ui/keyboard/use-keys.ts';
 
 interface SolutionListProps {
   items: readonly { href: string; title: string; about: string }[];

@@ -1,6 +1,6 @@
 /** Heads the solutions for an instructor who has no pass to set beside them. */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 
 export function SolutionsHead({ kata }: { kata: Kata }) {
   return (

@@ -1,7 +1,7 @@
 'use client';
 /** Submit and Give up: in the top bar of a wide window, and in the footer of a small one. */
 import type { Finding } from '#content/katas/outage-postmortem/findings.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { count } from '#ui/verdict/words.ts';
 
 interface ButtonsProps {

@@ -1,8 +1,8 @@
 /** The facts of an incident and their source. A page may show nothing more before an analysis is submitted. */
 import { ExternalLink } from 'lucide-react';
 import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { smallIcon } from '#ui/icon.ts';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { dayOf } from '#ui/prose/incident-name.ts';
 import { Markdown } from '#app/(learn)/katas/_prompt/markdown.tsx';
 

@@ -2,9 +2,9 @@
 /** The answers, with any notices above them. */
 import type { Ref } from 'react';
 import type { WritingRow } from '#server/review/queries.ts';
-import { buttonClass } from '#ui/button.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
 import { Pane } from '#ui/desk/desk.tsx';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { AnalysisSheet, type AnalysisSheetHandle } from '#ui/prose/analysis/analysis-sheet.tsx';
 import { QuotationState } from '#ui/prose/quotation-state.tsx';
 import type { QuotationKnown } from '#ui/prose/analysis/use-quotation-check.ts';

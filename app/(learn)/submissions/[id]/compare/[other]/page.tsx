@@ -6,7 +6,7 @@ import { sightOfSubmission } from '#server/attempt/history-sight.ts';
 import { selectWorkOwner } from '#server/cohort/sharing.ts';
 import { selectOptionalSubmissionName } from '#server/submission/name.ts';
 import { selectOptionalSubmission, type SubmissionDetail } from '#server/submission/queries.ts';
-import { compareLines } from '#ui/editor/line-difference.ts';
+import { compareLines } from '#ui/text/line-difference.ts';
 import { CompareView } from '#ui/history/compare-view.tsx';
 import { comparedSide } from '#app/(learn)/attempts/_history/compared-side.tsx';
 import { HiddenPage } from '#app/(learn)/attempts/_history/hidden-page.tsx';

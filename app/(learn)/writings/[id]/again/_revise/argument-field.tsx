@@ -4,7 +4,7 @@ import { Check, CircleDashed } from 'lucide-react';
 import { checkArgument } from '#content/prose/argument.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 import { RemarkNote, type Remark } from '#ui/prose/remark-note.tsx';
-import { Status } from '#ui/status.tsx';
+import { Status } from '#ui/signs/status.tsx';
 
 interface ArgumentFieldProps {
   prose: Prose;

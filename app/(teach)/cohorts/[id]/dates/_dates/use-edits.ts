@@ -1,7 +1,7 @@
 'use client';
 /** Unsaved edits over saved values. When the page refreshes, edits stay and all other fields show what is saved. */
 import { useEffect, useState } from 'react';
-import { useWarningOnUnload } from '#ui/use-unsaved.ts';
+import { useWarningOnUnload } from '#ui/browser/use-unsaved.ts';
 import { type Fields, isSame } from './fields.ts';
 
 interface Edit {

@@ -8,7 +8,7 @@ import { useEffect, useId, useState, useSyncExternalStore, useTransition } from 
 import type { ZoneClock } from '#server/assignment/select-plan.ts';
 import { dayWords, timeOf } from '#domain/cohort/wall-time.ts';
 import { findZone, listZones, zoneWords } from '#server/assignment/zones.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 
 interface ZoneFieldProps {
   value: string;

@@ -1,7 +1,7 @@
 import { currentActor } from '#server/account/session.ts';
 import { downloadOf } from '#server/export/exported-file.ts';
 import { selectCohortFile } from '#server/gradebook/select-gradebook.ts';
-import { missingFile } from '#ui/missing-file.ts';
+import { missingFile } from '#ui/shell/missing-file.ts';
 
 export const dynamic = 'force-dynamic';
 

@@ -5,7 +5,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { selectManagedCohort } from '#server/cohort/managed.ts';
 import { selectOptionalEdited } from '#server/incident/select-own.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '#app/(teach)/cohorts/_cohort/cohort-title.ts';
 import { OwnForm } from '../_incidents/own-form.tsx';

@@ -1,8 +1,8 @@
 /** Incidents with their ticks, and how many learners have analysed each. */
 import { useId } from 'react';
 import type { Choosable } from '#content/course/incident-choice.ts';
-import { LedgerHead } from '#ui/ledger-head.tsx';
-import { Link } from '#ui/link.tsx';
+import { LedgerHead } from '#ui/controls/ledger-head.tsx';
+import { Link } from '#ui/controls/link.tsx';
 
 export interface ChoiceRow extends Choosable {
   name: string;

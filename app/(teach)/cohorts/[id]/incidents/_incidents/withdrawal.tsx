@@ -1,6 +1,6 @@
 /** Withdraws an own incident, or offers it again. */
 import { withdrawIncidentByForm } from '#server/incident/actions.ts';
-import { AskFirst } from '#ui/ask-first.tsx';
+import { AskFirst } from '#ui/controls/ask-first.tsx';
 
 export function Withdrawal({ id, withdrawn }: { id: string; withdrawn: boolean }) {
   const label = withdrawn ? 'Offer again' : 'Withdraw';

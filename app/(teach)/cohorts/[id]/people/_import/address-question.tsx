@@ -3,7 +3,7 @@
 import { useId } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Layout } from '#server/roster/row.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { type ChoiceProps, each, headingOf } from './column-choice.tsx';
 
 /** Buttons rather than radios, because an arrow key would choose a radio on its way to the next. */

@@ -2,9 +2,9 @@
 /** Takes a roster as a file, or as pasted or typed lines. */
 import { Upload } from 'lucide-react';
 import { type KeyboardEvent, useId, useRef } from 'react';
-import { Button } from '#ui/button.tsx';
-import { icon } from '#ui/icon.ts';
-import { isShortcut } from '#ui/shell/shortcut.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { icon } from '#ui/signs/icon.ts';
+import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import { exampleList } from './example-list.ts';
 import { useGiven } from './use-given.ts';
 

@@ -2,7 +2,7 @@
 /** Shows the links and a box for a list, or the preview of the list that was given. */
 import { type ReactNode, useMemo } from 'react';
 import type { Person } from '#server/roster/person.ts';
-import { Told } from '#ui/told.tsx';
+import { Told } from '#ui/controls/told.tsx';
 import { Intake } from './intake.tsx';
 import { Preview } from './preview.tsx';
 import { reviewSheet } from './sheet.ts';

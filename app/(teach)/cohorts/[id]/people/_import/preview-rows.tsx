@@ -2,7 +2,7 @@
 /** A roster's rows in three groups: those to fix, those that are ready, and those set aside. */
 import { useDeferredValue, useState } from 'react';
 import { plainName } from '#server/roster/compare.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 import { MendList } from './mend-list.tsx';
 import { MovedPeople } from './moved-people.tsx';
 import { RowTable } from './row-table.tsx';

@@ -4,8 +4,8 @@ import { useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { RowState } from '#server/roster/compare.ts';
 import { nameFromAddress } from '#server/roster/name-from-address.ts';
-import { Button } from '#ui/button.tsx';
-import { type Column, LedgerHead } from '#ui/ledger-head.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { type Column, LedgerHead } from '#ui/controls/ledger-head.tsx';
 import type { Line } from './sheet.ts';
 
 /** Which of a person's details the list has columns for. */

@@ -1,7 +1,7 @@
 /** A native select in the site's look, which fills its column. */
 import { ChevronDown } from 'lucide-react';
 import type { ComponentProps } from 'react';
-import { smallIcon } from '#ui/icon.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
 
 export function Select(props: ComponentProps<'select'>) {
   return (

@@ -11,7 +11,7 @@ import {
   replaceLinkByForm,
 } from '#server/roster/actions.ts';
 import type { Person } from '#server/roster/person.ts';
-import { Question } from '#ui/ask-first.tsx';
+import { Question } from '#ui/controls/ask-first.tsx';
 import { CorrectFields, MatchField } from './person-fields.tsx';
 
 export type LinkChange = 'correct' | 'mail' | 'match' | 'replace' | 'remove';

@@ -3,7 +3,7 @@
 import { counted } from '#contract/text/counted.ts';
 import { mailInvitationsByForm } from '#server/roster/actions.ts';
 import { isUnmailed, type Person } from '#server/roster/person.ts';
-import { AskFirst } from '#ui/ask-first.tsx';
+import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { DeliveryStatus } from '#ui/mail/delivery.tsx';
 
 export function Mailed({ person: { mail, email } }: { person: Person }) {

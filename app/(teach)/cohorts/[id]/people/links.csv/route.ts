@@ -1,6 +1,6 @@
 import { currentActor } from '#server/account/session.ts';
 import { selectOptionalLinks } from '#server/roster/links-file.ts';
-import { missingFile } from '#ui/missing-file.ts';
+import { missingFile } from '#ui/shell/missing-file.ts';
 
 export const dynamic = 'force-dynamic';
 

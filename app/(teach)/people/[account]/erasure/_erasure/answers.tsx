@@ -5,7 +5,7 @@ import { idle } from '#contract/site/form-state.ts';
 import { Field } from '#app/(account)/_enter/field.tsx';
 import { Refusal } from '#app/(account)/_enter/refusal.tsx';
 import { declineErasureByForm, eraseAccountByForm } from '#server/erasure/actions.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 
 export function EraseForm({ accountId, fingerprint }: { accountId: string; fingerprint: string }) {
   const [state, send, pending] = useActionState(eraseAccountByForm, idle);

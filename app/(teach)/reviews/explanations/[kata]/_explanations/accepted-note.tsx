@@ -5,7 +5,7 @@ import { useEffect, useRef } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { PassedOver } from '#server/review/accept-explanations.ts';
-import { smallIcon } from '#ui/icon.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
 import type { Accepted } from './use-acceptance.ts';
 
 export function AcceptedNote({ accepted }: { accepted: Accepted | null }) {

@@ -2,8 +2,8 @@
 /** The list of sentences. J and K move between their ticks, and O opens the one that has the focus. */
 import { useId, useRef } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { Link } from '#ui/link.tsx';
-import { useKeys } from '#ui/shell/use-keys.ts';
+import { Link } from '#ui/controls/link.tsx';
+import { useKeys } from '#ui/keyboard/use-keys.ts';
 import type { Acceptance, ExplanationRow } from './use-acceptance.ts';
 
 export function Sentences({ rows, acceptance }: { rows: readonly ExplanationRow[]; acceptance: Acceptance }) {

@@ -6,7 +6,7 @@ import { findKata } from '#content/catalogue.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { WorkOwner } from '#server/cohort/sharing.ts';
 import type { SubmissionDetail } from '#server/submission/queries.ts';
-import type { Crumb } from '#ui/viewer/viewer-bar.tsx';
+import type { Crumb } from '#ui/execution/viewer/viewer-bar.tsx';
 import { learnerHref } from '#app/(learn)/attempts/_history/page-frame.tsx';
 
 export function crumbsOf({ id, kata, attempt }: SubmissionDetail, learner: WorkOwner | null): Crumb[] {

@@ -7,9 +7,9 @@ import type { Execution } from '#contract/verdict/execution.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import { Timer } from '#ui/attempt/timer.tsx';
 import { useServerClock } from '#ui/attempt/use-countdown.ts';
-import { shownOf } from '#ui/viewer/execution.ts';
-import { askedEvent } from '#ui/viewer/use-address.ts';
-import { Viewer, type ViewerProps } from '#ui/viewer/viewer.tsx';
+import { shownOf } from '#ui/execution/story/execution.ts';
+import { askedEvent } from '#ui/execution/viewer/use-address.ts';
+import { Viewer, type ViewerProps } from '#ui/execution/viewer/viewer.tsx';
 import { useDiscussion } from '#app/(learn)/submissions/_conversation/use-discussion.ts';
 import { useStepComments } from '#app/(learn)/submissions/_conversation/use-step-comments.tsx';
 

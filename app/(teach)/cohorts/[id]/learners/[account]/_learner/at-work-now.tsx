@@ -6,8 +6,8 @@ import type { Mode } from '#contract/attempt/attempt.ts';
 import { countdownAt, timerText } from '#ui/attempt/countdown.ts';
 import { grantedText, modeNames, ordinalWord } from '#ui/attempt/mode-words.ts';
 import { spanText } from '#ui/history/time-words.ts';
-import { Moment } from '#ui/moment.tsx';
-import { Held } from '#ui/status.tsx';
+import { Moment } from '#ui/time/moment.tsx';
+import { Held } from '#ui/signs/status.tsx';
 import { GrantMinutes } from '#app/(teach)/cohorts/_activity/grant-minutes.tsx';
 
 export interface OpenAttempt {

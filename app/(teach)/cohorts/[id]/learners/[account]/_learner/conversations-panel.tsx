@@ -6,10 +6,10 @@ import type { LearnerPlace } from '#server/cohort/learner.ts';
 import { listConversationsOf, type ListedConversation } from '#server/conversation/lists.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { placeInKata } from '#ui/conversation/words.ts';
-import { Link } from '#ui/link.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
-import { Status } from '#ui/status.tsx';
+import { Status } from '#ui/signs/status.tsx';
 
 /** The rest are folded away. */
 const shownMax = 4;

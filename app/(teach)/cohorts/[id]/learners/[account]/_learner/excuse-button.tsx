@@ -4,7 +4,7 @@ import { useRouter } from 'next/navigation';
 import { useActionState } from 'react';
 import { idle, type FormState } from '#contract/site/form-state.ts';
 import { setExcuseByForm } from '#server/gradebook/actions.ts';
-import { Button } from '#ui/button.tsx';
+import { Button } from '#ui/controls/button.tsx';
 
 interface ExcuseButtonProps {
   cohort: string;

@@ -6,7 +6,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { LearnerPlace } from '#server/cohort/learner.ts';
 import { setExtraTimeByForm } from '#server/extra-time/actions.ts';
 import { extraMinutesOf, minutesMax, percentMax } from '#server/extra-time/extra-time.ts';
-import { AskFirst } from '#ui/ask-first.tsx';
+import { AskFirst } from '#ui/controls/ask-first.tsx';
 
 export function ExtraTime({
   place: { id, name, cohort, extra },

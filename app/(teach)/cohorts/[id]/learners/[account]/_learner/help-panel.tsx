@@ -2,8 +2,8 @@
 import { findKata } from '#content/catalogue.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { SheetAttempt } from '#server/cohort/learner-sheet.ts';
-import { Link } from '#ui/link.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 
 interface HelpPanelProps {
   /** Newest first. */

@@ -5,9 +5,9 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { LearnerPlace } from '#server/cohort/learner.ts';
 import type { LearnerSheet } from '#server/cohort/learner-sheet.ts';
 import { extraWords } from '#server/extra-time/extra-time.ts';
-import { smallIcon } from '#ui/icon.ts';
-import { Link } from '#ui/link.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
+import { Link } from '#ui/controls/link.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 
 interface LearnerHeadProps {
   place: LearnerPlace;

@@ -6,7 +6,7 @@ import { now } from '#domain/clock.ts';
 import type { LearnerPlace } from '#server/cohort/learner.ts';
 import type { LearnerSheet, SheetAttempt } from '#server/cohort/learner-sheet.ts';
 import { HiddenNote } from '#ui/history/hidden-note.tsx';
-import { PrintButton } from '#ui/print-button.tsx';
+import { PrintButton } from '#ui/controls/print-button.tsx';
 import { AtWorkNow } from './at-work-now.tsx';
 import { AttemptsSection } from './attempts/attempts-section.tsx';
 import { ConversationsPanel } from './conversations-panel.tsx';

@@ -2,7 +2,7 @@
 import { EyeOff } from 'lucide-react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { LearnerPlace } from '#server/cohort/learner.ts';
-import { smallIcon } from '#ui/icon.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
 
 export function NotShared({ place: { name, own, cohort } }: { place: LearnerPlace }) {
   return (

@@ -3,10 +3,10 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { visibleText } from '#content/words/visible-text.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { smallIcon } from '#ui/icon.ts';
-import { Link } from '#ui/link.tsx';
-import { useKeys } from '#ui/shell/use-keys.ts';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
+import { Link } from '#ui/controls/link.tsx';
+import { useKeys } from '#ui/keyboard/use-keys.ts';
 
 export interface Neighbour {
   name: string;

@@ -5,8 +5,8 @@ import type { Evidence, RequirementStanding, Standing } from '#content/standing/
 import { partOnly } from '#content/words/part.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
-import { Link } from '#ui/link.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { incidentName } from '#ui/prose/incident-name.ts';
 import { reasonWords } from '#ui/standing/counting-words.ts';
 import { RequirementGlyph, requirementWord } from '#ui/standing/requirement-state.tsx';

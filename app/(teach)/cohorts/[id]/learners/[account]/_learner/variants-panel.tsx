@@ -3,7 +3,7 @@ import { variants } from '#content/catalogue.ts';
 import { passesThatCount } from '#content/standing/evidence.ts';
 import type { SheetAttempt } from '#server/cohort/learner-sheet.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
 
 interface VariantsPanelProps {

@@ -1,6 +1,6 @@
 /** The levels of Break it that a learner has won, with their moves against par. */
 import { countWon, type KataScores } from '#content/standing/level-scores.ts';
-import { LedgerHead } from '#ui/ledger-head.tsx';
+import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { BestMoves } from '#ui/standing/best-moves.tsx';
 
 export function WinsPanel({ scores }: { scores: readonly KataScores[] }) {

@@ -2,8 +2,8 @@
 import { catalogue } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { SheetAttempt } from '#server/cohort/learner-sheet.ts';
-import { buttonClass } from '#ui/button.tsx';
-import { Link } from '#ui/link.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { AttemptsTable } from './attempts-table.tsx';
 import { scaleOf } from './line-layout.ts';
 import { partHref, type SheetQuery } from './sheet-address.ts';

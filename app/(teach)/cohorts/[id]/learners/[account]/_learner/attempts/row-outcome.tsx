@@ -1,9 +1,9 @@
 /** An attempt's outcome in a word or two. */
 import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
 import { counted } from '#contract/text/counted.ts';
-import { DiamondX } from '#ui/diamond-x.ts';
+import { DiamondX } from '#ui/signs/diamond-x.ts';
 import { AttemptOutcomeStatus } from '#ui/history/attempt-outcome.tsx';
-import { outcomes, Status, type StatusProps } from '#ui/status.tsx';
+import { outcomes, Status, type StatusProps } from '#ui/signs/status.tsx';
 import type { LineOutcome } from './sheet-lines.ts';
 
 type Review = Extract<LineOutcome, { kind: 'prose' }>['review'];

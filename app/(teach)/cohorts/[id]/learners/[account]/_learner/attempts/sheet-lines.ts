@@ -12,7 +12,7 @@ import { modeNames } from '#ui/attempt/mode-words.ts';
 import { outcomeOf, type AttemptOutcome } from '#ui/history/attempt-outcome.tsx';
 import { spanText } from '#ui/history/time-words.ts';
 import { incidentInSentence } from '#ui/prose/incident-name.ts';
-import { outcomes } from '#ui/status.tsx';
+import { outcomes } from '#ui/signs/status.tsx';
 import type { LineAttempt } from './line-layout.ts';
 
 export interface LineMark {

@@ -2,9 +2,9 @@
 /** A counterexample up to the violation: the diagram, and beside it the message and its details. */
 import { useMemo, useState, type ReactNode } from 'react';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
-import { SpaceTime } from '#ui/space-time/space-time.tsx';
-import { CitedSentence } from '#ui/verdict/cited-sentence.tsx';
-import { upToTheBreak } from '#ui/verdict/up-to.ts';
+import { SpaceTime } from '#ui/execution/diagram/space-time.tsx';
+import { CitedSentence } from '#ui/execution/story/cited-sentence.tsx';
+import { upToTheBreak } from '#ui/execution/story/up-to.ts';
 
 interface TroubleFigureProps {
   /** Null if no rule was broken. */

@@ -1,9 +1,9 @@
 /** Lists the learners who still break a rule, most tries first. Each name links to the learner. */
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Breaker } from '#server/cohort/rule.ts';
-import { LedgerHead } from '#ui/ledger-head.tsx';
-import { Link } from '#ui/link.tsx';
-import { Moment } from '#ui/moment.tsx';
+import { LedgerHead } from '#ui/controls/ledger-head.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 
 export function Breakers({ breakers, cohort }: { breakers: readonly Breaker[]; cohort: string }) {
   const still = breakers.filter(({ mended }) => !mended).toSorted((one, other) => other.tries - one.tries);

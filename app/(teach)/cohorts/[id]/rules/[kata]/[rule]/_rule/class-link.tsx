@@ -2,10 +2,10 @@
 /** Opens the class view, in full screen if the browser allows it. F does the same. */
 import { Maximize } from 'lucide-react';
 import { useRouter } from 'next/navigation';
-import { buttonClass } from '#ui/button.tsx';
-import { smallIcon } from '#ui/icon.ts';
-import { Link } from '#ui/link.tsx';
-import { useKeys } from '#ui/shell/use-keys.ts';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
+import { Link } from '#ui/controls/link.tsx';
+import { useKeys } from '#ui/keyboard/use-keys.ts';
 import { fillScreen } from './use-full-screen.ts';
 
 export function ClassLink({ href }: { href: string }) {

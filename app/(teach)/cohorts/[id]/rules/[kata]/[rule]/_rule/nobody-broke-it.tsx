@@ -1,7 +1,7 @@
 /** Replaces the figures when there is nothing to count, and says why. */
 import { counted } from '#contract/text/counted.ts';
 import type { CohortRule } from '#server/cohort/rule.ts';
-import { EmptyRing } from '#ui/empty-ring.tsx';
+import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 
 /** `learners` counts those who have submitted the kata. */
 export const NobodyBrokeIt = (props: CohortRule & { learners: number }) => (

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { ruleNoteLengthMax, ruleNoteTextSchema } from '#contract/teaching/announcements.ts';
 import { setRuleNote } from '#server/announcement/actions.ts';
-import { Told } from '#ui/told.tsx';
+import { Told } from '#ui/controls/told.tsx';
 import { AnnounceForm } from '#app/(teach)/cohorts/_announce/announce-form.tsx';
 import { useAnnouncing } from '#app/(teach)/cohorts/_announce/use-announcing.ts';
 

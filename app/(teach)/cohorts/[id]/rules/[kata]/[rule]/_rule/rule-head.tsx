@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { CohortRule } from '#server/cohort/rule.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 
 interface RuleHeadProps extends CohortRule {

@@ -2,7 +2,7 @@
 import { listRuleNotes } from '#server/announcement/queries.ts';
 import type { CohortRule } from '#server/cohort/rule.ts';
 import { readRuleTitles } from '#server/submission/rule-titles.ts';
-import { Link } from '#ui/link.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { NoteForm } from './note-form.tsx';
 

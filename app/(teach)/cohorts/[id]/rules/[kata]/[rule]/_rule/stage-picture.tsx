@@ -4,15 +4,15 @@
  * lanes' names and the legend, which stay in view.
  */
 import { useEffect, useId, useMemo, useRef } from 'react';
-import { describeTrace } from '#ui/space-time/describe.ts';
-import { Drawing } from '#ui/space-time/drawing.tsx';
-import { layoutSpaceTime } from '#ui/space-time/layout.ts';
-import { LegendMarks } from '#ui/space-time/legend-marks.tsx';
-import { legendOf } from '#ui/space-time/legend.ts';
-import { PinnedHeads } from '#ui/space-time/pinned-heads.tsx';
-import { soFar } from '#ui/space-time/so-far.ts';
-import { useBox } from '#ui/space-time/use-box.ts';
-import type { Told } from '#ui/verdict/up-to.ts';
+import { describeTrace } from '#ui/execution/story/describe.ts';
+import { Drawing } from '#ui/execution/diagram/svg/drawing.tsx';
+import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
+import { LegendMarks } from '#ui/execution/diagram/svg/legend-marks.tsx';
+import { legendOf } from '#ui/execution/diagram/layout/legend.ts';
+import { PinnedHeads } from '#ui/execution/diagram/svg/pinned-heads.tsx';
+import { soFar } from '#ui/execution/diagram/layout/so-far.ts';
+import { useBox } from '#ui/browser/use-box.ts';
+import type { Told } from '#ui/execution/story/up-to.ts';
 import type { Frame } from './frames.ts';
 
 /** The width that a diagram is designed for, and the narrowest that is legible, in pixels. */

@@ -1,8 +1,8 @@
 /** The text beside the diagram: the latest event, the question to the class, or what broke the rule. */
 import { visibleText } from '#content/words/visible-text.ts';
-import { describeEvent, outcomeOf } from '#ui/space-time/describe.ts';
-import { momentOf } from '#ui/story/moment-of.ts';
-import type { Told } from '#ui/verdict/up-to.ts';
+import { describeEvent, outcomeOf } from '#ui/execution/story/describe.ts';
+import { momentOf } from '#ui/execution/story/moment-of.ts';
+import type { Told } from '#ui/execution/story/up-to.ts';
 import type { Frame } from './frames.ts';
 import { ToldMessage } from './told-message.tsx';
 

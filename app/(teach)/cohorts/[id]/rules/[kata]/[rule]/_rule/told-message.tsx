@@ -1,9 +1,9 @@
 /** A violation's sentence, with the numbers that its events have in the diagram. */
 import { visibleText } from '#content/words/visible-text.ts';
-import { CauseNumber } from '#ui/verdict/cause-number.tsx';
-import { citedParts } from '#ui/verdict/citations.ts';
-import { withCode } from '#ui/verdict/cited-sentence.tsx';
-import type { Told } from '#ui/verdict/up-to.ts';
+import { CauseNumber } from '#ui/execution/story/cause-number.tsx';
+import { citedParts } from '#ui/execution/story/citations.ts';
+import { withCode } from '#ui/execution/story/cited-sentence.tsx';
+import type { Told } from '#ui/execution/story/up-to.ts';
 
 export const ToldMessage = ({ message, told }: { message: string; told: Told }) =>
   citedParts(message, told).map((part, index) =>

@@ -1,0 +1,238 @@
+/**
+ * One Monaco editor with a model per language, behind the small interface that a workbench needs. Client only; loaded
+ * lazily by code-editor.tsx.
+ */
+import type { Language } from '#contract/language/languages.ts';
+import type { Work } from '#contract/attempt/newest-draft.ts';
+import type { FormatReport } from '../checks/format-report.ts';
+import { indentAs, supportOf } from '../monaco/language-support.ts';
+import { compareLines } from '#ui/text/line-difference.ts';
+import { monaco } from '../monaco/monaco.ts';
+import { appearance, chosenAppearance, followTheme } from '../monaco/appearance.ts';
+import { refusePaste } from '../monaco/no-paste.ts';
+import { openSolution, type OpenSolution } from './open-solution.ts';
+import { revealLine } from '../monaco/reveal-line.ts';
+import type { EditorSettings } from '../monaco/settings.ts';
+import { watchTab, type TabState } from '../monaco/tab-key.ts';
+import { takeText } from './take-text.ts';
+import type { TypeState } from '../checks/type-state.ts';
+import { keepTypedLines } from '../monaco/typed-lines.ts';
+import { startVim, type VimOptions } from '../vim/vim.ts';
+
+/** A verdict's remark on a source line, shown alongside the language service's markers. */
+export interface LineRemark {
+  /** From 1. */
+  line: number;
+  column?: number;
+  message: string;
+}
+
+export interface EditorListeners {
+  onChange(language: Language, source: string): void;
+  onCursor(line: number, column: number): void;
+  onTab(state: TabState): void;
+  onTypes(state: TypeState): void;
+  onFormat(report: FormatReport): void;
+  /** The learner tried to paste or drop text while pasting is off. */
+  onPasteRefused(): void;
+}
+
+/** What a kata gives the editor for one family of languages. */
+export interface Materials {
+  /** Null while it is hidden. */
+  contract: string | null;
+  /** For each language in which the learner has written nothing. */
+  starters: Work['sources'];
+}
+
+export interface EditorHandle {
+  /** `loadEditor` must have loaded the language. */
+  show(language: Language, materials: Materials): void;
+  /** Undefined if the editor has neither the learner's text nor a starter. */
+  source(language: Language): string | undefined;
+  /** Replaces the shown source in one undo step. */
+  replace(source: string): void;
+  /** Shows a source that was saved elsewhere. Ctrl Z does not undo this. */
+  take(language: Language, source: string): void;
+  undo(): void;
+  /** Formats the source in one undo step, and tells `onFormat` how it went. */
+  format(): void;
+  configure(settings: EditorSettings): void;
+  startVim(options: VimOptions): void;
+  stopVim(): void;
+  /** Makes the editor read-only, or editable again. */
+  lock(locked: boolean): void;
+  /** Selects a line and scrolls to it. */
+  reveal(line: number, column?: number): void;
+  /** Marks lines of the shown source. */
+  remark(remarks: readonly LineRemark[]): void;
+  clearRemarks(): void;
+  focus(): void;
+  dispose(): void;
+}
+
+export interface EditorOptions extends EditorListeners {
+  slug: string;
+  /** The language to show first, and its materials. */
+  language: Language;
+  materials: Materials;
+  sources: Work['sources'];
+  /** In an attempt from memory, the learner must type everything. */
+  pasteOff: boolean;
+  /** The function whose length the judge limits, if any. */
+  counted(language: Language): string | null;
+  settings: EditorSettings;
+}
+
+const remarksOwner = 'verdict';
+
+/** Turns off dropping, dragging and middle-click pasting. */
+const typedOnly = { dragAndDrop: false, dropIntoEditor: { enabled: false }, selectionClipboard: false };
+
+/** How long after the last keystroke the editor queries the language service. */
+const pauseMs = 300;
+
+/** Creates the editor in `container`, without changing the container's size. */
+export function mountEditor(container: HTMLElement, options: EditorOptions): EditorHandle {
+  const stopTheme = followTheme();
+  let shown = options.language;
+  let disposed = false;
+  /** The texts of the languages that are not open yet. */
+  let sources = options.sources;
+  // Each opens when it is first shown, so an unused language starts no checker.
+  const solutions = new Map<Language, OpenSolution>();
+  const open = (language: Language, { contract, starters }: Materials): OpenSolution => {
+    sources = { ...starters, ...sources };
+    const { slug, onFormat } = options;
+    const counted = options.counted(language);
+    const onState = (state: TypeState) => !disposed && language === shown && options.onTypes(state);
+    const solution = openSolution({ slug, language, contract, sources, counted, onFormat, onState });
+    solution.model.onDidChangeContent(() => taking || changed(language, solution.model.getValue()));
+    solutions.set(language, solution);
+    return solution;
+  };
+  const changed = (language: Language, source: string) => {
+    options.onChange(language, source);
+    clearTimeout(pause);
+    pause = setTimeout(() => current.examine(), pauseMs);
+  };
+  let pause: ReturnType<typeof setTimeout> | undefined;
+  /** True while `takeText` steps through intermediate texts, which must be neither shown nor saved. */
+  let taking = false;
+  let current = open(shown, options.materials);
+  const editor = monaco.editor.create(container, {
+    ...appearance(),
+    ...chosenAppearance(options.settings),
+    ariaLabel: 'Your solution',
+    model: current.model,
+    // Lines of Go and Python often end in a name. If that is typed out, Enter must break the line.
+    acceptSuggestionOnEnter: 'smart',
+    // Monaco otherwise ignores a language's rules for indentation.
+    autoIndent: 'full',
+    ...(options.pasteOff && typedOnly),
+  });
+  // A page's first editor resets the options of every model.
+  indentAs(shown, current.model);
+  keepTypedLines(editor);
+  editor.onDidPaste(() => supportOf(shown).afterPaste?.(editor));
+  const allowPaste = options.pasteOff ? refusePaste(container, editor, options.onPasteRefused) : () => {};
+  let formatting = false;
+  let endVim: (() => void) | null = null;
+  const stopVim = () => {
+    endVim?.();
+    endVim = null;
+  };
+  const views = new Map<Language, monaco.editor.ICodeEditorViewState | null>();
+
+  editor.onDidChangeCursorPosition(({ position }) => options.onCursor(position.lineNumber, position.column));
+  const tabFocus = watchTab(editor, options.onTab);
+  current.examine();
+
+  return {
+    show(language, materials) {
+      if (language === shown) return;
+      views.set(shown, editor.saveViewState());
+      shown = language;
+      current = solutions.get(language) ?? open(language, materials);
+      editor.setModel(current.model);
+      editor.restoreViewState(views.get(language) ?? null);
+      const position = editor.getPosition();
+      options.onCursor(position?.lineNumber ?? 1, position?.column ?? 1);
+      options.onTypes({ kind: 'starting' });
+      current.examine();
+    },
+    source: (language) => solutions.get(language)?.model.getValue() ?? sources[language],
+    replace(source) {
+      const { model } = current;
+      model.pushStackElement();
+      model.pushEditOperations([], [{ range: model.getFullModelRange(), text: source }], () => null);
+      model.pushStackElement();
+    },
+    take(language, source) {
+      const model = solutions.get(language)?.model;
+      if (!model) {
+        sources = { ...sources, [language]: source };
+        return options.onChange(language, source);
+      }
+      const [view, caret, before] = [editor.saveViewState(), editor.getPosition(), editor.getValue()];
+      taking = true;
+      try {
+        takeText(model, source);
+      } finally {
+        taking = false;
+      }
+      editor.restoreViewState(view);
+      // The caret stays with its line, which the other tab may have moved.
+      const line = caret && compareLines(before, editor.getValue()).lineNow(caret.lineNumber);
+      if (line && line !== caret.lineNumber) editor.setPosition(caret.with(line));
+      changed(language, model.getValue());
+    },
+    lock: (readOnly) => editor.updateOptions({ readOnly }),
+    undo: () => editor.trigger('workbench', 'undo', null),
+    format() {
+      formatting = true;
+      const action = editor.getAction('editor.action.formatDocument');
+      void action?.run().finally(() => (formatting = false));
+    },
+    configure: (settings) => editor.updateOptions(chosenAppearance(settings)),
+    startVim(vimOptions) {
+      stopVim();
+      endVim = startVim(editor, {
+        ...vimOptions,
+        onPasteRefused: options.pasteOff ? options.onPasteRefused : null,
+        isRewriting: () => taking || formatting,
+      });
+    },
+    stopVim,
+    reveal: (line, column) => revealLine(editor, current.model, line, column),
+    remark(remarks) {
+      const { model } = current;
+      const markers = remarks.filter(({ line }) => line <= model.getLineCount());
+      monaco.editor.setModelMarkers(
+        model,
+        remarksOwner,
+        markers.map(({ line, column, message }) => ({
+          severity: monaco.MarkerSeverity.Error,
+          message,
+          source: 'Verdict',
+          startLineNumber: line,
+          startColumn: column ?? (model.getLineFirstNonWhitespaceColumn(line) || 1),
+          endLineNumber: line,
+          endColumn: model.getLineMaxColumn(line),
+        })),
+      );
+    },
+    clearRemarks: () => monaco.editor.removeAllMarkers(remarksOwner),
+    focus: () => editor.focus(),
+    dispose() {
+      disposed = true;
+      clearTimeout(pause);
+      stopTheme();
+      stopVim();
+      allowPaste();
+      tabFocus.dispose();
+      editor.dispose();
+      for (const solution of solutions.values()) solution.dispose();
+    },
+  };
+}

@@ -1,0 +1,43 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { importableModules, refusedImports, requiredNames, standardModules, tabbedLines } from './text.ts';
+
+const contractOf = (slug: string) => readFileSync(`content/katas/${slug}/api.pyi`, 'utf8');
+
+test('a contract asks for the names that it does not offer', () => {
+  expect(requiredNames(contractOf('logical-clocks'))).toEqual(['Process', 'simulate', 'concurrent_pairs', 'verify']);
+  expect(requiredNames(contractOf('raft-election'))).toEqual(['Node']);
+  expect(requiredNames(contractOf('idempotent-payments'))).toEqual(['handle_payment', 'schema', 'failure_modes']);
+});
+
+test('the editor allows the standard modules that the judge allows', () => {
+  const guard = readFileSync('grader/sandbox/python/runtime/guard_imports.py', 'utf8');
+  const judges = /^STANDARD = \([^]*?^\)/m.exec(guard)![0].match(/(?<=")[\w.]+(?=")/g)!;
+  expect(standardModules).toEqual([...judges, 'random'].sort());
+});
+
+test('only a kata with coroutines offers asyncio', () => {
+  expect(importableModules('kata', contractOf('idempotent-payments'))).toContain('asyncio');
+  expect(importableModules('kata', contractOf('raft-election'))).not.toContain('asyncio');
+});
+
+test('the editor finds refused imports, but not in strings, comments or blocks that may never run', () => {
+  const source = `\uFEFFimport json, time as t, os.path  # import sys\r
+from uuid import uuid4
+from kata import Message
+'''
+import socket
+'''
+if __name__ == "__main__":
+    import unittest
+`;
+  expect(refusedImports(source, importableModules('kata', ''))).toEqual([
+    { line: 1, module: 'time' },
+    { line: 1, module: 'os.path' },
+    { line: 2, module: 'uuid' },
+  ]);
+});
+
+test('tabs inside a string are not indentation', () => {
+  expect(tabbedLines('if a:\n\tb = """\n\tc"""\n\t# d\n    e\n').map(({ line }) => line)).toEqual([2, 4]);
+});

@@ -1,0 +1,48 @@
+/** The visible part of a layout, so that a trace of 50,000 events costs no more to show than one of 50. */
+import type { Segment } from '../shapes/geometry.ts';
+import type { Lane, Stretch } from '../shapes/lanes.ts';
+import type { SpaceTimeLayout } from './layout.ts';
+
+export interface Window {
+  /** Pixels along the time axis. */
+  from: number;
+  to: number;
+}
+
+/** The window moves in steps of this many pixels. Nothing is redrawn within a step. */
+const step = 600;
+
+/** The window for `inSight` pixels from `offset` on, plus a step on either side. */
+export function windowAt(offset: number, inSight: number): Window {
+  const first = Math.floor(offset / step) - 1;
+  const last = Math.ceil((offset + inSight) / step) + 1;
+  return { from: first * step, to: last * step };
+}
+
+export function within(layout: SpaceTimeLayout, { from, to }: Window): SpaceTimeLayout {
+  if (from <= 0 && to >= layout.height) return layout;
+  const isNear = (y: number) => y >= from && y <= to;
+  const runsBy = (one: Segment) => Math.max(one.from.y, one.to.y) >= from && Math.min(one.from.y, one.to.y) <= to;
+  const reaches = ({ y1, y2 }: Stretch) => y2 >= from && y1 <= to;
+  const lane = (one: Lane): Lane => ({
+    ...one,
+    // Shortening a stroke would shift its dashes, so strokes are kept whole or left out.
+    strokes: one.strokes.filter(reaches),
+    records: one.records.filter(reaches),
+    pauses: one.pauses.filter(reaches),
+    crashes: one.crashes.filter(isNear),
+    restarts: one.restarts.filter(isNear),
+  });
+  return {
+    ...layout,
+    lanes: layout.lanes.map(lane),
+    breaks: layout.breaks.filter(({ y }) => isNear(y)),
+    bars: layout.bars.filter(reaches),
+    cuts: layout.cuts.filter(reaches),
+    messages: layout.messages.filter(runsBy),
+    events: layout.events.filter(({ y }) => isNear(y)),
+    cone: layout.cone.filter(runsBy),
+    ticks: layout.ticks.filter(({ y }) => isNear(y)),
+    labels: layout.labels.filter(reaches),
+  };
+}

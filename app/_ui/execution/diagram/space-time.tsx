@@ -1,0 +1,185 @@
+'use client';
+/**
+ * An interactive space-time diagram. Pointing at an event, or reaching it with the arrow keys, shows what happened
+ * before it, after it and concurrently. A list below tells the same story.
+ */
+import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
+import type { Trace } from '#contract/verdict/trace.ts';
+import { describeTrace, spokenEvent } from '../story/describe.ts';
+import { Drawing } from './svg/drawing.tsx';
+import { EventList } from './event-list.tsx';
+import { causality, relationsTo } from '../story/happened-before.ts';
+import { layoutSpaceTime } from './layout/layout.ts';
+import { PinnedHeads } from './svg/pinned-heads.tsx';
+import { PointedAt } from './pointed-at.tsx';
+import { useWidth } from './use-width.ts';
+import { within } from './layout/window.ts';
+
+export interface SpaceTimeProps {
+  trace: Trace;
+  /** `mini` fits a pane of 340 to 460 px; `full` a page. */
+  size?: 'mini' | 'full';
+  /** What the diagram shows, for its accessible name: "Counterexample of vector-merge". */
+  title: string;
+  violatedAt?: number;
+  causes?: readonly number[];
+  /** The broken rule's id, for the words at the violation. */
+  rule?: string;
+  /** Messages that arrive after the end of a trace that was cut. */
+  arrivesLater?: ReadonlySet<number>;
+  /** An event that the page highlights, for example while the reader points at its number in the sentence. */
+  active?: number | null;
+  /**
+   * A pinned event, which relations refer to instead of the one under the pointer. Pass it, even as `null`, if the page
+   * explains the relations itself.
+   */
+  held?: number | null;
+  /** Called with the event under the pointer, or `null` when the pointer leaves. */
+  onActive?: (index: number | null) => void;
+  /** `false` if the page tells the story in its own way, such as a table. */
+  list?: boolean;
+  /** Whether to keep to the first screen: the diagram is drawn tightly, and a tall one scrolls to the violation. */
+  fits?: boolean;
+  /** For a quick first frame: draws only this many pixels from the top, and nothing to point at. */
+  sketched?: number;
+}
+
+/** Pixels that stay in view around an event, for its label and its messages. */
+const margin = 96;
+
+export function SpaceTime({
+  trace,
+  size = 'mini',
+  title,
+  violatedAt,
+  causes,
+  rule,
+  arrivesLater,
+  active,
+  held,
+  onActive,
+  list = true,
+  fits = false,
+  sketched,
+}: SpaceTimeProps) {
+  const id = useId();
+  const [box, width] = useWidth<HTMLDivElement>(size === 'mini' ? 376 : 760);
+  const [own, setOwn] = useState<number | null>(null);
+  const layout = useMemo(
+    () =>
+      layoutSpaceTime(trace, {
+        size,
+        width,
+        violatedAt,
+        causes,
+        rule,
+        arrivesLater,
+        tight: fits,
+        labelledTo: sketched,
+      }),
+    [trace, size, width, violatedAt, causes, rule, arrivesLater, fits, sketched],
+  );
+  const drawn = within(layout, { from: 0, to: sketched ?? Infinity });
+  const targets = sketched ? [] : layout.events;
+  const direct = useMemo(() => causality(trace), [trace]);
+  const here = own ?? active ?? null;
+  const pointed = held ?? here;
+  const relations = useMemo(() => (pointed === null ? undefined : relationsTo(direct, pointed)), [direct, pointed]);
+  const point = (index: number | null) => {
+    setOwn(index);
+    onActive?.(index);
+  };
+  const stop = own ?? violatedAt ?? layout.events[0]?.index;
+  const scroller = useRef<HTMLDivElement>(null);
+  const violationY = layout.rule?.y;
+  useEffect(() => {
+    const element = scroller.current;
+    if (!element || violationY === undefined) return;
+    // A hidden pane cannot scroll, so wait until the diagram has a size.
+    const observer = new ResizeObserver(() => {
+      if (element.clientHeight === 0) return;
+      element.scrollTop = violationY + margin - element.clientHeight;
+      observer.disconnect();
+    });
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [violationY]);
+  // An event that the page highlights may have scrolled out of view.
+  const activeY = own === null ? layout.ys[active ?? -1] : undefined;
+  useEffect(() => {
+    const element = scroller.current;
+    if (!element || activeY === undefined) return;
+    const { scrollTop, clientHeight } = element;
+    element.scrollTop = Math.min(activeY - margin, Math.max(scrollTop, activeY + margin - clientHeight));
+  }, [activeY]);
+  return (
+    <div className="min-w-0">
+      <div ref={scroller} className={fits ? 'st-window' : undefined}>
+        <div ref={box} className="st-sheet">
+          <svg
+            className={`st st-${size}`}
+            viewBox={`0 0 ${layout.width} ${layout.height}`}
+            width={layout.width}
+            height={layout.height}
+            role="group"
+            aria-labelledby={`${id}-title`}
+            aria-describedby={`${id}-desc`}
+            onKeyDown={(event) =>
+              step(
+                event,
+                layout.events.map((mark) => mark.index),
+              )
+            }
+            onPointerLeave={() => point(null)}
+          >
+            <title id={`${id}-title`}>{title}</title>
+            <desc id={`${id}-desc`}>{describeTrace(trace, violatedAt)} Arrow keys move from event to event.</desc>
+            <Drawing layout={drawn} id={id} relations={relations} heads={!fits} />
+            {targets.map(({ index, x, y }) => (
+              <circle
+                key={index}
+                className="target"
+                data-event={index}
+                data-other={index === here && here !== pointed ? '' : undefined}
+                cx={x}
+                cy={y}
+                r="12"
+                role="img"
+                aria-label={spokenEvent(trace, index)}
+                tabIndex={index === stop ? 0 : -1}
+                onPointerEnter={() => point(index)}
+                onFocus={() => point(index)}
+                onBlur={() => point(null)}
+              />
+            ))}
+          </svg>
+          {fits && <PinnedHeads layout={layout} />}
+        </div>
+      </div>
+      {held === undefined && pointed !== null && relations && <PointedAt {...{ trace, pointed, relations }} />}
+      {list && (
+        <details className="mt-1 text-13">
+          <summary className="w-fit text-ink-2 hover:text-ink">Show as a list</summary>
+          <EventList trace={trace} causes={causes} violatedAt={violatedAt} />
+        </details>
+      )}
+    </div>
+  );
+}
+
+/** Moves the focus along the trace. Focusing an event counts as pointing at it. */
+function step(event: KeyboardEvent<SVGSVGElement>, indices: number[]): void {
+  const target = event.target as Element;
+  const here = indices.indexOf(Number(target.getAttribute('data-event')));
+  const goal = {
+    ArrowDown: here + 1,
+    ArrowRight: here + 1,
+    ArrowUp: here - 1,
+    ArrowLeft: here - 1,
+    Home: 0,
+    End: indices.length - 1,
+  }[event.key];
+  if (goal === undefined || indices[goal] === undefined) return;
+  event.preventDefault();
+  event.currentTarget.querySelector<SVGElement>(`[data-event="${indices[goal]}"]`)?.focus();
+}

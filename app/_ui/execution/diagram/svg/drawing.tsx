@@ -1,0 +1,149 @@
+/** Draws a layout's marks from back to front. It has no state: `relations` says what the reader points at. */
+import { BarMark } from './bar-mark.tsx';
+import { CutMark } from './cut-mark.tsx';
+import { EventMark } from './event-mark.tsx';
+import { round } from '../shapes/geometry.ts';
+import type { Relation } from '#ui/execution/story/happened-before.ts';
+import { LaneMark } from './lane-mark.tsx';
+import type { SpaceTimeLayout } from '../layout/layout.ts';
+import type { MessageLine } from '../shapes/message-line.ts';
+import { type Emphasis, MessageMark } from './message-mark.tsx';
+import { type Pen, penOf } from './pen.ts';
+import { textWidth } from '../shapes/text-width.ts';
+import { hairlineOf } from '../shapes/ticks.ts';
+import { Words } from './words-mark.tsx';
+
+export interface DrawingProps {
+  layout: SpaceTimeLayout;
+  /** Unique within the page: patterns are referred to by id. */
+  id: string;
+  relations?: readonly (Relation | null)[];
+  /** `false` if the page pins the lane names itself. */
+  heads?: boolean;
+  /** `false` if the page draws the labels in a layer of their own. */
+  words?: boolean;
+}
+
+export function Drawing({ layout, id, relations, heads = true, words = true }: DrawingProps) {
+  const { measures, direction, breaks, rule } = layout;
+  const pen = penOf(direction);
+  const broken = layout.events.find((mark) => mark.broken)?.index;
+  const messages = (lit: boolean) =>
+    layout.messages
+      .filter((line) => line.lit === lit)
+      .map((line) => (
+        <MessageMark
+          key={keyOf(line)}
+          {...{ line, pen, measures }}
+          emphasis={emphasisOf(line, relations)}
+          atDiamond={broken !== undefined && line.receive === broken}
+        />
+      ));
+  return (
+    <>
+      <pattern id={`${id}-hatch`} width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <path d="M0 0V6" className="hatch" />
+      </pattern>
+      <Axis layout={layout} pen={pen} />
+      {layout.cuts.map((cut, index) => (
+        <CutMark key={index} cut={cut} pen={pen} />
+      ))}
+      {layout.cone.map(({ from, to }, index) => (
+        <path key={index} className="cone" strokeWidth={measures.cone} d={pen.line(from, to)} />
+      ))}
+      {layout.bars.map((bar, index) => (
+        <BarMark key={index} bar={bar} pen={pen} />
+      ))}
+      {heads && <Heads layout={layout} pen={pen} />}
+      {rule && <Rule layout={layout} pen={pen} />}
+      {messages(false)}
+      {layout.lanes.map((lane) => (
+        <LaneMark key={lane.node} lane={lane} breaks={breaks} cap={measures.cap} hatch={`${id}-hatch`} pen={pen} />
+      ))}
+      {messages(true)}
+      {layout.rivals.map(pen.at).map(({ x, y }) => (
+        <circle key={`${x} ${y}`} className="pair" cx={x} cy={y} r={measures.event + 4.5} />
+      ))}
+      {layout.events.map((mark) => (
+        <EventMark key={mark.index} {...{ mark, measures, pen }} relation={relations?.[mark.index] ?? null} />
+      ))}
+      {words && <Words layout={layout} />}
+    </>
+  );
+}
+
+/** A message may arrive twice, or without a receive event. */
+const keyOf = ({ id, receive, to }: MessageLine): string => `${id} ${receive ?? to.y}`;
+
+interface Part {
+  layout: SpaceTimeLayout;
+  pen: Pen;
+}
+
+function Axis({ layout, pen }: Part) {
+  const { axis } = layout.measures;
+  const turned = pen.direction === 'right';
+  return layout.ticks.map((tick) => {
+    const { y, text } = tick;
+    const hairline = hairlineOf(tick, axis, layout.width, layout.labels);
+    const at = pen.at(turned ? { x: axis - 10, y } : { x: axis - 6, y: y + 4 });
+    return (
+      <g key={y} aria-hidden="true">
+        <path className="tick" d={hairline.map(({ from, to }) => pen.line(from, to)).join('')} />
+        <text className="axis" x={at.x} y={at.y} textAnchor={turned ? 'middle' : 'end'}>
+          {text}
+        </text>
+      </g>
+    );
+  });
+}
+
+/** Where the rule breaks: a line across all lanes, with its moment on the axis. */
+function Rule({ layout: { rule, measures }, pen }: Part) {
+  if (!rule) return null;
+  const { x1, x2, y, text } = rule;
+  const turned = pen.direction === 'right';
+  const flag = turned ? { x: 0, y: 0 } : { x: 0, y: y - 9 };
+  const half = Math.max(14, textWidth(text, 11) / 2 + 5);
+  const [from, to] = [pen.at({ x: x1, y }), pen.at({ x: x2, y })];
+  return (
+    <>
+      <path className="rule" d={`M${from.x} ${from.y}L${to.x} ${to.y}`} />
+      {measures.axis > 0 && (
+        <g aria-hidden="true">
+          {turned ? (
+            <rect className="flag" x={round(y - half)} y={flag.y} width={round(half * 2)} height="18" />
+          ) : (
+            <path className="flag" d={`M0 ${round(flag.y)}h${round(x1 - 6)}l6 9l-6 9h${round(6 - x1)}z`} />
+          )}
+          <text className="flag-text" x={turned ? round(y) : round((x1 - 4) / 2)} y={turned ? 13 : round(y + 4)}>
+            {text}
+          </text>
+        </g>
+      )}
+    </>
+  );
+}
+
+/** The lane names: above the lanes, or to their left if time runs to the right. */
+export function Heads({ layout, pen }: Part) {
+  const turned = pen.direction === 'right';
+  return layout.heads.map(({ node, x, text }) => (
+    <text
+      key={node}
+      className="head"
+      {...(turned ? { x: 12, y: x + 4, textAnchor: 'start' } : { x, y: 15, textAnchor: 'middle' })}
+      aria-hidden="true"
+    >
+      {text}
+    </text>
+  ));
+}
+
+function emphasisOf(line: MessageLine, relations?: readonly (Relation | null)[]): Emphasis {
+  if (!relations) return null;
+  const received = line.receive === undefined ? null : relations[line.receive];
+  if (received === 'past' || received === 'self') return 'past';
+  const sent = line.send === undefined ? null : relations[line.send];
+  return sent === 'self' || sent === 'future' ? 'future' : 'faded';
+}

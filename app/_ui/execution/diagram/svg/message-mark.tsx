@@ -1,0 +1,57 @@
+/** Draws a message: its line, its arrowhead, and a cross if it was lost. */
+import { type Point, towards } from '../shapes/geometry.ts';
+import { diamondOf, edgeOf } from '../shapes/marks.ts';
+import type { MessageLine } from '../shapes/message-line.ts';
+import type { Pen } from './pen.ts';
+import type { Measures } from '../shapes/sizes.ts';
+
+/** How a line relates to the event under the pointer: in its past, in its future, or neither. */
+export type Emphasis = 'past' | 'future' | 'faded' | null;
+
+interface MessageMarkProps {
+  line: MessageLine;
+  measures: Measures;
+  emphasis: Emphasis;
+  pen: Pen;
+  /** Whether it arrives at the event that breaks the rule. */
+  atDiamond: boolean;
+}
+
+export function MessageMark({ line, measures, emphasis, pen, atDiamond }: MessageMarkProps) {
+  const head = measures.arrow;
+  const faded = emphasis === 'faded' || (emphasis === null && !line.lit);
+  const look = emphasis === 'past' || emphasis === 'future' ? emphasis : faded ? 'faded' : line.tone;
+  const pointed = line.fate === 'received' && head > 0;
+  const reach = atDiamond ? edgeOf(diamondOf(measures.event), line.to, line.from) : measures.event;
+  const tip = pointed ? towards(line.to, line.from, reach + 1.5) : line.to;
+  const foot = pointed ? towards(tip, line.from, head * 0.8) : tip;
+  return (
+    <>
+      <path className={`message message-${look} ${line.late ? 'message-late' : ''}`} d={pen.line(line.from, foot)} />
+      {pointed && (
+        <path
+          className={`arrow arrow-${look} ${line.tone === 'refuse' ? 'arrow-refuse' : ''}`}
+          d={`${pen.path(...arrowHead(tip, line.from, head))}Z`}
+        />
+      )}
+      {line.fate === 'lost' && <path className={`lost ${faded ? 'lost-faded' : ''}`} d={cross(pen.at(line.to))} />}
+      {line.send === undefined && head > 0 && <Dot look="sent" at={pen.at(line.from)} />}
+      {line.fate === 'flying' && head > 0 && <Dot look="flying" at={pen.at(line.to)} />}
+    </>
+  );
+}
+
+/** Filled at the start of a message from the judge, and hollow at the end of one that is still in flight. */
+const Dot = ({ at, look }: { at: Point; look: 'sent' | 'flying' }) => (
+  <circle className={look} cx={at.x} cy={at.y} r="2.5" />
+);
+
+const cross = ({ x, y }: Point): string => `M${x - 4} ${y - 4}l8 8m0 -8l-8 8`;
+
+/** A slender triangle that points from `from` to `tip`. */
+function arrowHead(tip: Point, from: Point, length: number): Point[] {
+  const base = towards(tip, from, length);
+  const half = length * 0.42;
+  const [nx, ny] = [((tip.y - base.y) / length) * half, ((tip.x - base.x) / length) * half];
+  return [tip, { x: base.x - nx, y: base.y + ny }, { x: base.x + nx, y: base.y - ny }];
+}

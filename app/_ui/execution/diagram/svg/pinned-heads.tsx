@@ -1,0 +1,12 @@
+/** The lanes' names, which stay in view while a diagram scrolls beneath them. Its parent must be an `st-sheet`. */
+import { Heads } from './drawing.tsx';
+import type { SpaceTimeLayout } from '../layout/layout.ts';
+import { penOf } from './pen.ts';
+
+export function PinnedHeads({ layout }: { layout: SpaceTimeLayout }) {
+  return (
+    <svg className={`st st-${layout.size} st-heads`} viewBox={`0 0 ${layout.width} 21`} aria-hidden="true">
+      <Heads layout={layout} pen={penOf(layout.direction)} />
+    </svg>
+  );
+}

@@ -1,0 +1,96 @@
+import { describe, expect, test } from 'vitest';
+import { paidTwice } from '#content/katas/idempotent-payments/words/testing/paid-twice.ts';
+import { exchange } from '../exchange.ts';
+import { layoutSpaceTime, type SpaceTimeLayout } from '../layout/layout.ts';
+import { silentCauses, troubleReading } from './legibility.ts';
+import { chargedTwice, twoLeaders } from './executions.ts';
+
+const executions = { twoLeaders, chargedTwice, exchange: { trace: exchange, violatedAt: 8, causes: [3, 8] } };
+const sizes = [
+  { size: 'mini', width: 374 },
+  { size: 'mini', width: 430 },
+  { size: 'full', width: 806 },
+] as const;
+const cases = Object.entries(executions).flatMap(([name, told]) =>
+  sizes.flatMap((size) => (['down', 'right'] as const).map((direction) => ({ name, told, direction, ...size }))),
+);
+
+test.each(cases)('$name at $width px, time to go $direction, can be read', ({ told, size, width, direction }) => {
+  const layout = layoutSpaceTime(told.trace, { size, width, direction, ...told });
+  expect(troubleReading(layout)).toEqual([]);
+  expect(silentCauses(layout)).toEqual([]);
+});
+
+test.each(Object.entries({ twoLeaders, chargedTwice }))('%s, drawn tightly, is shorter and says as much', (_, told) => {
+  const [roomy, tight] = [false, true].map((tight) =>
+    layoutSpaceTime(told.trace, { size: 'mini', width: 374, tight, ...told }),
+  ) as [SpaceTimeLayout, SpaceTimeLayout];
+  const letters = ({ labels }: SpaceTimeLayout) => labels.flatMap(({ text }) => text).join(' ').length;
+  expect(tight.height).toBeLessThan(roomy.height * 0.85);
+  expect(letters(tight)).toBeGreaterThanOrEqual(letters(roomy));
+  expect([...troubleReading(tight), ...silentCauses(tight)]).toEqual([]);
+});
+
+describe('two leaders of one term', () => {
+  const layout = layoutSpaceTime(twoLeaders.trace, { size: 'full', width: 806, ...twoLeaders });
+  const said = layout.labels.map(({ text }) => text.join(' '));
+  const line = (id: number) => layout.messages.filter((one) => one.id === id);
+
+  test('have labels that say who voted twice, and who already led', () => {
+    for (const words of ['votes for node 0', 'votes for node 2', 'still leader of term 1'])
+      expect(said.some((text) => text.includes(words))).toBe(true);
+  });
+
+  test('show what became of each message: late, doubled, lost, refused, or at a node that is down', () => {
+    expect(line(4)).toMatchObject([{ fate: 'received', late: true }]);
+    expect(line(1).map(({ fate }) => fate)).toEqual(['received', 'received']);
+    expect(line(3)).toMatchObject([{ fate: 'lost' }]);
+    expect(line(6)).toMatchObject([{ tone: 'refuse' }]);
+    expect(line(8)).toMatchObject([{ fate: 'lost' }]);
+    expect(line(10)).toMatchObject([{ fate: 'flying' }]);
+  });
+
+  test('are neighbours if a partition divides them, and the band lies only between them', () => {
+    const xs = [0, 2].map((node) => layout.lanes[node]!.x).toSorted((one, other) => one - other);
+    for (const { x1, x2 } of layout.cuts) expect(x1 > xs[0]! && x2 < xs[1]!).toBe(true);
+    expect(layout.cuts.length).toBeGreaterThan(0);
+    expect(said).toContain('0 | 2');
+  });
+});
+
+test('a second charge is a pair of squares, the first ringed, beside the claim that should have prevented it', () => {
+  const { events, lanes } = layoutSpaceTime(chargedTwice.trace, { size: 'full', width: 806, ...chargedTwice });
+  expect(events.filter(({ sign }) => sign === 'square')).toMatchObject([{ paired: true }, { broken: true }]);
+  expect(lanes[2]!.records).toMatchObject([{ look: 'dashed' }]);
+  const order = lanes.toSorted((one, other) => one.x - other.x).map(({ node }) => node);
+  expect(order).toEqual([0, 2, 1, 3]);
+});
+
+test('legibility problems are reported as sentences', () => {
+  const layout = layoutSpaceTime(exchange, { size: 'full', width: 806, violatedAt: 8, causes: [3, 8] });
+  const { x, y } = layout.events[0]!;
+  const about = { kind: 'event', index: 0 } as const;
+  const box = { x1: x - 20, x2: x + 20, y1: y - 5, y2: y + 5 };
+  const label = { ...box, about, text: ['here'], size: 12, align: 'start', broken: false, since: 0 } as const;
+  const spoilt: SpaceTimeLayout = { ...layout, labels: [label] };
+  expect(troubleReading(spoilt)).toEqual(
+    expect.arrayContaining(['“here” covers event 0', 'Lane 0 runs through “here”']),
+  );
+});
+
+test('every call of a payment says what it is, whether or not it is a cause', () => {
+  const { messages, labels } = layoutSpaceTime(chargedTwice.trace, {
+    size: 'full',
+    width: 765,
+    violatedAt: 0,
+    causes: [0],
+  });
+  expect(messages.some(({ lit }) => !lit)).toBe(true);
+  expect(labels.filter(({ about }) => about.kind === 'line')).toHaveLength(messages.length);
+});
+
+test('a record that expires while nothing happens is drawn up to the cut in time', () => {
+  const events = [...paidTwice.events, { ...paidTwice.events[0]!, at: 900_000_000, sent: [] }];
+  const { lanes, breaks } = layoutSpaceTime({ ...paidTwice, events }, { size: 'full', width: 806 });
+  expect(lanes[2]!.records.at(-1)!.y2).toBe(breaks.at(-1)!.y);
+});

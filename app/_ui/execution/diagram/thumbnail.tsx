@@ -1,0 +1,34 @@
+/** A stamp-sized counterexample: lanes, the cone and the rule's line, without labels. */
+import { useId } from 'react';
+import type { Trace } from '#contract/verdict/trace.ts';
+import { describeTrace } from '../story/describe.ts';
+import { Drawing } from './svg/drawing.tsx';
+import { layoutSpaceTime } from './layout/layout.ts';
+
+interface ThumbnailProps {
+  trace: Trace;
+  title: string;
+  violatedAt?: number;
+  causes?: readonly number[];
+  width?: number;
+  height?: number;
+}
+
+export function SpaceTimeThumbnail({ trace, title, violatedAt, causes, width = 168, height = 108 }: ThumbnailProps) {
+  const id = useId();
+  const layout = layoutSpaceTime(trace, { size: 'thumb', width, height, violatedAt, causes });
+  return (
+    <svg
+      className="st st-thumb"
+      viewBox={`0 0 ${width} ${height}`}
+      width={width}
+      height={height}
+      role="img"
+      aria-labelledby={`${id}-title ${id}-desc`}
+    >
+      <title id={`${id}-title`}>{title}</title>
+      <desc id={`${id}-desc`}>{describeTrace(trace, violatedAt)}</desc>
+      <Drawing layout={layout} id={id} />
+    </svg>
+  );
+}

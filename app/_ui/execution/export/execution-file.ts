@@ -1,0 +1,82 @@
+/**
+ * One execution as a file that others can keep, send and read: what it proves, how to replay it, and its trace.
+ * docs/executions.md describes the format. Raise `version` if an existing reader would misread a new file.
+ */
+import type { Trace } from '#contract/verdict/trace.ts';
+import type { Counterexample } from '#contract/verdict/verdict.ts';
+import type { Execution } from '#contract/verdict/execution.ts';
+
+export const format = 'quorum-dojo-execution';
+export const version = 1;
+
+/**
+ * A counterexample or a pass's sample, with everything that it needs outside its verdict. `{ kata, suite, ...violation,
+ * ...violation.counterexample }` is one. A crash has its error as `message`, and a sample has only its trace.
+ */
+export interface ExportedExecution extends Partial<Omit<Counterexample, 'causes' | 'trace'>> {
+  kata: string;
+  /** Set if only this part of the kata was judged. */
+  part?: string;
+  /** Content hash of the hidden suite, as 12 hex digits. */
+  suite: string;
+  /** The broken rule. */
+  invariant?: string;
+  /** What happened, in a sentence. */
+  message?: string;
+  /** The line of the learner's source, from 1. */
+  line?: number;
+  causes: readonly number[];
+  trace: Trace;
+}
+
+/** The file's text. Events and decisions have a line each, so that people can read it and tools can compare two. */
+export function writeExecution(execution: ExportedExecution): string {
+  const { kata, part, invariant, message, line, suite, seed, schedule, shrunkFrom, causes, cited, violatedAt, trace } =
+    execution;
+  return `${record(
+    [
+      ...Object.entries({ format, version, kata, part, invariant, message, line, suite, seed }).map(inOneLine),
+      ['schedule', schedule && list(schedule, '  ')],
+      ...Object.entries({ shrunkFrom, causes, cited, violatedAt }).map(inOneLine),
+      ['trace', writeTrace(trace)],
+    ],
+    '',
+  )}\n`;
+}
+
+function writeTrace({ nodes, ids, lanes, cuts, spans, omitted, events }: Trace): string {
+  const fields = Object.entries({ nodes, ids, lanes, cuts, omitted }).map(inOneLine);
+  return record([...fields, ['spans', spans && list(spans, '    ')], ['events', list(events, '    ')]], '  ');
+}
+
+/** A field's name and its value as JSON; without a value, `record` leaves it out. */
+type Field = [name: string, json: string | undefined];
+
+const inOneLine = ([name, value]: [string, unknown]): Field => [name, JSON.stringify(value)];
+
+function record(fields: readonly Field[], indent: string): string {
+  const lines = fields.flatMap(([name, json]) => (json === undefined ? [] : [`${indent}  "${name}": ${json}`]));
+  return `{\n${lines.join(',\n')}\n${indent}}`;
+}
+
+function list(items: readonly unknown[], indent: string): string {
+  if (items.length === 0) return '[]';
+  return `[\n${items.map((item) => `${indent}  ${JSON.stringify(item)}`).join(',\n')}\n${indent}]`;
+}
+
+/** The execution to export; null for a typical schedule, which proves nothing. */
+export function takenAlong(
+  execution: Execution,
+  of: Pick<ExportedExecution, 'kata' | 'part' | 'suite'>,
+): ExportedExecution | null {
+  switch (execution.kind) {
+    case 'violation': {
+      const { counterexample, invariant, message, line } = execution.violation;
+      return { ...of, ...counterexample, invariant, message, line };
+    }
+    case 'crash':
+      return { ...of, ...execution.counterexample, message: execution.error, line: execution.line };
+    case 'sample':
+      return null;
+  }
+}

@@ -1,0 +1,91 @@
+/**
+ * An execution as plain text, for a mail, an issue or a screen reader: the sentence with its numbers, then a line for
+ * each event.
+ */
+import { ofKata } from '#content/words/lookup.ts';
+import { counted } from '#contract/text/counted.ts';
+import { linesOf } from '../story/fold.ts';
+import { gapBefore } from '../story/gaps.ts';
+import type { Line } from '../story/lines.ts';
+import { momentOf } from '../story/moment-of.ts';
+import { namesOf } from '../story/names.ts';
+import { tellingOf } from '../story/telling.ts';
+import { causeNumber, citedParts } from '../story/citations.ts';
+import { type Shown, upToTheBreak } from '../story/execution.ts';
+import type { ExportedExecution } from './execution-file.ts';
+import { inOneLine } from './in-one-line.ts';
+
+export function storyText(execution: ExportedExecution): string {
+  const { kata, invariant, message, suite, seed, violatedAt } = execution;
+  const title = inOneLine(invariant ? `${kata}: ${invariant}` : kata);
+  const source = seed === undefined ? `Suite ${suite}` : `Suite ${suite}, seed ${seed}`;
+  return [
+    title,
+    ...(message === undefined ? [] : ['', citedSentence(execution)]),
+    '',
+    ...story(execution),
+    '',
+    violatedAt === undefined ? source : `(1) marks an event cited above; → marks the violation. ${source}.`,
+    '',
+  ].join('\n');
+}
+
+/**
+ * Uses round brackets, because square ones look like vectors: "Node 1 voted for node 0 at 168 ms (1) and for node 2 at
+ * 186 ms (2)."
+ */
+export const citedSentence = ({ message = '', causes, cited, trace, violatedAt = -1 }: ExportedExecution): string =>
+  inOneLine(
+    citedParts(message, { causes: [...causes], cited, trace, violatedAt })
+      .map((part) => (part.kind === 'text' ? part.text : `${part.word} (${part.number})`))
+      .join(''),
+  );
+
+interface Row {
+  at: string;
+  who: string;
+  what: string;
+  broken: boolean;
+}
+
+/** Stops at the violation if the kata hides later events. */
+function story(execution: ExportedExecution): string[] {
+  const shown = upToTheBreak(ofKata(execution.kata, execution));
+  const left = execution.trace.events.length - shown.trace.events.length;
+  const later = left > 0 ? ['', `${counted(left, 'event')} after the violation omitted.`] : [];
+  return [...aligned(rowsOf(shown, execution.invariant)), ...later];
+}
+
+function rowsOf({ trace, causes, violatedAt }: Shown, rule?: string): Row[] {
+  const names = namesOf(trace);
+  const telling = tellingOf(trace, { causes, violatedAt, rule });
+  const when = (index: number) => momentOf(trace, index);
+  const lines = linesOf(trace, new Set([...causes, violatedAt ?? -1]));
+  return lines.flatMap((line, place): Row[] => {
+    const missing = gapBefore(trace, lines, place);
+    const row = rowOf(line);
+    return missing === null ? [row] : [{ at: '', who: '', what: `(${missing} omitted)`, broken: false }, row];
+  });
+
+  function rowOf(line: Line): Row {
+    if (line.kind === 'fold')
+      return { at: when(line.first), who: '', what: `${line.what}, until ${when(line.last)}`, broken: false };
+    const { deed, outcome } = telling.event(line.index);
+    const number = causeNumber(causes, line.index);
+    return {
+      at: when(line.index),
+      who: names.head(trace.events[line.index]!.node),
+      what: inOneLine(`${deed}${outcome && `; ${outcome}`}${number > 0 ? ` (${number})` : ''}`),
+      broken: line.index === violatedAt,
+    };
+  }
+}
+
+function aligned(rows: readonly Row[]): string[] {
+  const widest = (of: (row: Row) => string) => rows.reduce((width, row) => Math.max(width, of(row).length), 0);
+  const atWidth = widest(({ at }) => at);
+  const whoWidth = widest(({ who }) => who);
+  return rows.map(({ at, who, what, broken }) =>
+    `${broken ? '→' : ' '} ${at.padStart(atWidth)}  ${who.padEnd(whoWidth)}  ${what}`.trimEnd(),
+  );
+}

@@ -1,0 +1,74 @@
+'use client';
+/**
+ * The concurrent pairs that the submission returned, folded because there are hundreds. Pointing at one marks both of
+ * its rows.
+ */
+import { ChevronRight } from 'lucide-react';
+import { useId, useState, type KeyboardEvent } from 'react';
+import { counted } from '#contract/text/counted.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
+
+type Pair = readonly [number, number];
+
+interface ConcurrentPairsProps {
+  pairs: readonly Pair[];
+  onPoint(pair: Pair | null): void;
+}
+
+/** Nobody reads a longer list. */
+const shownMax = 1300;
+
+export function ConcurrentPairs({ pairs, onPoint }: ConcurrentPairsProps) {
+  const id = useId();
+  const [at, setAt] = useState<number | null>(null);
+  const shown = pairs.slice(0, shownMax);
+  const point = (index: number | null) => {
+    setAt(index);
+    onPoint(index === null ? null : (shown[index] ?? null));
+    if (index !== null) document.getElementById(`${id}-${index}`)?.scrollIntoView({ block: 'nearest' });
+  };
+  const step = (event: KeyboardEvent) => {
+    const goal = { ArrowRight: (at ?? -1) + 1, ArrowLeft: (at ?? 1) - 1, Home: 0, End: shown.length - 1 }[event.key];
+    if (goal === undefined || shown[goal] === undefined) return;
+    event.preventDefault();
+    point(goal);
+  };
+  return (
+    <details className="verdict-fold mt-4 border-t border-t-line">
+      <summary className="verdict-fold-head" id={`${id}-head`}>
+        <ChevronRight {...smallIcon} />
+        {counted(pairs.length, 'concurrent pair')} returned by your code
+      </summary>
+      {pairs.length > 0 && (
+        <div
+          className="pairs font-mono"
+          role="listbox"
+          tabIndex={0}
+          aria-labelledby={`${id}-head`}
+          aria-activedescendant={at === null ? undefined : `${id}-${at}`}
+          onKeyDown={step}
+          onFocus={() => at === null && point(0)}
+          onBlur={() => point(null)}
+          onPointerLeave={() => point(null)}
+          translate="no"
+        >
+          {shown.map(([i, j], index) => (
+            <span
+              key={index}
+              id={`${id}-${index}`}
+              role="option"
+              aria-selected={index === at}
+              aria-label={`${i} and ${j}`}
+              onPointerEnter={() => (setAt(index), onPoint([i, j]))}
+            >
+              {i} ∥ {j}
+            </span>
+          ))}
+        </div>
+      )}
+      {pairs.length > shownMax && (
+        <p className="text-12 text-ink-3">and {counted(pairs.length - shownMax, 'more pair')}</p>
+      )}
+    </details>
+  );
+}

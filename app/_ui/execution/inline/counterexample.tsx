@@ -1,0 +1,115 @@
+'use client';
+/** A counterexample as a diagram and a folded table. Pointing at an event in one marks it in the other. */
+import { type ReactNode, useMemo, useState } from 'react';
+import { ofKata, wordsOf } from '#content/words/lookup.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { Counterexample } from '#contract/verdict/verdict.ts';
+import { SpaceTime } from '../diagram/space-time.tsx';
+import { sceneOf } from '../story/scene.ts';
+import { EventTable } from './event-table.tsx';
+import { Fold } from '#ui/controls/fold.tsx';
+import { type Told, upToTheBreak } from '../story/up-to.ts';
+import { leftOut } from '#ui/verdict/words.ts';
+
+interface ExecutionProps {
+  name: string;
+  /** The broken rule's id; absent if the code threw. */
+  rule?: string;
+  counterexample: Counterexample;
+  telling: Telling;
+  active: number | null;
+  setActive: (index: number | null) => void;
+  /** Whether a tall diagram scrolls by itself, so that the violation is on the first screen. */
+  fits?: boolean;
+  /** Goes between the diagram and the table. */
+  children?: ReactNode;
+}
+
+interface Telling {
+  told: Told;
+  /** Whether nothing is left out. */
+  whole: boolean;
+  setWhole: (whole: boolean) => void;
+  /** Counts of the events that the short version leaves out. */
+  after: number;
+  idle: number;
+}
+
+/** Trims a counterexample to its violation, until the reader asks for every event. `kata` is the slug. */
+export function useTelling(kata: string, stored: Counterexample): Telling {
+  const counterexample = useMemo(() => ofKata(kata, stored), [kata, stored]);
+  const [whole, setWhole] = useState(false);
+  const short = useMemo(() => upToTheBreak(counterexample), [counterexample]);
+  const told = useMemo(
+    () => (whole ? { ...counterexample, arrivesLater: new Set<number>(), after: 0, idle: 0 } : short),
+    [whole, counterexample, short],
+  );
+  return { told, whole, setWhole, after: short.after, idle: short.idle };
+}
+
+/** A table of more events scrolls by itself, or it would bury the rules below it. */
+const unscrolledMax = 60;
+
+export function Execution({ fits, children, ...props }: ExecutionProps) {
+  const { name, rule, telling, active, setActive } = props;
+  const { trace, causes, violatedAt, arrivesLater } = telling.told;
+  if (trace.events.length === 0) return children;
+  return (
+    <>
+      <figure className="mt-3">
+        <SpaceTime
+          title={name}
+          {...{ trace, causes, violatedAt, rule, arrivesLater, active, fits }}
+          onActive={setActive}
+          list={false}
+        />
+      </figure>
+      {children}
+      <div className="verdict-folds">
+        <Fold title="Events as a table" aside={counted(trace.events.length, 'event')}>
+          <Events {...props} />
+        </Fold>
+      </div>
+    </>
+  );
+}
+
+function Events({ name, rule, counterexample, telling, active, setActive }: ExecutionProps) {
+  const { told, whole, setWhole, after, idle } = telling;
+  const { trace, causes, violatedAt } = told;
+  const { shrunkFrom } = counterexample;
+  const missing = trace.omitted?.reduce((sum, { events }) => sum + events, 0) ?? 0;
+  const note = useMemo(() => wordsOf(trace).tableNote(sceneOf(trace, { rule })), [trace, rule]);
+  return (
+    <>
+      <p className="text-12 text-ink-3">
+        {counted(trace.events.length, 'event')}
+        {missing > 0 && `, ${missing.toLocaleString('en-US')} more omitted`}
+        {shrunkFrom > counterexample.trace.events.length && `, shrunk from ${counted(shrunkFrom, 'event')}`}
+        {after + idle > 0 && (
+          <>
+            {', '}
+            <button type="button" className="line-link" aria-pressed={whole} onClick={() => setWhole(!whole)}>
+              {whole ? 'show only what led to the violation' : `and ${leftOut(idle, after)}`}
+            </button>
+          </>
+        )}
+        {'. '}
+        {note}
+      </p>
+      <div
+        className={`mt-1 mb-3 ${trace.events.length > unscrolledMax ? 'scroll-area' : 'scroll-sideways'}`}
+        tabIndex={0}
+        role="region"
+        aria-label={`${name}, as a table`}
+      >
+        <EventTable
+          caption={name}
+          marked={new Set(active === null ? [] : [active])}
+          onPoint={setActive}
+          {...{ trace, causes, violatedAt, rule }}
+        />
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,74 @@
+/** What the viewer opens, shows and exports of a verdict's executions. */
+import { findKata } from '#content/catalogue.ts';
+import { wordsOf } from '#content/words/lookup.ts';
+import { crashName, type Execution } from '#contract/verdict/execution.ts';
+import { type Language, languageRecords } from '#contract/language/languages.ts';
+import type { ReplayFinding } from '#contract/verdict/run-report.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import { type Counterexample, harmFirst, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
+
+/** The name of the execution to open first: the one that its verdict opens with. Null if nothing failed. */
+export function firstExecution(verdict: Verdict): string | null {
+  if (verdict.kind === 'failed') return harmFirst(violationsOf(verdict))[0]?.invariant ?? null;
+  return verdict.kind === 'crashed' && verdict.counterexample ? crashName : null;
+}
+
+/**
+ * What the viewer shows of an execution. `causes` lists the cited events in the sentence's order; it is empty if
+ * nothing broke.
+ */
+export interface Shown {
+  trace: Trace;
+  violatedAt?: number;
+  causes: readonly number[];
+  /** The broken rule's id. With it, the violation's label says what is wrong. */
+  rule?: string;
+}
+
+export function shownOf(execution: Execution): Shown {
+  switch (execution.kind) {
+    case 'violation':
+      return { ...execution.violation.counterexample, rule: execution.violation.invariant };
+    case 'crash':
+      return execution.counterexample;
+    case 'sample':
+      return { trace: execution.trace, causes: [] };
+  }
+}
+
+/** Drops the events after the violation and its causes, if the kata's words end at the violation. */
+export function upToTheBreak(shown: Shown): Shown {
+  const { trace, causes, violatedAt } = shown;
+  const last = Math.max(violatedAt ?? Infinity, ...causes);
+  if (last >= trace.events.length - 1 || !wordsOf(trace).endsAtViolation) return shown;
+  return { ...shown, trace: { ...trace, events: trace.events.slice(0, last + 1) } };
+}
+
+/** The counterexample, if a browser can play on from it. A static rule's has no schedule. */
+export function steerableIn(execution: Execution, kata: string, language: Language): Counterexample | null {
+  if (execution.kind === 'sample' || !findKata(kata)?.steerable) return null;
+  const { counterexample } = execution.kind === 'violation' ? execution.violation : execution;
+  return languageRecords[language].engine.kind === 'javascript' && counterexample.schedule.length > 0
+    ? counterexample
+    : null;
+}
+
+/** A replay's own counterexample. Null if nothing broke, or no schedule led to it. */
+export function executionFound(found: ReplayFinding): Execution | null {
+  switch (found.kind) {
+    case 'broken':
+      return found.violation.counterexample.schedule.length > 0
+        ? { kind: 'violation', violation: found.violation }
+        : null;
+    case 'crashed': {
+      const { error, line, counterexample } = found;
+      return counterexample ? { kind: 'crash', error, line, counterexample } : null;
+    }
+    case 'nothing':
+      return null;
+  }
+}
+
+/** The viewer's address. `submission` is an id; `name` is a rule's id, `crashName` or `sampleName`. */
+export const executionPath = (submission: string, name: string): string =>
+  `/submissions/${submission}/executions/${encodeURIComponent(name)}`;

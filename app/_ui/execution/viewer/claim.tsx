@@ -1,0 +1,89 @@
+'use client';
+/** The execution's claim: the rule, its source, and the sentence with the numbers of its causes. */
+import { memo } from 'react';
+import type { RuleWords } from '#content/kata-files/read-rules.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Execution } from '#contract/verdict/execution.ts';
+import { DiamondX } from '#ui/signs/diamond-x.ts';
+import { icon } from '#ui/signs/icon.ts';
+import { WithCode } from '#ui/text/with-code.tsx';
+import { outcomes, Status } from '#ui/signs/status.tsx';
+import { CitedSentence } from '../story/cited-sentence.tsx';
+
+/** The parts of a rule that the viewer shows. */
+export type RuleShown = Pick<RuleWords, 'title'> & Partial<Pick<RuleWords, 'source'>>;
+
+interface ClaimProps {
+  execution: Execution;
+  /** Null if the kata no longer has the rule, or nothing broke. */
+  rule: RuleShown | null;
+  onPick(event: number): void;
+}
+
+export const Claim = memo(function Claim({ execution, rule, onPick }: ClaimProps) {
+  return (
+    <section className="claim" aria-labelledby="claim">
+      <div className="min-w-0">
+        <h1 id="claim">{headOf(execution, rule)}</h1>
+        {rule?.source && <p className="claim-rule">{rule.source.replace(/^the /, 'The ')}</p>}
+      </div>
+      <p className="explain" tabIndex={-1}>
+        {sentenceOf(execution, onPick)}
+      </p>
+    </section>
+  );
+});
+
+function headOf(execution: Execution, rule: RuleShown | null) {
+  switch (execution.kind) {
+    case 'violation': {
+      const { invariant, bonus } = execution.violation;
+      return (
+        <>
+          <span className="status text-shu">
+            <DiamondX {...icon} />
+            {rule ? (
+              <span>
+                <WithCode>{rule.title}</WithCode>
+              </span>
+            ) : (
+              <span className="invariant" translate="no">
+                {invariant}
+              </span>
+            )}
+          </span>
+          {bonus && <span className="tag">bonus</span>}
+        </>
+      );
+    }
+    case 'crash':
+      return (
+        <Status tone="broken" glyph={DiamondX}>
+          {outcomes.crashed.word}
+        </Status>
+      );
+    case 'sample':
+      return 'A typical schedule';
+  }
+}
+
+function sentenceOf(execution: Execution, onPick: (event: number) => void) {
+  switch (execution.kind) {
+    case 'violation':
+      return (
+        <CitedSentence
+          message={execution.violation.message}
+          told={execution.violation.counterexample}
+          onPick={onPick}
+        />
+      );
+    case 'crash':
+      return (
+        <span className="font-mono text-13" translate="no">
+          {visibleText(execution.error).split('\n', 1)[0]}
+        </span>
+      );
+    case 'sample':
+      return 'One of the schedules that this submission passed.';
+  }
+}

@@ -1,0 +1,63 @@
+'use client';
+/** The state after the current event: tables, messages in flight, and console output. */
+import { Info } from 'lucide-react';
+import { memo, useMemo } from 'react';
+import type { Flight } from '#content/words/state-view.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
+import { stateReaderOf } from '#ui/execution/story/state.ts';
+import type { Shown } from '#ui/execution/story/execution.ts';
+import { StateTable } from './state-table.tsx';
+import { tablesOf } from './state-tables.ts';
+
+export const StatePane = memo(function StatePane({ shown, event }: { shown: Shown; event: number }) {
+  const read = useMemo(() => stateReaderOf(shown.trace, shown), [shown]);
+  const { parts, notes, flights, console } = useMemo(() => read(event), [read, event]);
+  return (
+    <div className="pane-body" tabIndex={0} role="region" aria-label="State tables">
+      {tablesOf(parts).map((table) => (
+        <StateTable key={table.map(({ title }) => title).join()} parts={table} />
+      ))}
+      {notes.map((note) => (
+        <p key={note} className="state-note">
+          <Info {...smallIcon} />
+          <span>{note}</span>
+        </p>
+      ))}
+      <Flights flights={flights} />
+      {console !== '' && (
+        <>
+          <h3 className="quiet-h">Console output for this event</h3>
+          <pre className="console" translate="no">
+            {console}
+          </pre>
+        </>
+      )}
+    </div>
+  );
+});
+
+function Flights({ flights }: { flights: readonly Flight[] }) {
+  return (
+    <>
+      <h3 className="quiet-h">In flight</h3>
+      {flights.length === 0 ? (
+        <p className="text-12 text-ink-3">No messages.</p>
+      ) : (
+        <ul className="flights">
+          {flights.map(({ what, from, to, since }, index) => (
+            <li key={index}>
+              <span className="truncate font-mono" translate="no">
+                {what}
+              </span>
+              <span>
+                {from} <span aria-hidden="true">→</span>
+                <span className="sr-only">to</span> {to}
+              </span>
+              <span className="num">{since}</span>
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,39 @@
+/** Everything that the viewer says about an execution's events, built once per execution. */
+import type { Names } from '#content/words/names.ts';
+import type { Telling } from '#content/words/telling.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import { momentOf } from '#ui/execution/story/moment-of.ts';
+import { namesOf } from '#ui/execution/story/names.ts';
+import { tellingOf } from '#ui/execution/story/telling.ts';
+import { causeNumber } from '#ui/execution/story/citations.ts';
+import type { Shown } from '#ui/execution/story/execution.ts';
+
+export interface Narration {
+  trace: Trace;
+  names: Names;
+  telling: Telling;
+  /** "168 ms", "tick 4" */
+  when(event: number): string;
+  /** The same without its unit: "168", "4". */
+  figure(event: number): string;
+  /** The number that the sentence gives an event; 0 if it gives none. */
+  numberOf(event: number): number;
+  violatedAt: number | undefined;
+}
+
+/** “Node 0: Receives a vote from node 1, at 204.5 ms” */
+export const stepTitle = ({ trace, names, telling, when }: Narration, event: number): string =>
+  `${names.head(trace.events[event]!.node)}: ${telling.event(event).deed}, at ${when(event)}`;
+
+export function narrationOf({ trace, causes, violatedAt, rule }: Shown): Narration {
+  const when = (event: number) => momentOf(trace, event);
+  return {
+    trace,
+    names: namesOf(trace),
+    telling: tellingOf(trace, { causes, violatedAt, rule }),
+    when,
+    figure: (event) => when(event).replace(/ ms$|^tick /, ''),
+    numberOf: (event) => causeNumber(causes, event),
+    violatedAt,
+  };
+}

@@ -1,0 +1,51 @@
+/** Chooses which events get a line: the short story, or all of them. */
+import type { CallRow } from '#content/words/kata-words.ts';
+import { wordsOf } from '#content/words/lookup.ts';
+import { pastOf } from '#ui/execution/diagram/shapes/cone.ts';
+import { causality } from '#ui/execution/story/happened-before.ts';
+import { linesOf } from '#ui/execution/story/fold.ts';
+import type { Line } from '#ui/execution/story/lines.ts';
+import type { Shown } from '#ui/execution/story/execution.ts';
+
+/** `short` means the violation's causes, or the calls in a kata of calls. */
+export type Extent = 'short' | 'all';
+
+/** The inputs for an execution's lines, computed once. */
+export interface Story {
+  shown: Shown;
+  /** The events that happened before the violation or before any cited event. */
+  past: ReadonlySet<number>;
+  /** Null unless the kata's words list calls. */
+  calls: readonly CallRow[] | null;
+}
+
+export function storyOf(shown: Shown): Story {
+  const { trace } = shown;
+  const cited = citedBy(shown);
+  const past = cited.length === 0 ? new Set<number>() : pastOf(causality(trace), cited);
+  return { shown, past: new Set([...past, ...cited]), calls: wordsOf(trace).calls?.rows(trace) ?? null };
+}
+
+/** Every event that the sentence cites and the trace has. */
+export const citedBy = ({ trace, causes, violatedAt }: Shown): number[] =>
+  [...new Set([...causes, ...(violatedAt === undefined ? [] : [violatedAt])])].filter((index) => trace.events[index]);
+
+/** `opened` holds the events that the reader unfolded. */
+export const allLines = ({ shown }: Story, opened: ReadonlySet<number>): Line[] =>
+  linesOf(shown.trace, new Set([...citedBy(shown), ...opened]));
+
+/** The lines of the short story. Returns `all` itself if nothing would be left out, or nothing broke. */
+export function shortLines({ shown, past, calls }: Story, all: readonly Line[]): readonly Line[] {
+  const { alsoLists } = wordsOf(shown.trace).calls ?? {};
+  // A handler prints between its calls, so those events need rows of their own.
+  const others = shown.trace.events.flatMap((event, index) => (event.console || alsoLists?.(event) ? [index] : []));
+  const wanted = calls ? new Set([...calls.map(({ event }) => event), ...others, ...citedBy(shown)]) : past;
+  if (wanted.size === 0) return all;
+  const short = all.filter((line) => (line.kind === 'event' ? wanted.has(line.index) : holdsAny(line, wanted)));
+  return short.length === all.length ? all : short;
+}
+
+function holdsAny({ first, last }: Extract<Line, { kind: 'fold' }>, wanted: ReadonlySet<number>): boolean {
+  for (let index = first; index <= last; index++) if (wanted.has(index)) return true;
+  return false;
+}

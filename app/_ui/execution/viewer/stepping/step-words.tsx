@@ -1,0 +1,27 @@
+'use client';
+/** The current step on a projector, in type that the back row can read. */
+import { Minimize } from 'lucide-react';
+import { Button } from '#ui/controls/button.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
+import type { Narration } from './narration.ts';
+
+export function StepWords({ narration, event, onLeave }: { narration: Narration; event: number; onLeave(): void }) {
+  const { trace, names, telling, when, violatedAt } = narration;
+  const { deed, outcome } = telling.event(event);
+  return (
+    <div className="step-words">
+      <p className={`min-w-0 flex-1 ${event === violatedAt ? 'broken' : ''}`}>
+        <span className="block truncate">
+          <b>{names.head(trace.events[event]!.node)}</b> {deed} <small className="text-ink-3">{when(event)}</small>
+        </span>
+        <span className="block truncate text-ink-2">{outcome}</span>
+      </p>
+      <Button look="ghost" onClick={onLeave}>
+        <Minimize {...smallIcon} /> Exit{' '}
+        <kbd className="max-wide:hidden" translate="no">
+          Esc
+        </kbd>
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,117 @@
+'use client';
+/**
+ * The controls below the three panes: back, forward, go to violation, and a slider over all lines. On a phone they are
+ * within thumb reach.
+ */
+import { ChevronLeft, ChevronRight, SkipBack } from 'lucide-react';
+import { memo, type ReactNode } from 'react';
+import { Button } from '#ui/controls/button.tsx';
+import { DiamondX } from '#ui/signs/diamond-x.ts';
+import { icon } from '#ui/signs/icon.ts';
+import type { Line } from '#ui/execution/story/lines.ts';
+import { count } from '#ui/verdict/words.ts';
+import type { Narration } from './narration.ts';
+import { Rail } from './rail.tsx';
+import type { Moves } from './use-stepping.ts';
+
+interface StepperProps {
+  narration: Narration;
+  lines: readonly Line[];
+  place: number;
+  past: ReadonlySet<number>;
+  cursor: number;
+  moves: Moves;
+  /** Further buttons. */
+  children?: ReactNode;
+}
+
+export const Stepper = memo(function Stepper(props: StepperProps) {
+  const { narration, lines, place, past, cursor, moves, children } = props;
+  const { violatedAt } = narration;
+  const broken = cursor === violatedAt;
+  const last = lines.length - 1;
+  const step = `Step ${place + 1} of ${lines.length}`;
+  return (
+    <footer className="stepper">
+      <div className="stepper-buttons">
+        <Button
+          size="square"
+          aria-label="Go to start"
+          title="Go to start, Home"
+          aria-disabled={place <= 0}
+          onClick={moves.start}
+        >
+          <SkipBack {...icon} />
+        </Button>
+        <Button
+          size="square"
+          aria-label="Back one step"
+          title="Back, ←"
+          aria-disabled={place <= 0}
+          onClick={() => moves.by(-1)}
+        >
+          <ChevronLeft {...icon} />
+        </Button>
+        <Button
+          size="square"
+          aria-label="Forward one step"
+          title="Forward, →"
+          aria-disabled={place >= last}
+          onClick={() => moves.by(1)}
+        >
+          <ChevronRight {...icon} />
+        </Button>
+        {violatedAt !== undefined && (
+          <Button
+            size="square"
+            aria-label="Go to violation"
+            title="Go to violation, V"
+            aria-disabled={broken}
+            onClick={moves.violation}
+          >
+            <DiamondX {...icon} />
+          </Button>
+        )}
+        {children}
+      </div>
+      <div className="scrub">
+        <Rail lines={lines} past={past} narration={narration} />
+        <input
+          type="range"
+          min={0}
+          max={Math.max(0, last)}
+          value={Math.max(0, place)}
+          aria-label="Step"
+          aria-valuetext={`${step}, ${narration.when(cursor)}${broken ? ', violation' : ''}`}
+          className={broken ? 'broken' : undefined}
+          onChange={({ target }) => moves.toLine(target.valueAsNumber)}
+        />
+      </div>
+      <p className="step-n" aria-hidden="true">
+        <b>{count(place + 1)}</b> of {count(lines.length)}
+      </p>
+      <KeyHints violation={violatedAt !== undefined} />
+    </footer>
+  );
+});
+
+/** Hints with the class `more` are hidden if the slider would become too short. */
+const KeyHints = ({ violation }: { violation: boolean }) => (
+  <p className="stepper-keys">
+    <kbd translate="no">←</kbd>
+    <kbd translate="no">→</kbd> event{' '}
+    <span className="more">
+      <kbd translate="no">[</kbd>
+      <kbd translate="no">]</kbd> this node{' '}
+    </span>
+    {violation && (
+      <>
+        <kbd translate="no">V</kbd> violation{' '}
+        <span className="more">
+          <kbd translate="no">C</kbd> causes{' '}
+        </span>
+      </>
+    )}
+    <kbd translate="no">T</kbd> rotate
+  </p>
+);

@@ -1,0 +1,193 @@
+'use client';
+/** Steps through one execution: its claim, its events as a list, its diagram, and the current state. */
+import { Activity, memo, useCallback, useMemo, useState } from 'react';
+import { ofKata } from '#content/words/lookup.ts';
+import type { Execution } from '#contract/verdict/execution.ts';
+import { Picture } from '../diagram/picture.tsx';
+import { count } from '#ui/verdict/words.ts';
+import { Announcer } from './stepping/announcer.tsx';
+import type { AttemptFrame } from './attempt-frame.tsx';
+import { CallTable } from './panes/call-table.tsx';
+import { Claim, type RuleShown } from './claim.tsx';
+import { CommentsButton, CommentsPane, type StepComments, useCommentsPane } from './panes/comments.tsx';
+import { EmptyExecution } from './empty-execution.tsx';
+import { shownOf, upToTheBreak } from '../story/execution.ts';
+import { takenAlong } from '../export/execution-file.ts';
+import { narrationOf } from './stepping/narration.ts';
+import { type Front, Peek } from './stepping/peek.tsx';
+import { storyOf } from './stepping/shown-lines.ts';
+import { StatePane } from './panes/state-pane.tsx';
+import { StepWords } from './stepping/step-words.tsx';
+import { Stepper } from './stepping/stepper.tsx';
+import { StoryHead } from './panes/story-head.tsx';
+import { StoryList } from './panes/story-list.tsx';
+import { type OwnCode, type TakeOver, TakeOverButton, TakeOverTrouble, useTakeOver } from './take-over.tsx';
+import { useAddress } from './use-address.ts';
+import { useCopyLink } from './use-copy-link.ts';
+import { useLook } from './use-look.ts';
+import { useStepping } from './stepping/use-stepping.ts';
+import { useViewerKeys } from './use-viewer-keys.ts';
+import { ViewMenu } from './view-menu.tsx';
+import { type Crumb, ViewerBar } from './viewer-bar.tsx';
+
+export interface ViewerProps {
+  execution: Execution;
+  /** The kata's slug. */
+  kata: string;
+  /** Set if only this part of the kata was judged. */
+  part?: string;
+  /** Content hash of the hidden suite. A replay has none, and so cannot be exported. */
+  suite: string | null;
+  rule: RuleShown | null;
+  crumbs: readonly Crumb[];
+  /** The index of the first event to show; null for the violation. */
+  at: number | null;
+  /** Set during an attempt at this kata. */
+  attempt?: AttemptFrame;
+  /** The path of the execution's own page, if the viewer covers another one. Null if it has no page. */
+  path?: string | null;
+  /** The code that was played. Set it only for its author, whose browser may then run it. */
+  ownCode?: OwnCode;
+  /** Set if the reader may read or write comments on its steps. */
+  comments?: StepComments;
+}
+
+export function Viewer(props: ViewerProps) {
+  const { execution, kata, ownCode, attempt } = props;
+  const takeOver = useTakeOver(execution, kata, ownCode, attempt?.timer);
+  if (shownOf(execution).trace.events.length === 0) return <EmptyExecution {...props} />;
+  return (
+    <>
+      {takeOver?.board}
+      {/* While hidden, the steps hear no keys, but keep their place and any unsent comment. */}
+      <Activity mode={takeOver?.board ? 'hidden' : 'visible'}>
+        <Steps {...props} takeOver={takeOver} />
+      </Activity>
+    </>
+  );
+}
+
+function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
+  const { execution, kata, part, suite, rule, crumbs, at, attempt, path, comments, takeOver } = props;
+  const shown = useMemo(() => ofKata(kata, shownOf(execution)), [kata, execution]);
+  const story = useMemo(() => storyOf(shown), [shown]);
+  const narration = useMemo(() => narrationOf(shown), [shown]);
+  const { cursor, lines, all, place, extent, hasShort, moves } = useStepping(
+    story,
+    at ?? shown.violatedAt ?? shown.trace.events.length - 1,
+  );
+  const look = useLook();
+  const { direction, cone, isFull, toggleFull } = look;
+  const [wanted, setFront] = useState<Front | null>(null);
+  const pane = useCommentsPane(
+    comments,
+    useCallback((shown) => setFront(shown ? 'comments' : 'picture'), []),
+  );
+  const commenting = pane.isOpen && !isFull;
+  const first = wanted ?? (comments?.openFirst ? 'comments' : 'picture');
+  const front = first === 'comments' && !commenting ? 'picture' : first;
+  const drawn = useMemo(() => (extent === 'short' ? upToTheBreak(shown) : shown), [shown, extent]);
+  const menus = useMemo(() => {
+    const taken = suite === null ? null : takenAlong(execution, { kata, part, suite });
+    return (
+      <>
+        <ViewMenu
+          look={look}
+          moves={moves}
+          exported={taken && { execution: taken, look, name: taken.invariant ?? 'crash' }}
+        />
+        {comments && <CommentsButton comments={comments} pane={pane} className="max-wide:hidden" />}
+      </>
+    );
+  }, [execution, kata, part, suite, look, moves, comments, pane]);
+  const { copied, copyLink } = useCopyLink(useAddress(cursor, path));
+  const onCopy = path === null ? undefined : copyLink;
+
+  useViewerKeys(
+    {
+      ArrowLeft: () => moves.by(-1),
+      ArrowRight: () => moves.by(1),
+      '[': () => moves.alongLane(-1),
+      ']': () => moves.alongLane(1),
+      m: moves.message,
+      // Presenters' remote controls send these.
+      ...(isFull && { PageUp: () => moves.by(-1), PageDown: () => moves.by(1) }),
+    },
+    {
+      Home: moves.start,
+      End: moves.end,
+      v: moves.violation,
+      c: look.toggleCauses,
+      t: look.turn,
+      l: onCopy,
+      o: takeOver && !isFull ? () => takeOver.from(cursor) : undefined,
+      n: comments && !isFull ? pane.open : undefined,
+      f: toggleFull,
+      Escape: isFull ? toggleFull : undefined,
+      ...Object.fromEntries([...Array(10).keys()].map((digit) => [digit, () => moves.digit(digit)])),
+    },
+  );
+
+  const { past, calls } = story;
+  const title = titles[execution.kind];
+  const told = { narration, lines, place, past, moves };
+  const marked = comments?.marked;
+  return (
+    <div
+      className="app viewer"
+      data-front={front}
+      data-comments={commenting || undefined}
+      data-calls={calls !== null || undefined}
+      data-full={isFull || undefined}
+    >
+      <ViewerBar {...{ crumbs, title, attempt, copied, onCopy }}>{menus}</ViewerBar>
+      <Claim execution={execution} rule={rule} onPick={moves.to} />
+      <main id="main" tabIndex={-1} className="viewer-panes outline-none">
+        <section className="pane viewer-story" aria-label="Execution events">
+          <StoryHead count={lines.length} byCall={calls !== null} {...{ extent, hasShort, moves }} />
+          {calls && extent === 'short' ? (
+            <CallTable {...{ calls, marked }} {...told} />
+          ) : (
+            <StoryList marked={marked} {...told} />
+          )}
+        </section>
+        <section className="pane viewer-picture" aria-label="Execution diagram">
+          <Drawn
+            {...drawn}
+            lines={all}
+            cursor={cursor}
+            onPick={moves.to}
+            direction={direction}
+            cone={cone}
+            title={title}
+            className="flex-1"
+          />
+        </section>
+        {comments && pane.isOpen && <CommentsPane {...{ comments, pane, narration }} step={cursor} onStep={moves.to} />}
+        <section className="pane viewer-state" aria-label="Node state">
+          <div className="pane-head">
+            <h2 className="grow">{`After step ${count(place + 1)}, at ${narration.when(cursor)}`}</h2>
+          </div>
+          <StatePane shown={shown} event={cursor} />
+        </section>
+      </main>
+      {isFull && <StepWords narration={narration} event={cursor} onLeave={toggleFull} />}
+      <Peek {...{ narration, front }} event={cursor} onFront={setFront} />
+      {takeOver?.state === 'unreachable' && <TakeOverTrouble />}
+      <Stepper {...told} cursor={cursor}>
+        {takeOver && !isFull && <TakeOverButton takeOver={takeOver} step={cursor} />}
+        {comments && !isFull && <CommentsButton comments={comments} pane={pane} className="wide:hidden" />}
+      </Stepper>
+      <Announcer narration={narration} event={cursor} />
+    </div>
+  );
+}
+
+const titles: Record<Execution['kind'], string> = {
+  violation: 'Counterexample',
+  crash: 'Execution up to the error',
+  sample: 'Typical schedule',
+};
+
+/** Memoised, so that a step changes only its cursor. */
+const Drawn = memo(Picture);
