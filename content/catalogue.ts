@@ -1,4 +1,5 @@
 /** Every kata, in learning order. This is a list rather than a directory scan, because adding a kata is a decision. */
+import type { ConceptId } from './concepts/concept-ids.ts';
 import type { Kata } from './kata-definition/kata.ts';
 import { kata as electionOnEtcd } from './katas/election-on-etcd/kata.ts';
 import { kata as electionOnZooKeeper } from './katas/election-on-zookeeper/kata.ts';
@@ -31,3 +32,7 @@ export const findKata = (slug: string): Kata | undefined => catalogue.find((kata
 
 /** The kata that a new learner starts with, unless their cohort has another one due first. */
 export const firstKata: Kata = catalogue.find(({ status }) => status === 'open')!;
+
+/** The open katas that list this concept, in learning order. */
+export const katasDrilling = (id: ConceptId): Kata[] =>
+  catalogue.filter((kata) => kata.status === 'open' && kata.concepts.includes(id));

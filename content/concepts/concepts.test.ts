@@ -2,7 +2,8 @@ import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { keyOf } from '../katas/outage-postmortem/keys/keys.ts';
 import { conceptId, conceptIds, isConceptId } from './concept-ids.ts';
-import { conceptOf, concepts, katasDrilling } from './concepts.ts';
+import { conceptOf, concepts } from './concepts.ts';
+import { katasDrilling } from '../catalogue.ts';
 import { eightFallacies } from './eight-fallacies.ts';
 
 const words = (text: string) => text.trim().split(/\s+/).length;

@@ -1,6 +1,4 @@
 /** The glossary, in order. Like the catalogue of katas, it is an explicit list. */
-import { catalogue } from '../catalogue.ts';
-import type { Kata } from '../kata-definition/kata.ts';
 import { blastRadius } from './blast-radius.ts';
 import type { Concept } from './concept.ts';
 import type { ConceptId } from './concept-ids.ts';
@@ -45,7 +43,3 @@ export function conceptOf(id: ConceptId): Concept {
   if (!concept) throw new RangeError(`there is no concept ${id}`);
   return concept;
 }
-
-/** The open katas that list this concept, in learning order. */
-export const katasDrilling = (id: ConceptId): Kata[] =>
-  catalogue.filter((kata) => kata.status === 'open' && kata.concepts.includes(id));

@@ -7,7 +7,7 @@
  */
 import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { DiagramWords } from './diagram-words.ts';
-import type { TimeUnit } from './moment.ts';
+import type { TimeUnit } from './time.ts';
 import type { Scene } from './scene.ts';
 import type { PartsReader } from './state-view.ts';
 import type { KataTelling } from './telling.ts';

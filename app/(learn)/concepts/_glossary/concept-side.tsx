@@ -1,6 +1,6 @@
 /** A concept's katas, incidents and original source, and the learner's accuracy at spotting it. */
 import type { Concept } from '#content/concepts/concept.ts';
-import { katasDrilling } from '#content/concepts/concepts.ts';
+import { katasDrilling } from '#content/catalogue.ts';
 import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import type { ConceptAccuracy } from '#content/concepts/accuracy.ts';
 import { Link } from '#ui/controls/link.tsx';

@@ -1,6 +1,6 @@
 /** Finds the messages that are in flight after an event. */
 import { isUnreceived, messagesSent } from '#content/words/messages.ts';
-import { moment, type TimeUnit } from '#content/words/moment.ts';
+import { moment, type TimeUnit } from '#content/words/time.ts';
 import type { Names } from '#content/words/names.ts';
 import { openSpans, type Span } from '#content/words/open-spans.ts';
 import { typeInLine } from '#content/words/spelling.ts';

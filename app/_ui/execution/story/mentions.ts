@@ -2,7 +2,7 @@
  * Finds where a sentence mentions its cited events, in the judge's forms: "at tick 7", "event 7", "at 168.4 ms", "at 2
  * min 30 s".
  */
-import { duration, inMilliseconds } from '#content/words/moment.ts';
+import { duration, inMilliseconds } from '#content/words/time.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 
 const anyMention = /\b(?:at tick \d+|event \d+|at (?:\d+ h(?: \d+ min)?|\d+ min(?: \d+ s)?|\d+(?:\.\d+)? m?s))\b/g;

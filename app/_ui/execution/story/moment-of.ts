@@ -1,5 +1,5 @@
 import { wordsOf } from '#content/words/lookup.ts';
-import { moment } from '#content/words/moment.ts';
+import { moment } from '#content/words/time.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 
 /** When an event happened, in its kata's unit: "168 ms", "tick 4". */

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { Entry } from '#grader/kit/schedule-data.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { randomOf } from '#grader/sim/random.ts';
-import { asData, fromData } from './schedule-data.ts';
-import { seededSchedule } from './seeded.ts';
-import { smallerSchedules } from './smaller.ts';
+import { asData, fromData } from './schedules/data.ts';
+import { seededSchedule } from './schedules/seeded.ts';
+import { smallerSchedules } from './schedules/smaller.ts';
 
 const seeded = Array.from({ length: 200 }, (_, seed) => seededSchedule(randomOf(seed), ['put']));
 const read = (data: ReturnType<typeof asData>) => fromData(data.map((entry, index) => new Entry(entry, index)));

@@ -8,17 +8,17 @@ import type { Schedule } from '../world/schedule.ts';
 import { storyTraceOf } from '../world/story.ts';
 import { traceOf } from '../world/trace.ts';
 import { shown } from '../world/visible.ts';
-import type { Books } from './book-entries.ts';
-import { booksOf } from './books.ts';
-import * as directed from './directed.ts';
+import type { Books } from './books/book-entries.ts';
+import { booksOf } from './books/books.ts';
+import * as directed from './schedules/directed.ts';
 import { handlesErrors, onlyItsOwn, sensiblePace } from './rules/conduct.ts';
 import * as leading from './rules/leading.ts';
 import { noLitter, stops } from './rules/leaving.ts';
 import type { Rule } from './rules/rule.ts';
 import * as succession from './rules/succession.ts';
-import { asData, fromData } from './schedule-data.ts';
-import { seededSchedule } from './seeded.ts';
-import { shorterSchedules, smallerSchedules } from './smaller.ts';
+import { asData, fromData } from './schedules/data.ts';
+import { seededSchedule } from './schedules/seeded.ts';
+import { shorterSchedules, smallerSchedules } from './schedules/smaller.ts';
 import { toldOf } from './told.ts';
 
 export interface Variant {

@@ -3,7 +3,7 @@ import type { Trace } from '#contract/verdict/trace.ts';
 import type { Breaches } from '#content/words/breach.ts';
 import type { DiagramWords } from '#content/words/diagram-words.ts';
 import type { KataWords } from '#content/words/kata-words.ts';
-import { duration } from '#content/words/moment.ts';
+import { duration } from '#content/words/time.ts';
 import { capitalised, inLine, member } from '#content/words/reading.ts';
 import type { Scene } from '#content/words/scene.ts';
 import { lapsesOf } from '#content/words/spans.ts';

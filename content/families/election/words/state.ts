@@ -1,7 +1,7 @@
 /** The viewer's state tables: who leads, the leases or sessions, the keys or znodes, and the resource's token. */
 import type { Span, TraceEvent } from '#contract/verdict/trace.ts';
 import { laneStatesOf, type LaneState } from '#content/words/lane-states.ts';
-import { duration } from '#content/words/moment.ts';
+import { duration } from '#content/words/time.ts';
 import { capitalised, enumerated, inLine, member } from '#content/words/reading.ts';
 import type { Scene } from '#content/words/scene.ts';
 import type { PartsReader, StatePart, StateRow } from '#content/words/state-view.ts';

@@ -4,7 +4,7 @@ import type { Steps } from '#grader/check/steps.ts';
 import { silent } from '#grader/kit/log.ts';
 import type { Subject } from '#grader/kit/subject.ts';
 import { defineWorld, type KitWorld } from '#grader/kit/world.ts';
-import { duration } from '#content/words/moment.ts';
+import { duration } from '#content/words/time.ts';
 import type { Coordination, ElectionTypes } from './coordination.ts';
 import { playElection } from './play.ts';
 import { letterOf, type Schedule } from './schedule.ts';

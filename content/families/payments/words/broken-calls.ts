@@ -1,6 +1,6 @@
 /** Labels for broken rules about the calls that a request may make to the store and the processor, and when. */
 import { breach, type Breach, type Breaches } from '#content/words/breach.ts';
-import { duration } from '#content/words/moment.ts';
+import { duration } from '#content/words/time.ts';
 import { inLine } from '#content/words/reading.ts';
 import { answerInWords } from './calls.ts';
 import { chargeAsked, chargesInWords, letterOf, orderedBy, type PaymentMoment } from './moment.ts';

@@ -1,5 +1,5 @@
 /** The table of charges that moved money, with a total per key. */
-import { duration } from '#content/words/moment.ts';
+import { duration } from '#content/words/time.ts';
 import type { StateCell, StatePart, StateRow } from '#content/words/state-view.ts';
 import { inMoney, sumInMoney } from './money.ts';
 import type { Move } from './moves.ts';

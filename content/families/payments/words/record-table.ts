@@ -1,5 +1,5 @@
 /** The tables of the store's records, each beside its value before the last write. */
-import { duration } from '#content/words/moment.ts';
+import { duration } from '#content/words/time.ts';
 import type { StatePart, StateRow } from '#content/words/state-view.ts';
 import { keyInShort } from './orders.ts';
 import { stillThere, type Write } from './records.ts';

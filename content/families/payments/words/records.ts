@@ -1,6 +1,6 @@
 /** Follows the records that a store holds, write by write. */
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import { duration } from '#content/words/moment.ts';
+import { duration } from '#content/words/time.ts';
 import { inLine, numberIn } from '#content/words/reading.ts';
 
 export interface StoredRecord {

@@ -1,6 +1,6 @@
 /** The table of what each request is doing: which call it waits for, or what it answered. */
 import type { TraceMessage } from '#contract/verdict/trace.ts';
-import { duration } from '#content/words/moment.ts';
+import { duration } from '#content/words/time.ts';
 import { eventsByLane, latestUpTo } from '#content/words/on-lane.ts';
 import { openSpans, type Span } from '#content/words/open-spans.ts';
 import { inLine } from '#content/words/reading.ts';

@@ -1,5 +1,5 @@
 /** The viewer's state tables: the money moved, the store's records, and what each request is waiting for. */
-import { duration } from '#content/words/moment.ts';
+import { duration } from '#content/words/time.ts';
 import type { PartsReader } from '#content/words/state-view.ts';
 import { keyLivesMs, moneyTable } from './money-table.ts';
 import { keyInShort } from './orders.ts';

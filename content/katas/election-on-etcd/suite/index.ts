@@ -2,7 +2,7 @@
 import { electionSuite } from '#content/families/election/suite/election-suite.ts';
 import { etcd } from '../world/etcd.ts';
 import world from '../world/index.ts';
-import { directed } from './directed.ts';
+import { directed } from './schedules.ts';
 import { everyKeyHasALease } from './rules.ts';
 
 export default electionSuite({

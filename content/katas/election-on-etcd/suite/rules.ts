@@ -1,6 +1,6 @@
 /** The rule that only an election on etcd has. */
 import { finding } from '#grader/check/finding.ts';
-import type { Books } from '#content/families/election/suite/book-entries.ts';
+import type { Books } from '#content/families/election/suite/books/book-entries.ts';
 import { Name, quoted, type Rule, when } from '#content/families/election/suite/rules/rule.ts';
 import type { Election } from '#content/families/election/world/election.ts';
 import { type EtcdTypes, noLease } from '../world/calls.ts';

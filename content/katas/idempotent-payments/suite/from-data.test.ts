@@ -5,14 +5,14 @@ import { Entry } from '#grader/kit/schedule-data.ts';
 import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
 import { expectToReplay, verdictSeed } from '#grader/kit/testing/replaying.ts';
 import { randomOf } from '#grader/sim/random.ts';
-import { changingHands, longWaits } from '#content/families/payments/suite/directed-waits.ts';
-import * as directed from '#content/families/payments/suite/directed.ts';
+import { changingHands, longWaits } from '#content/families/payments/suite/schedules/directed-waits.ts';
+import * as directed from '#content/families/payments/suite/schedules/directed.ts';
 import { fromData } from '#content/families/payments/world/from-data.ts';
-import { seededSchedule } from '#content/families/payments/suite/seeded.ts';
+import { seededSchedule } from '#content/families/payments/suite/schedules/seeded.ts';
 import { asData, type Schedule } from '#content/families/payments/world/schedule.ts';
 import { mutantOf } from '#content/testing/mutants.ts';
 import { table } from '../world/table.ts';
-import { expiry } from './directed.ts';
+import { expiry } from './schedules.ts';
 import suite from './index.ts';
 
 const solution = readFileSync(new URL('../solutions/key-trimmed.ts', import.meta.url), 'utf8');

@@ -1,6 +1,6 @@
 /** Payments on an ideal table: all that payments share, with rules that read its records, and two more exports. */
 import { defineSuite } from '#grader/kit/suite.ts';
-import { rulesWith } from '#content/families/payments/suite/rule-order.ts';
+import { rulesWith } from '#content/families/payments/suite/rules/order.ts';
 import { chargedWithAClaim } from '#content/families/payments/suite/rules/processing.ts';
 import {
   anything,
@@ -9,11 +9,11 @@ import {
   scenarioOn,
   settings,
 } from '#content/families/payments/suite/scenarios.ts';
-import { handlerStage } from '#content/families/payments/world/payments-world.ts';
+import { handlerStage } from '#content/families/payments/world/play/payments-world.ts';
 import world, { failureModesStage, tableStage } from '../world/index.ts';
 import { table } from '../world/table.ts';
-import { claims, failureModesHold, fourFailureModes } from './claims.ts';
-import { expiry, lastSecond } from './directed.ts';
+import { claims, failureModesHold, fourFailureModes } from './play.ts';
+import { expiry, lastSecond } from './schedules.ts';
 import { noClaimLeftBehind } from './rules/claims.ts';
 import { completedIsTerminal } from './rules/completed.ts';
 import * as takeovers from './rules/takeovers.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { mutantOf } from '#content/testing/mutants.ts';
 import { judge, run } from './testing/judge-in-process.ts';
-import { clock } from '#content/families/payments/world/words.ts';
+import { clock } from '#content/families/payments/world/phrases.ts';
 
 const plain = readFileSync(join(import.meta.dirname, '../solutions/plain.js'), 'utf8');
 const result = await run(plain);

@@ -3,7 +3,7 @@ import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { isError, resultOf } from '#content/families/payments/words/calls.ts';
 import { recordIn, type StoredRecord, type Write, writesOf } from '#content/families/payments/words/records.ts';
 import type { RecordRow } from '#content/families/payments/words/store-words.ts';
-import { duration } from '#content/words/moment.ts';
+import { duration } from '#content/words/time.ts';
 import { inLine, isObject, member, numberIn, textIn } from '#content/words/reading.ts';
 import { spelt } from '#content/words/spelling.ts';
 import { type Call, callOf } from './calls.ts';

@@ -11,7 +11,7 @@ import {
 import { requestEvent } from '#content/families/payments/words/request-events.ts';
 import type { PaymentsScene } from '#content/families/payments/words/scene.ts';
 import type { StoreTelling } from '#content/families/payments/words/telling.ts';
-import { duration } from '#content/words/moment.ts';
+import { duration } from '#content/words/time.ts';
 import type { EventWords } from '#content/words/telling.ts';
 import { brokenOnTheTable } from './broken.ts';
 import { callInWords, callOf, resultWords } from './calls.ts';

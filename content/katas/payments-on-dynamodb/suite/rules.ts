@@ -10,7 +10,7 @@ import {
   ofAnyRun,
   overlap,
   settledBy,
-} from '#content/families/payments/suite/facts.ts';
+} from '#content/families/payments/suite/rules/facts.ts';
 import { answersFitWhatHappened } from '#content/families/payments/suite/rules/answers.ts';
 import { otherBodyRefused } from '#content/families/payments/suite/rules/bodies.ts';
 import { oneFailureDoesNotLock } from '#content/families/payments/suite/rules/claims.ts';
@@ -20,12 +20,12 @@ import {
   inFlightDuplicate,
   replayRepeatsTheAnswer,
 } from '#content/families/payments/suite/rules/replays.ts';
-import { answered, retried } from '#content/families/payments/suite/situations.ts';
+import { answered, retried } from '#content/families/payments/suite/rules/situations.ts';
 import { placeOf } from '#content/families/payments/world/book-entries.ts';
 import type { History } from '#content/families/payments/world/history.ts';
 import type { Call } from '#content/families/payments/world/runs.ts';
 import { dayMs, toleranceMs } from '#content/families/payments/world/schedule.ts';
-import { because, done, lifeText, Name, when } from '#content/families/payments/world/words.ts';
+import { because, done, lifeText, Name, when } from '#content/families/payments/world/phrases.ts';
 import type { ItemEntry } from '../world/service.ts';
 
 export const ownWriteRecognised = invariant<History>({

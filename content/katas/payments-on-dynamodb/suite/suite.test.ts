@@ -1,6 +1,6 @@
 import { testVariant } from '#content/families/payments/suite/testing/variant-tests.ts';
 import { dynamodb } from '../world/dynamodb.ts';
-import { expiredItems, repeatedWrites, staleReads } from './directed.ts';
+import { expiredItems, repeatedWrites, staleReads } from './schedules.ts';
 import suite from './index.ts';
 
 testVariant({

@@ -1,4 +1,4 @@
-import { paymentsWorld } from '#content/families/payments/world/payments-world.ts';
+import { paymentsWorld } from '#content/families/payments/world/play/payments-world.ts';
 import { dynamodb } from './dynamodb.ts';
 
 export default paymentsWorld(dynamodb);

@@ -2,7 +2,7 @@
 import { variantSuite } from '#content/families/payments/suite/variant-suite.ts';
 import { redis } from '../world/redis.ts';
 import world from '../world/index.ts';
-import { failovers } from './directed.ts';
+import { failovers } from './schedules.ts';
 import { answerSurvivesFailover, failoverChargedOnce, givenFailovers } from './rules.ts';
 
 // The site lists as bonuses the rules that a kata exports and does not require.

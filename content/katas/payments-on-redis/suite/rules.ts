@@ -2,8 +2,8 @@
 import { counted } from '#contract/text/counted.ts';
 import { finding } from '#grader/check/finding.ts';
 import { invariant } from '#grader/kit/invariant.ts';
-import { answerOf, ofAnyRun, sameBody, untroubled } from '#content/families/payments/suite/facts.ts';
-import { type Rule, unless } from '#content/families/payments/suite/rule-order.ts';
+import { answerOf, ofAnyRun, sameBody, untroubled } from '#content/families/payments/suite/rules/facts.ts';
+import { type Rule, unless } from '#content/families/payments/suite/rules/order.ts';
 import {
   answersFitWhatHappened,
   answersWellFormed,
@@ -21,10 +21,10 @@ import {
   keyUsed,
   mover,
 } from '#content/families/payments/suite/rules/money.ts';
-import { movedMoney, retried, wasCharged } from '#content/families/payments/suite/situations.ts';
+import { movedMoney, retried, wasCharged } from '#content/families/payments/suite/rules/situations.ts';
 import type { History } from '#content/families/payments/world/history.ts';
 import { isFinal, sameResponse } from '#content/families/payments/world/responses.ts';
-import { answerText, because, done, ended, Name, name, when } from '#content/families/payments/world/words.ts';
+import { answerText, because, done, ended, Name, name, when } from '#content/families/payments/world/phrases.ts';
 
 export const failoverChargedOnce = invariant<History>({
   id: 'failover-charged-once',

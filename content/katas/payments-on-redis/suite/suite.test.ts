@@ -1,6 +1,6 @@
 import { testVariant } from '#content/families/payments/suite/testing/variant-tests.ts';
 import { redis } from '../world/redis.ts';
-import { failovers } from './directed.ts';
+import { failovers } from './schedules.ts';
 import suite from './index.ts';
 
 testVariant({

@@ -8,8 +8,8 @@ import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { applied, type Edit } from '#content/testing/mutants.ts';
 import suite from './index.ts';
-import { Player } from './player.ts';
-import { range, seededCluster } from './seeded.ts';
+import { Player } from './play/player.ts';
+import { range, seededCluster } from './schedules/seeded.ts';
 
 const plain = 'class-with-fields.ts';
 const nextHeartbeat = 'this.heartbeatTimer = this.environment.setTimer(50, () => this.heartbeat());';

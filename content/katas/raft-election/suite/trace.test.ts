@@ -9,8 +9,8 @@ import type { Fate } from '#grader/sim/world/schedule.ts';
 import { mutantOf } from '#content/testing/mutants.ts';
 import { traceOf } from '../world/trace.ts';
 import suite from './index.ts';
-import { Player } from './player.ts';
-import type { RaftSchedule } from './schedule.ts';
+import { Player } from './play/player.ts';
+import type { RaftSchedule } from './schedules/schedule.ts';
 
 const { source } = await mutantOf('raft-election', 'vote-forgotten-at-restart');
 

@@ -8,8 +8,8 @@ import { solutionsOf } from '#content/testing/solutions.ts';
 import world from '../world/index.ts';
 import { traceOf } from '../world/trace.ts';
 import { shownWorld } from '../world/visible.ts';
-import { Player } from './player.ts';
-import type { RaftSchedule } from './schedule.ts';
+import { Player } from './play/player.ts';
+import type { RaftSchedule } from './schedules/schedule.ts';
 
 const schedule: RaftSchedule = {
   world: shownWorld(1),

@@ -1,5 +1,5 @@
 /** Lays out leases and sessions as bars to the left of their holders' lanes. */
-import { duration } from '#content/words/moment.ts';
+import { duration } from '#content/words/time.ts';
 import { inLine } from '#content/words/reading.ts';
 import { lapsesOf } from '#content/words/spans.ts';
 import type { Trace } from '#contract/verdict/trace.ts';

@@ -3,7 +3,7 @@
  * key expires, a stretch starts with its moment in full and counts on from there.
  */
 import { wordsOf } from '#content/words/lookup.ts';
-import { duration } from '#content/words/moment.ts';
+import { duration } from '#content/words/time.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Box, Segment } from './geometry.ts';
 import type { Direction } from './sizes.ts';

@@ -2,8 +2,8 @@
 import { finding } from '#grader/check/finding.ts';
 import { outsider } from '#grader/sim/service/service.ts';
 import { limits } from '../../world/limits.ts';
-import type { Books, Run } from '../book-entries.ts';
-import { outagesIn } from '../calm.ts';
+import type { Books, Run } from '../books/book-entries.ts';
+import { outagesIn } from './calm.ts';
 import { Name, name, quoted, type Rule, seconds, when } from './rule.ts';
 
 export const onlyItsOwn: Rule = {

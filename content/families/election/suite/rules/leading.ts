@@ -1,8 +1,8 @@
 /** Who may lead, for how long, and with which token. */
 import { finding } from '#grader/check/finding.ts';
-import { duration } from '#content/words/moment.ts';
+import { duration } from '#content/words/time.ts';
 import { limits } from '../../world/limits.ts';
-import type { Books } from '../book-entries.ts';
+import type { Books } from '../books/book-entries.ts';
 import { deadline, Name, name, type Rule, seconds, when } from './rule.ts';
 
 const someoneLed = ({ reigns }: Books): boolean => reigns.length > 0;

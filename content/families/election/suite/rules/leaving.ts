@@ -1,8 +1,8 @@
 /** What a node leaves behind, while it runs and after it stops. */
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { limits } from '../../world/limits.ts';
-import type { Books, Run, Stock } from '../book-entries.ts';
-import { outagesIn, quietFor, recentOutages } from '../calm.ts';
+import type { Books, Run, Stock } from '../books/book-entries.ts';
+import { outagesIn, quietFor, recentOutages } from './calm.ts';
 import { deadline, Name, type Rule, seconds, when } from './rule.ts';
 
 /** A call that was under way at `stop`, or that `stop` did not wait for, has taken effect after this long. */

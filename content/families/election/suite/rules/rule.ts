@@ -1,9 +1,9 @@
 /** The words that all election rules use. */
 import { Citation } from '#grader/check/finding.ts';
 import type { Invariant } from '#grader/kit/invariant.ts';
-import { duration } from '#content/words/moment.ts';
+import { duration } from '#content/words/time.ts';
 import { letterOf } from '../../world/schedule.ts';
-import type { Books, Moment } from '../book-entries.ts';
+import type { Books, Moment } from '../books/book-entries.ts';
 
 export type Rule = Invariant<Books>;
 

@@ -1,8 +1,8 @@
 /** That somebody leads, and how soon. */
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { limits } from '../../world/limits.ts';
-import type { Books, Moment, Reign, Run } from '../book-entries.ts';
-import { isRunning, quietFor, recentOutages, recoveryMs } from '../calm.ts';
+import type { Books, Moment, Reign, Run } from '../books/book-entries.ts';
+import { isRunning, quietFor, recentOutages, recoveryMs } from './calm.ts';
 import { deadline, Name, name, type Rule, seconds, when } from './rule.ts';
 
 /** A node may wait a little before it first campaigns, so only one that has run for this long must take over. */

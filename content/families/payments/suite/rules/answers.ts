@@ -2,11 +2,11 @@
 import { grouped } from '#contract/text/counted.ts';
 import { finding } from '#grader/check/finding.ts';
 import { invariant } from '#grader/kit/invariant.ts';
-import { fastCallsMax } from '../../world/durations.ts';
-import { callsMax } from '../../world/environment.ts';
+import { fastCallsMax } from '../../world/play/durations.ts';
+import { callsMax } from '../../world/play/environment.ts';
 import type { History } from '../../world/history.ts';
 import { answerMsMax } from '../../world/schedule.ts';
-import { arrived, done, ended, errorText, name, Name, when } from '../../world/words.ts';
+import { arrived, done, ended, errorText, name, Name, when } from '../../world/phrases.ts';
 import {
   answerOf,
   chargeState,
@@ -17,8 +17,8 @@ import {
   reusedKey,
   sameBody,
   wasDeclined,
-} from '../facts.ts';
-import { answered } from '../situations.ts';
+} from './facts.ts';
+import { answered } from './situations.ts';
 
 export const neverRejects = invariant<History>({
   id: 'never-rejects',

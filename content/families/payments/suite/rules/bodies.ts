@@ -3,7 +3,7 @@ import { finding, type Finding } from '#grader/check/finding.ts';
 import { invariant } from '#grader/kit/invariant.ts';
 import type { History } from '../../world/history.ts';
 import type { Run } from '../../world/runs.ts';
-import { arrived, because, differenceText, ended, made, Name, name, when } from '../../world/words.ts';
+import { arrived, because, differenceText, ended, made, Name, name, when } from '../../world/phrases.ts';
 import {
   answerOf,
   chargeState,
@@ -19,8 +19,8 @@ import {
   sawRecordVanish,
   settledBy,
   untroubled,
-} from '../facts.ts';
-import { repeated, sameBodyAgain } from '../situations.ts';
+} from './facts.ts';
+import { repeated, sameBodyAgain } from './situations.ts';
 import { expiredEarly } from './retention.ts';
 import { gaveUpOnRead } from './slow-reads.ts';
 

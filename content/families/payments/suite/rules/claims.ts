@@ -4,9 +4,9 @@ import { invariant } from '#grader/kit/invariant.ts';
 import type { History } from '../../world/history.ts';
 import { sameResponse } from '../../world/responses.ts';
 import type { Call } from '../../world/runs.ts';
-import { differenceText, done, ended, Name, name, when } from '../../world/words.ts';
-import { answerOf, isBefore, isCharged, leftBehind, ofAnyRun, reusedKey, sameBody, untroubled } from '../facts.ts';
-import { repeated, retried } from '../situations.ts';
+import { differenceText, done, ended, Name, name, when } from '../../world/phrases.ts';
+import { answerOf, isBefore, isCharged, leftBehind, ofAnyRun, reusedKey, sameBody, untroubled } from './facts.ts';
+import { repeated, retried } from './situations.ts';
 
 export const oneFailureDoesNotLock = invariant<History>({
   id: 'one-failure-does-not-lock',

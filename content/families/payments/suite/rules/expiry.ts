@@ -4,9 +4,9 @@ import { invariant } from '#grader/kit/invariant.ts';
 import type { History } from '../../world/history.ts';
 import type { Run } from '../../world/runs.ts';
 import { dayMs } from '../../world/schedule.ts';
-import { arrived, because, done, ended, lifeText, name, Name, when } from '../../world/words.ts';
-import { answerOf, hasClaimed, isCharged, namedId, ofAnyRun, untroubled, wasDeclined } from '../facts.ts';
-import { answered, movedMoney, repeated, wasCharged } from '../situations.ts';
+import { arrived, because, done, ended, lifeText, name, Name, when } from '../../world/phrases.ts';
+import { answerOf, hasClaimed, isCharged, namedId, ofAnyRun, untroubled, wasDeclined } from './facts.ts';
+import { answered, movedMoney, repeated, wasCharged } from './situations.ts';
 import { expiredEarly, livesMs, toRepeat } from './retention.ts';
 
 export const hourMs = 3_600_000;

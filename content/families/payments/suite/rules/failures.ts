@@ -4,7 +4,7 @@ import { invariant } from '#grader/kit/invariant.ts';
 import type { History } from '../../world/history.ts';
 import { sameResponse } from '../../world/responses.ts';
 import type { Call } from '../../world/runs.ts';
-import { answerText, done, ended, made, Name, name } from '../../world/words.ts';
+import { answerText, done, ended, made, Name, name } from '../../world/phrases.ts';
 import {
   answerOf,
   chargeState,
@@ -17,8 +17,8 @@ import {
   sameBody,
   untroubled,
   wasDeclined,
-} from '../facts.ts';
-import { answered, retried } from '../situations.ts';
+} from './facts.ts';
+import { answered, retried } from './situations.ts';
 
 const isServerError = (status: number): boolean => status === 502 || status === 503 || status === 504;
 

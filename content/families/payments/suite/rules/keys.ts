@@ -4,7 +4,7 @@ import { invariant } from '#grader/kit/invariant.ts';
 import { described } from '#grader/sim/described.ts';
 import type { History } from '../../world/history.ts';
 import type { Run } from '../../world/runs.ts';
-import { arrived, ended, keyText, made, Name, name, when } from '../../world/words.ts';
+import { arrived, ended, keyText, made, Name, name, when } from '../../world/phrases.ts';
 import {
   answerOf,
   chargeState,
@@ -18,8 +18,8 @@ import {
   overlap,
   untroubled,
   wasDeclined,
-} from '../facts.ts';
-import { answered, movedMoney, wasCharged } from '../situations.ts';
+} from './facts.ts';
+import { answered, movedMoney, wasCharged } from './situations.ts';
 
 export const missingKeyRefused = invariant<History>({
   id: 'missing-key-refused',

@@ -5,9 +5,9 @@ import { described } from '#grader/kit/reading.ts';
 import type { History } from '../../world/history.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { bodies } from '../../world/schedule.ts';
-import { answerText, arrived, differenceText, done, ended, made, moneyText, Name, name } from '../../world/words.ts';
-import { answerOf, isCharged, movesOf, namedId, ofAnyRun, payments, sameBody } from '../facts.ts';
-import { answered, charging, movedMoney, retried, wasCharged } from '../situations.ts';
+import { answerText, arrived, differenceText, done, ended, made, moneyText, Name, name } from '../../world/phrases.ts';
+import { answerOf, isCharged, movesOf, namedId, ofAnyRun, payments, sameBody } from './facts.ts';
+import { answered, charging, movedMoney, retried, wasCharged } from './situations.ts';
 
 /** Two moves of money for one payment, with their requests. */
 interface DoubleMove {

@@ -4,9 +4,9 @@ import { invariant, type Invariant } from '#grader/kit/invariant.ts';
 import type { History } from '../../world/history.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { letter } from '../../world/schedule.ts';
-import { because, done, ended, made, Name, name, when } from '../../world/words.ts';
-import { answerOf, foundNothing, isSettled, mayClaim, ofAnyRun, sameBody, settledBy } from '../facts.ts';
-import { answered, charging, duplicateInFlight, retried } from '../situations.ts';
+import { because, done, ended, made, Name, name, when } from '../../world/phrases.ts';
+import { answerOf, foundNothing, isSettled, mayClaim, ofAnyRun, sameBody, settledBy } from './facts.ts';
+import { answered, charging, duplicateInFlight, retried } from './situations.ts';
 import { expiredEarly } from './retention.ts';
 import { workedTooLong } from './takeovers.ts';
 

@@ -4,7 +4,7 @@ import { invariant } from '#grader/kit/invariant.ts';
 import type { History } from '../../world/history.ts';
 import { sameResponse } from '../../world/responses.ts';
 import type { Run } from '../../world/runs.ts';
-import { answerText, arrived, because, done, ended, made, Name, name } from '../../world/words.ts';
+import { answerText, arrived, because, done, ended, made, Name, name } from '../../world/phrases.ts';
 import {
   answerOf,
   isBefore,
@@ -18,8 +18,8 @@ import {
   sameBody,
   untroubled,
   wasDeclined,
-} from '../facts.ts';
-import { duplicateInFlight, retried, wasCharged } from '../situations.ts';
+} from './facts.ts';
+import { duplicateInFlight, retried, wasCharged } from './situations.ts';
 import { expiredEarly, toRepeat } from './retention.ts';
 import { gaveUpOnRead } from './slow-reads.ts';
 

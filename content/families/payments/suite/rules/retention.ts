@@ -1,7 +1,7 @@
 /** What several rules ask about an earlier response: must a retry repeat it, and did its record live long enough? */
 import type { Call, Run } from '../../world/runs.ts';
 import { dayMs } from '../../world/schedule.ts';
-import { isBefore, isSettled, overlap, sameBody, untroubled } from '../facts.ts';
+import { isBefore, isSettled, overlap, sameBody, untroubled } from './facts.ts';
 
 /** See `Call.livesMs`. A call that never settled has none. */
 export const livesMs = (call: Call): number | null => (call.outcome ? call.livesMs : null);

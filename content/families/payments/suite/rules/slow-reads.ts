@@ -2,8 +2,8 @@
 import { finding, type Finding } from '#grader/check/finding.ts';
 import type { Run } from '../../world/runs.ts';
 import { callMsMax } from '../../world/schedule.ts';
-import { made } from '../../world/words.ts';
-import { answerOf, settledBy } from '../facts.ts';
+import { made } from '../../world/phrases.ts';
+import { answerOf, settledBy } from './facts.ts';
 
 /** Explains a response that came while the handler's own read was merely slow. Null if there was no such read. */
 export function gaveUpOnRead(run: Run): Finding | null {

@@ -8,9 +8,21 @@ import type { History } from '../../world/history.ts';
 import { isFinal } from '../../world/responses.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { staleMs } from '../../world/schedule.ts';
-import { arrived, because, bodyText, clock, done, ended, lifeText, made, Name, name, when } from '../../world/words.ts';
-import { answerOf, isBefore, ofAnyRun, sameBody, untroubled } from '../facts.ts';
-import { answered, repeated } from '../situations.ts';
+import {
+  arrived,
+  because,
+  bodyText,
+  clock,
+  done,
+  ended,
+  lifeText,
+  made,
+  Name,
+  name,
+  when,
+} from '../../world/phrases.ts';
+import { answerOf, isBefore, ofAnyRun, sameBody, untroubled } from './facts.ts';
+import { answered, repeated } from './situations.ts';
 
 const diedCharging = (run: Run): boolean => run.end.kind === 'killed' && run.creates.at(-1)?.outcome === null;
 

@@ -11,7 +11,7 @@ import { applied, type Edit, mutantOf } from '#content/testing/mutants.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
 import { asData, type Schedule } from '../../world/schedule.ts';
 import type { Store } from '../../world/store.ts';
-import { expiryWithTolerance, laterClaims, ownFormats, unknownWrites } from '../directed-real-stores.ts';
+import { expiryWithTolerance, laterClaims, ownFormats, unknownWrites } from '../schedules/directed-real-stores.ts';
 import { fromData } from '../../world/from-data.ts';
 
 export interface Tried {

@@ -11,10 +11,10 @@ import { inTime } from '#grader/kit/testing/in-time.ts';
 import { tableOf } from '#ops/commands/grade/counterexample-text.ts';
 import { painter } from '#ops/commands/grade/paint.ts';
 import { wordsOf } from '#content/words/lookup.ts';
-import { playSchedule } from '../../world/play.ts';
+import { playSchedule } from '../../world/play/play.ts';
 import { at0, request, type Trouble } from '../../world/schedule.ts';
 import type { Store } from '../../world/store.ts';
-import { traceOf } from '../../world/trace.ts';
+import { traceOf } from '../../world/trace/trace.ts';
 
 export async function shown(store: Store, lines: string, ...troubles: Trouble[]) {
   const source = `export async function handlePayment(_, { redis, table, charges, now, sleep }) { ${lines} }`;

@@ -1,6 +1,6 @@
 /** The calls in flight, and what the contract allows to happen to each. */
 import { letterFor } from '#grader/kit/steering.ts';
-import type { Pending } from '../agenda.ts';
+import type { Pending } from '../play/agenda.ts';
 import { processor } from '../processor.ts';
 import type { Call } from '../runs.ts';
 import { type ChargeFailure, letter, type Trouble } from '../schedule.ts';

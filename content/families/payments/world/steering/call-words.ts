@@ -3,7 +3,7 @@ import { chargeIdIn } from '../conduct-watch.ts';
 import type { Call, End } from '../runs.ts';
 import { bodies, letter, type RequestPlan } from '../schedule.ts';
 import type { Entry } from '../store-service.ts';
-import { clock, moneyText } from '../words.ts';
+import { clock, moneyText } from '../phrases.ts';
 
 export const cut = (text: string, length = 22): string =>
   text.length > length ? `${text.slice(0, length - 1)}…` : text;

@@ -6,7 +6,7 @@ import type { Breach } from '#contract/game/steering.ts';
 import { isFinal, sameResponse } from '../responses.ts';
 import type { Call, Run } from '../runs.ts';
 import { bodies, letter } from '../schedule.ts';
-import { bodyText, clip, errorText, moneyText, Name, name } from '../words.ts';
+import { bodyText, clip, errorText, moneyText, Name, name } from '../phrases.ts';
 import { amountOf } from './call-words.ts';
 import type { Evidence } from './evidence.ts';
 

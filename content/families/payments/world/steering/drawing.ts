@@ -3,7 +3,7 @@ import type { Line, Mark } from '#contract/game/steering.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Happening, History } from '../history.ts';
 import type { Call } from '../runs.ts';
-import { clock } from '../words.ts';
+import { clock } from '../phrases.ts';
 import { amountOf, doingText, effectWords, endText, heardText } from './call-words.ts';
 import { foldedCalls } from './folding.ts';
 import type { Helm } from './helm.ts';

@@ -1,5 +1,5 @@
 /** Chooses the part of a long opening that the diagram only counts, so that a handler that polls cannot fill it. */
-import { callsTold } from '../chronicle.ts';
+import { callsTold } from '../play/chronicle.ts';
 import type { History } from '../history.ts';
 import type { Call } from '../runs.ts';
 

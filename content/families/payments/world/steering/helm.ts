@@ -1,10 +1,10 @@
 /** An execution of payments once a person has taken it over, and the shape of their moves. */
 import type { Offer } from '#contract/game/steering.ts';
-import type { Pending } from '../agenda.ts';
-import type { Deeds } from '../deeds.ts';
+import type { Pending } from '../play/agenda.ts';
+import type { Deeds } from '../play/deeds.ts';
 import type { Call } from '../runs.ts';
 import type { Trouble } from '../schedule.ts';
-import type { Servers } from '../servers.ts';
+import type { Servers } from '../play/servers.ts';
 import type { StoreAnswer, StoreCall } from '../store-service.ts';
 
 export interface Move extends Offer {

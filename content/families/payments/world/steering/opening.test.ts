@@ -11,9 +11,9 @@ import { program } from '#content/katas/idempotent-payments/levels/program.ts';
 import { table } from '#content/katas/idempotent-payments/world/table.ts';
 import { playerOf } from '#content/levels/testing/games.ts';
 import { mutantsOf } from '#content/testing/mutants.ts';
-import { playSchedule } from '../play.ts';
+import { playSchedule } from '../play/play.ts';
 import { asData, at0, request, type Schedule } from '../schedule.ts';
-import { traceOf } from '../trace.ts';
+import { traceOf } from '../trace/trace.ts';
 import { atTheStart, expectSound, steers, walk } from './testing/games.ts';
 
 const at = (counterexample: Counterexample, step: number) =>

@@ -2,7 +2,7 @@
 import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { Entry } from '#grader/kit/schedule-data.ts';
-import type { Pace } from '../deeds.ts';
+import type { Pace } from '../play/deeds.ts';
 import { fromData } from '../from-data.ts';
 import type { Happening } from '../history.ts';
 import { at0, request, type Schedule } from '../schedule.ts';

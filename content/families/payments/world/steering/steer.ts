@@ -6,7 +6,7 @@ import type { Steer } from '#grader/kit/steering.ts';
 import { Crash, type Subject } from '#grader/kit/subject.ts';
 import { part } from '../arguments.ts';
 import { requestsMax } from '../from-data.ts';
-import { type Pilot, playAt } from '../play.ts';
+import { type Pilot, playAt } from '../play/play.ts';
 import type { Store } from '../store.ts';
 import { callMoves } from './call-moves.ts';
 import { groupMoves } from './group-moves.ts';

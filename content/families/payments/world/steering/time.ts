@@ -1,5 +1,5 @@
 /** How far a person may move the clock without breaking a promise of the contract. */
-import type { Pending } from '../agenda.ts';
+import type { Pending } from '../play/agenda.ts';
 import { callMsMax } from '../schedule.ts';
 import { type Helm, isSleep } from './helm.ts';
 

@@ -1,11 +1,11 @@
 /** A request that answers must not leave its claim in the table. */
 import { type Finding, finding } from '#grader/check/finding.ts';
 import { invariant } from '#grader/kit/invariant.ts';
-import { answerOf, hasClaimed, ofAnyRun } from '#content/families/payments/suite/facts.ts';
-import { answered } from '#content/families/payments/suite/situations.ts';
+import { answerOf, hasClaimed, ofAnyRun } from '#content/families/payments/suite/rules/facts.ts';
+import { answered } from '#content/families/payments/suite/rules/situations.ts';
 import type { History } from '#content/families/payments/world/history.ts';
 import type { Call, Run } from '#content/families/payments/world/runs.ts';
-import { clock, done, ended, Name, when } from '#content/families/payments/world/words.ts';
+import { clock, done, ended, Name, when } from '#content/families/payments/world/phrases.ts';
 import { lastWriteBefore, updateIn } from './records.ts';
 
 export const noClaimLeftBehind = invariant<History>({

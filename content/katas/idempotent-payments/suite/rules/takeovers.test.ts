@@ -5,7 +5,7 @@ import { silent } from '#grader/kit/log.ts';
 import { subjectOf } from '#grader/kit/subject.ts';
 import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
-import { playSchedule } from '#content/families/payments/world/play.ts';
+import { playSchedule } from '#content/families/payments/world/play/play.ts';
 import { at0, later, request, type Trouble } from '#content/families/payments/world/schedule.ts';
 import { table } from '../../world/table.ts';
 import { youngClaimLeftAlone } from './takeovers.ts';

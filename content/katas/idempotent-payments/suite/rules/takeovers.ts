@@ -12,10 +12,10 @@ import {
   reusedKey,
   sameBody,
   untroubled,
-} from '#content/families/payments/suite/facts.ts';
+} from '#content/families/payments/suite/rules/facts.ts';
 import * as processing from '#content/families/payments/suite/rules/processing.ts';
 import * as shared from '#content/families/payments/suite/rules/takeovers.ts';
-import { answered, repeated } from '#content/families/payments/suite/situations.ts';
+import { answered, repeated } from '#content/families/payments/suite/rules/situations.ts';
 import type { History } from '#content/families/payments/world/history.ts';
 import { isFinal, isTransient } from '#content/families/payments/world/responses.ts';
 import type { Call, Run } from '#content/families/payments/world/runs.ts';
@@ -30,7 +30,7 @@ import {
   Name,
   name,
   when,
-} from '#content/families/payments/world/words.ts';
+} from '#content/families/payments/world/phrases.ts';
 import { claimFound, createdAtOf, updateIn } from './records.ts';
 
 export const leftClaimKeepsItsBody = invariant<History>({

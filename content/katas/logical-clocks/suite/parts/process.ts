@@ -3,9 +3,9 @@ import { defineSuite } from '#grader/kit/suite.ts';
 import { forgetExecution } from '../../world/execution.ts';
 import world from '../../world/parts/process.ts';
 import { processStage } from '../../world/stages.ts';
-import { drivenProcesses } from '../driven-processes.ts';
-import { oneModule } from '../one-module.ts';
-import { processRules } from '../process-rules.ts';
+import { drivenProcesses } from '../play/driven-processes.ts';
+import { oneModule } from '../play/one-module.ts';
+import { processRules } from '../rules/process-rules.ts';
 
 const stage = { ...processStage, scenarios: [drivenProcesses, oneModule] };
 

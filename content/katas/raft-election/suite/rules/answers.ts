@@ -1,5 +1,5 @@
 import { finding } from '#grader/check/finding.ts';
-import type { NodeBook } from '../book-entries.ts';
+import type { NodeBook } from '../books/book-entries.ts';
 import { article, Name, name, receives, replyTo, type Rule, sends, when } from './rule.ts';
 
 export const everyRequestAnswered: Rule = {

@@ -1,9 +1,9 @@
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { isStart } from '#grader/sim/world/schedule.ts';
 import { logEnd } from '../../world/node-state.ts';
-import type { NodeBook, Turn, Wait } from '../book-entries.ts';
-import type { Books } from '../books.ts';
-import { electionMaxMs, electionMinMs } from '../election-timers.ts';
+import type { NodeBook, Turn, Wait } from '../books/book-entries.ts';
+import type { Books } from '../books/books.ts';
+import { electionMaxMs, electionMinMs } from '../books/election-timers.ts';
 import { lastOf, temptationOf } from './looking-back.ts';
 import { electing, milliseconds, name, Name, type Rule, when } from './rule.ts';
 

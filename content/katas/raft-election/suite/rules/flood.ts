@@ -1,7 +1,7 @@
 /** Tells a flood of heartbeats from what the prompt allows: regular ones, and extra ones in between. */
 import { finding, type Finding } from '#grader/check/finding.ts';
-import type { NodeBook, Turn } from '../book-entries.ts';
-import { beatMaxMs } from '../election-timers.ts';
+import type { NodeBook, Turn } from '../books/book-entries.ts';
+import { beatMaxMs } from '../books/election-timers.ts';
 import { presentLife } from './looking-back.ts';
 import { milliseconds, Name, name, when } from './rule.ts';
 

@@ -1,7 +1,7 @@
 /** The sentence that several rules share for a crash between two saves. */
 import { finding, type Finding } from '#grader/check/finding.ts';
 import type { Flaw } from '../../world/turn.ts';
-import type { Turn } from '../book-entries.ts';
+import type { Turn } from '../books/book-entries.ts';
 import { Name, when } from './rule.ts';
 
 /** Null unless the turn restarts a node from a state with this flaw. */

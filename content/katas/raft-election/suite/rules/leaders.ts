@@ -1,7 +1,7 @@
 import { finding, type Finding } from '#grader/check/finding.ts';
-import type { NodeBook, Turn, Vote } from '../book-entries.ts';
-import type { Books } from '../books.ts';
-import { beatMaxMs } from '../election-timers.ts';
+import type { NodeBook, Turn, Vote } from '../books/book-entries.ts';
+import type { Books } from '../books/books.ts';
+import { beatMaxMs } from '../books/election-timers.ts';
 import { beatsTo, floodOf } from './flood.ts';
 import { lastOf } from './looking-back.ts';
 import { milliseconds, Name, name, type Rule, when } from './rule.ts';

@@ -1,8 +1,8 @@
 import { finding, type Finding } from '#grader/check/finding.ts';
 import type { Network } from '#grader/sim/world/schedule.ts';
-import type { NodeBook, Turn } from '../book-entries.ts';
-import type { Books } from '../books.ts';
-import { beatMaxMs, heartbeatCause } from '../election-timers.ts';
+import type { NodeBook, Turn } from '../books/book-entries.ts';
+import type { Books } from '../books/books.ts';
+import { beatMaxMs, heartbeatCause } from '../books/election-timers.ts';
 import { milliseconds, Name, name, when } from './rule.ts';
 
 /** How long a settled cluster is watched. */

@@ -1,8 +1,8 @@
 /** Rules look back at a node's turns only once they suspect it, so that all other turns cost nothing. */
 import { isStart } from '#grader/sim/world/schedule.ts';
-import { size, type NodeBook, type Turn } from '../book-entries.ts';
-import type { Books } from '../books.ts';
-import { electionMinMs } from '../election-timers.ts';
+import { size, type NodeBook, type Turn } from '../books/book-entries.ts';
+import type { Books } from '../books/books.ts';
+import { electionMinMs } from '../books/election-timers.ts';
 import { replyTo } from './rule.ts';
 
 /** A node’s last matching turn since it started. */

@@ -1,8 +1,8 @@
 /** Rules about how a role begins and ends. */
 import { finding } from '#grader/check/finding.ts';
-import type { NodeBook, Turn } from '../book-entries.ts';
-import type { Books } from '../books.ts';
-import { electionMinMs } from '../election-timers.ts';
+import type { NodeBook, Turn } from '../books/book-entries.ts';
+import type { Books } from '../books/books.ts';
+import { electionMinMs } from '../books/election-timers.ts';
 import { hearsMajority } from './looking-back.ts';
 import { article, Name, name, receives, type Rule, when } from './rule.ts';
 

@@ -3,8 +3,8 @@ import { Citation, type Finding } from '#grader/check/finding.ts';
 import type { Flight } from '#grader/sim/world/schedule.ts';
 import type { MessageType, RaftDisk, RaftMessage } from '../../world/protocol.ts';
 import type { Entry } from '../../world/turn.ts';
-import type { NodeBook, Turn } from '../book-entries.ts';
-import type { Books } from '../books.ts';
+import type { NodeBook, Turn } from '../books/book-entries.ts';
+import type { Books } from '../books/books.ts';
 
 /**
  * A property of a turn that makes a rule worth checking. Most turns have few of them, and checking only the matching

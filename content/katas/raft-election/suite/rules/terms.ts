@@ -1,5 +1,5 @@
 import { finding } from '#grader/check/finding.ts';
-import type { NodeBook } from '../book-entries.ts';
+import type { NodeBook } from '../books/book-entries.ts';
 import { halfSaved } from './half-saved.ts';
 import { hearsMajority } from './looking-back.ts';
 import { anySent, article, Name, name, receives, type Rule, when } from './rule.ts';

@@ -1,0 +1,68 @@
+/** A schedule as a counterexample stores it, and back. A trouble's blow is the `then` entry that follows it. */
+import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
+import { atMost, type Entry, type Range, uint32 } from '#grader/kit/schedule-data.ts';
+import { limits } from '../../world/limits.ts';
+import type { Blow, Fault, Schedule, Trouble, Who } from '../../world/schedule.ts';
+
+export function asData({ starts, latencyMs, faults, troubles, ...rest }: Schedule): ScheduleEntry[] {
+  return [
+    { kind: 'election', starts: [...starts], latencyMs: [...latencyMs], ...rest },
+    ...faults,
+    ...troubles.flatMap(({ kind: fate, blow, ...aim }) => [
+      { kind: 'trouble', fate, ...aim },
+      ...(blow ? [{ ...blow, kind: 'then', blow: blow.kind }] : []),
+    ]),
+  ];
+}
+
+const nodesMax = 5;
+const time: Range = [0, 60_000];
+const blowKinds = ['crash', 'pause', 'cut', 'stop'] as const;
+
+/** Null unless the first entry is an election. */
+export function fromData([first, ...entries]: readonly Entry[]): Schedule | null {
+  if (first?.kind !== 'election') return null;
+  const faults: Fault[] = [];
+  const troubles: Trouble[] = [];
+  for (const entry of atMost(100, 'faults', entries)) {
+    const { kind } = entry;
+    const blowKind = blowKinds.find((one) => one === kind);
+    if (kind === 'trouble') troubles.push(readTrouble(entry));
+    else if (kind === 'then' && troubles.length > 0) {
+      const blow = entry.oneOf('blow', [...blowKinds, 'compaction']);
+      troubles.at(-1)!.blow = blow === 'compaction' ? { kind: blow } : readBlow(blow, entry);
+    } else if (kind === 'traffic' || kind === 'compaction') faults.push({ kind, at: entry.integer('at', time) });
+    else if (blowKind)
+      faults.push({ ...readBlow(blowKind, entry), at: entry.integer('at', time), who: readWho(entry) });
+    else entry.unexpected();
+  }
+  const latencyMs = first.integers('latencyMs', [1, 20], [2, 2]).sort((one, other) => one - other) as [number, number];
+  const ttlMs = first.integer('ttlMs', [2_000, 10_000]);
+  if (ttlMs % 1_000 !== 0) first.refuse('ttlMs must be whole seconds');
+  return {
+    ...{ seed: first.integer('seed', uint32), starts: first.integers('starts', time, [1, nodesMax]), ttlMs, latencyMs },
+    ...{ fresh: first.boolean('fresh'), lastsMs: first.integer('lastsMs', time), drains: first.boolean('drains') },
+    ...{ faults, troubles, ...(first.has('renamed') && { renamed: first.boolean('renamed') }) },
+  };
+}
+
+const readWho = (entry: Entry, field = 'who'): Who =>
+  typeof entry.data[field] === 'number' ? entry.integer(field, [0, nodesMax - 1]) : entry.oneOf(field, ['leader']);
+
+function readBlow(kind: Blow['kind'], entry: Entry): Blow {
+  if (kind === 'stop' || (kind === 'crash' && !entry.has('ms'))) return { kind };
+  const ms = entry.integer('ms', time);
+  if (kind !== 'cut') return { kind, ms };
+  const direction = entry.oneOf('direction', ['both', 'calls', 'answers']);
+  return { kind, ms, direction, noticeMs: entry.integer('noticeMs', [0, limits.callMsMax]) };
+}
+
+const readTrouble = (entry: Entry): Trouble => ({
+  at: entry.integer('at', time),
+  who: readWho(entry),
+  ...(entry.has('victim') && { victim: readWho(entry, 'victim') }),
+  call: entry.text('call', 30),
+  nth: entry.integer('nth', [0, 1_000]),
+  kind: entry.oneOf('fate', ['usual', 'slow-call', 'slow-answer', 'lost-call', 'lost-answer']),
+  ms: entry.integer('ms', [0, limits.callMsMax]),
+});

@@ -1,0 +1,193 @@
+/**
+ * The fixed schedules that both services get. Programs differ in which calls they make, so most of these aim at "the
+ * nth call" of a node, and sweep n.
+ */
+import type { Blow, Fault, Schedule, Trouble } from '../../world/schedule.ts';
+import { beyondMs, cut, fault, hangMs, inLine, schedule, settledAt, trouble, ttlMs } from './building-blocks.ts';
+
+const stop: Blow = { kind: 'stop' };
+const crash: Blow = { kind: 'crash' };
+const pause = (ms: number): Blow => ({ kind: 'pause', ms });
+const upTo = (count: number): number[] => Array.from({ length: count }, (_, nth) => nth);
+
+const leaderStops = fault(settledAt, 0, stop);
+const neighbours = (from: number): Fault[] => [
+  { kind: 'traffic', at: from },
+  { kind: 'compaction', at: from + 1 },
+];
+
+export const calm: Schedule[] = [
+  schedule({ lastsMs: 2 * ttlMs }),
+  schedule({ starts: [0], fresh: true, renamed: true }),
+  schedule({ starts: [0, 0, 0, 0, 0], fresh: true, lastsMs: settledAt }),
+  schedule({ starts: [0, 0, 0], latencyMs: [1, 20], seed: 2, lastsMs: settledAt }),
+  schedule({ starts: inLine(3), ttlMs: 2_000, lastsMs: 24_000 }),
+  schedule({ starts: [0, 7_000], ttlMs: 5_000, latencyMs: [20, 20], lastsMs: 12_000 }),
+  schedule({ starts: inLine(3), faults: [100, 1_000, 2_000, settledAt].flatMap(neighbours) }),
+];
+
+export const departures: Schedule[] = [
+  ...[stop, crash].flatMap((blow) => [
+    schedule({ starts: inLine(5), faults: [fault(settledAt, 'leader', blow)] }),
+    schedule({ starts: inLine(3), faults: [fault(settledAt, 1, blow)] }),
+    schedule({ starts: inLine(5), faults: [fault(settledAt, 2, blow)] }),
+    schedule({ ttlMs: 5_000, faults: [fault(settledAt + 400, 'leader', blow)] }),
+  ]),
+  ...[50, ttlMs / 2, beyondMs].flatMap((ms) => [
+    schedule({ faults: [fault(settledAt, 'leader', { kind: 'crash', ms })] }),
+    schedule({ starts: [0], faults: [fault(settledAt, 'leader', { kind: 'crash', ms })] }),
+    schedule({ starts: inLine(3), faults: [fault(settledAt, 1, { kind: 'crash', ms })] }),
+  ]),
+];
+
+/** The places in a campaign: the first node wins, the second waits, and then the first stops and the second wins. */
+const places: { aim: Partial<Trouble>; faults: Fault[] }[] = [
+  ...[0, 1].flatMap((who) => upTo(6).map((nth) => ({ aim: { who, nth }, faults: [] }))),
+  ...upTo(3).map((nth) => ({ aim: { at: settledAt, who: 1, nth }, faults: [leaderStops] })),
+  { aim: { at: settledAt, who: 1, call: 'notice' }, faults: [leaderStops] },
+];
+/** A third node is there to win if the second fails. */
+export const atEveryPlace = (...fates: Partial<Trouble>[]): Schedule[] =>
+  places.flatMap(({ aim, faults }) =>
+    fates.map((fate) =>
+      schedule({ starts: inLine(2 + faults.length), faults, troubles: [trouble({ ...aim, ...fate })] }),
+    ),
+  );
+
+/** `renewal` names the call that keeps a hold alive. */
+export const lateAnswers = (renewal: string): Schedule[] => [
+  ...atEveryPlace(
+    { kind: 'slow-answer', ms: beyondMs },
+    { kind: 'slow-answer', ms: ttlMs - 90 },
+    { kind: 'slow-answer', ms: ttlMs / 2, blow: cut(2 * ttlMs) },
+    { kind: 'slow-call', ms: beyondMs },
+  ),
+  ...[0.3, 0.45, 0.6, 0.7, 0.8, 0.9, 0.97, 1.1].flatMap((share) =>
+    [{}, { blow: cut(2 * ttlMs) }].flatMap((then) =>
+      [[0], inLine(2)].map((starts) =>
+        schedule({
+          starts,
+          troubles: [trouble({ at: 500, call: renewal, kind: 'slow-answer', ms: Math.round(share * ttlMs), ...then })],
+        }),
+      ),
+    ),
+  ),
+];
+
+const losses = [0, hangMs].flatMap((ms): Partial<Trouble>[] => [
+  { kind: 'lost-call', ms },
+  { kind: 'lost-answer', ms },
+]);
+
+export const lostCalls = (renewal: string): Schedule[] => [
+  ...atEveryPlace(...losses.slice(0, 2), losses[3]!),
+  ...losses.flatMap((loss) => [
+    ...[0, 1].map((who) => schedule({ troubles: [trouble({ at: 500, who, call: renewal, ...loss })] })),
+    ...upTo(2).map((nth) => schedule({ faults: [leaderStops], troubles: [trouble({ at: settledAt, nth, ...loss })] })),
+  ]),
+  // A release that is answered late, or arrives when its claim has passed to another.
+  ...(['slow-answer', 'slow-call'] as const).flatMap((kind) =>
+    upTo(2).map((nth) =>
+      schedule({ faults: [leaderStops], troubles: [trouble({ at: settledAt, nth, kind, ms: beyondMs })] }),
+    ),
+  ),
+];
+
+export const blowsAtEveryAwait: Schedule[] = atEveryPlace(
+  { blow: pause(beyondMs) },
+  { blow: stop },
+  { blow: { kind: 'crash', ms: 100 } },
+  { blow: cut(beyondMs, 'both', 0) },
+);
+
+/**
+ * The node ahead goes between two calls of the one behind it, and nothing else happens that would make that one look
+ * again. The release may take more than one call, so the answer is also held up a little.
+ */
+export const races: Schedule[] = upTo(7).flatMap((nth) =>
+  [{}, { kind: 'slow-answer', ms: 150 } as const].flatMap((fate) => {
+    const race = (aim: Partial<Trouble>, parts: Partial<Schedule>): Schedule =>
+      schedule({ latencyMs: [10, 10], troubles: [trouble({ nth, blow: stop, ...fate, ...aim })], ...parts });
+    const third = { starts: inLine(3) };
+    return [
+      race({ who: 1, victim: 0 }, {}),
+      race({ who: 2, victim: 1 }, third),
+      ...(nth < 3
+        ? [race({ at: settledAt, who: 2, victim: 0 }, { ...third, faults: [fault(settledAt, 1, stop)] })]
+        : []),
+    ];
+  }),
+);
+
+/** One fault moves a deadline that is counted wrongly, or a back-off, and only another shows it. */
+export const oneAfterAnother = (renewal: string): Schedule[] => [
+  // It wins after a late answer, and no renewal gets through.
+  ...upTo(3).flatMap((late) =>
+    [300, 1_200].map((ms) =>
+      schedule({
+        starts: [0],
+        troubles: [
+          trouble({ nth: late, kind: 'slow-answer', ms }),
+          ...upTo(8).map((nth) => trouble({ call: renewal, nth, kind: 'lost-call', ms: hangMs })),
+        ],
+      }),
+    ),
+  ),
+  // Its next calls all fail, however long it waits between them.
+  ...['any', renewal].map((call) =>
+    schedule({
+      starts: [0],
+      lastsMs: 40_000,
+      troubles: upTo(12).map((nth) => trouble({ call, nth, kind: 'lost-answer' })),
+    }),
+  ),
+];
+
+export const pauses: Schedule[] = [
+  ...[0.4, 0.6, 0.9, 1.05].flatMap((share) =>
+    [0, 450, 900].map((phase) =>
+      schedule({ faults: [fault(settledAt + phase, 'leader', pause(Math.round(share * ttlMs)))] }),
+    ),
+  ),
+  ...[[0], inLine(2)].map((starts) => schedule({ starts, faults: [fault(settledAt, 'leader', pause(beyondMs))] })),
+  // Told to stop as it wakes, when its claim is another's.
+  schedule({ faults: [fault(settledAt, 0, pause(beyondMs)), fault(settledAt + 100, 0, stop)] }),
+  // A waiting node's own claim ends, and so does the one before it.
+  ...[stop, crash].flatMap((blow) =>
+    [100, beyondMs + 500].map((later) =>
+      schedule({
+        starts: inLine(3),
+        faults: [fault(settledAt, 1, pause(beyondMs)), fault(settledAt + later, 0, blow)],
+      }),
+    ),
+  ),
+];
+
+export const cuts: Schedule[] = [
+  ...(['both', 'calls', 'answers'] as const).flatMap((direction) =>
+    [0, hangMs].flatMap((noticeMs) => [
+      ...[300, 0.6 * ttlMs, 2 * ttlMs + 3_100].map((ms) =>
+        schedule({ faults: [fault(settledAt, 'leader', cut(ms, direction, noticeMs))] }),
+      ),
+      schedule({ faults: [fault(settledAt, 1, cut(beyondMs, direction, noticeMs))] }),
+    ]),
+  ),
+  // The leader goes while its heir cannot hear of it.
+  ...[300, beyondMs].flatMap((ms) =>
+    [0, hangMs].map((noticeMs) =>
+      schedule({
+        faults: [
+          fault(settledAt, 1, cut(ms, 'both', noticeMs)),
+          fault(settledAt + 100, 0, stop),
+          ...neighbours(settledAt + 200),
+        ],
+      }),
+    ),
+  ),
+  ...[0, hangMs].flatMap((noticeMs) => [
+    schedule({ starts: [0], faults: [fault(0, 0, cut(12_000, 'both', noticeMs))] }),
+    ...[0, 1].map((who) =>
+      schedule({ faults: [fault(settledAt, who, cut(21_000, 'both', noticeMs)), fault(settledAt + 100, who, stop)] }),
+    ),
+  ]),
+];

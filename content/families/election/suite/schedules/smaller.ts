@@ -1,0 +1,79 @@
+/** Shrinks an election: fewer faults and nodes, plainer ones, and less waiting before them. */
+import { withoutChunks } from '#grader/check/shrink.ts';
+import type { Blow, Schedule, Trouble, Who } from '../../world/schedule.ts';
+import { trouble } from './building-blocks.ts';
+
+/** Candidates, boldest first; each is smaller by some measure. */
+export function* smallerSchedules(schedule: Schedule): Generator<Schedule> {
+  const { starts, faults, troubles, latencyMs, lastsMs } = schedule;
+  for (const fewer of withoutChunks(troubles)) yield { ...schedule, troubles: fewer };
+  for (const fewer of withoutChunks(faults)) yield { ...schedule, faults: fewer };
+  for (let gone = starts.length - 1; gone >= 0 && starts.length > 1; gone--) yield withoutNode(schedule, gone);
+  if (schedule.drains) yield { ...schedule, drains: false };
+  if (schedule.renamed) yield { ...schedule, renamed: false };
+  if (schedule.fresh) yield { ...schedule, fresh: false };
+  if (latencyMs[0] < latencyMs[1]) yield { ...schedule, latencyMs: [latencyMs[1], latencyMs[1]] };
+  for (const [index, one] of troubles.entries())
+    for (const plainer of plainerTroubles(one)) yield { ...schedule, troubles: troubles.with(index, plainer) };
+  for (const [index, one] of faults.entries())
+    if ('who' in one)
+      for (const blow of plainerBlows(one))
+        yield { ...schedule, faults: faults.with(index, { ...blow, at: one.at, who: one.who }) };
+  const times = new Set([...faults.map(({ at }) => at), ...troubles.map(({ at }) => at), lastsMs]);
+  let previous = 0;
+  for (const time of [...times].sort((one, other) => one - other)) {
+    for (const share of [0.75, 0.5, 0.25]) {
+      const savedMs = Math.floor(((time - previous) * share) / 100) * 100;
+      if (savedMs > 0) yield sooner(schedule, time, savedMs);
+    }
+    previous = time;
+  }
+}
+
+/** Candidates that are no smaller, but strike sooner: at an earlier call, or with a stop before anybody has won. */
+export function* shorterSchedules(schedule: Schedule): Generator<Schedule> {
+  const { troubles, drains } = schedule;
+  for (const [index, one] of troubles.entries())
+    for (let nth = 0; nth < one.nth; nth++) yield { ...schedule, troubles: troubles.with(index, { ...one, nth }) };
+  if (drains) yield { ...schedule, drains: false, troubles: [...troubles, trouble({ blow: { kind: 'stop' } })] };
+}
+
+function* plainerTroubles({ blow, ...rest }: Trouble): Generator<Trouble> {
+  if (blow) yield rest;
+  if (blow && rest.kind !== 'usual') yield { ...rest, blow, kind: 'usual', ms: 0 };
+  if (rest.kind.startsWith('lost') && rest.ms > 0) yield { ...rest, ...(blow && { blow }), ms: 0 };
+  if (blow && blow.kind !== 'compaction') for (const plainer of plainerBlows(blow)) yield { ...rest, blow: plainer };
+}
+
+function* plainerBlows(blow: Blow): Generator<Blow> {
+  if (blow.kind === 'crash' && blow.ms !== undefined) yield { kind: 'crash' };
+  if (blow.kind === 'cut' && blow.direction !== 'both') yield { ...blow, direction: 'both' };
+  if (blow.kind !== 'stop' && blow.ms !== undefined && blow.ms >= 400) yield { ...blow, ms: Math.floor(blow.ms / 2) };
+}
+
+/** Moves all that happens from `time` on. */
+function sooner(schedule: Schedule, time: number, ms: number): Schedule {
+  const moved = <Timed extends { at: number }>(one: Timed): Timed =>
+    one.at >= time ? { ...one, at: one.at - ms } : one;
+  const lastsMs = moved({ at: schedule.lastsMs }).at;
+  return { ...schedule, faults: schedule.faults.map(moved), troubles: schedule.troubles.map(moved), lastsMs };
+}
+
+/** Removes a node with what befalls it, and renumbers the later nodes. */
+function withoutNode(schedule: Schedule, gone: number): Schedule {
+  const moved = (who: Who): Who => (typeof who === 'number' && who > gone ? who - 1 : who);
+  const kept = <Aimed extends object>(one: Aimed & { who?: Who; victim?: Who }): Aimed[] => {
+    const { who, victim } = one;
+    if (who === gone || victim === gone) return [];
+    return [
+      { ...one, ...(who !== undefined && { who: moved(who) }), ...(victim !== undefined && { victim: moved(victim) }) },
+    ];
+  };
+  const { starts, faults, troubles } = schedule;
+  return {
+    ...schedule,
+    starts: starts.toSpliced(gone, 1),
+    faults: faults.flatMap(kept),
+    troubles: troubles.flatMap(kept),
+  };
+}

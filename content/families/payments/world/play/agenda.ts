@@ -1,0 +1,109 @@
+/**
+ * Decides what happens next in an execution: a request arrives, a call is carried out, or a handler runs out of time.
+ */
+import type { Process } from '#grader/sim/service/process.ts';
+import type { BackEnd } from './back-end.ts';
+import type { Deeds } from './deeds.ts';
+import type { Asked } from './environment.ts';
+import type { Call, Run } from '../runs.ts';
+import { answerMsMax, callMsMax, dayMs, toleranceMs } from '../schedule.ts';
+
+/** A call that is waiting to be carried out, with the functions that settle its promise. */
+export interface Pending {
+  asked: Asked;
+  call: Call;
+  dueAt: number;
+}
+
+/** A request being handled. */
+export interface Invocation {
+  /** Its server, which is down once the handler is killed or out of time. */
+  process: Process<BackEnd>;
+  run: Run;
+  /** The outcome of the handler's promise, recorded when it settles. */
+  said: Run['end'] | null;
+  /** What the handler returned. Hostile. */
+  returned?: unknown;
+}
+
+/**
+ * When the judge gives up on a handler: `answerMsMax` after its request arrived or, once it has responded, after its
+ * response.
+ */
+export const limitOf = ({ run }: Invocation): number =>
+  (run.end.kind === 'unanswered' ? run.arrivedAt : run.endedAt) + answerMsMax;
+
+/** The earliest time limit among the handlers that still owe a response or have a call pending. */
+export function deadlineOf(invocations: readonly Invocation[], pending: readonly Pending[]): number {
+  let earliest = Infinity;
+  for (const invocation of invocations) {
+    if (invocation.process.condition === 'down') continue;
+    const busy = invocation.run.endedIn < 0 || pending.some(({ call }) => call.request === invocation.run.index);
+    if (busy) earliest = Math.min(earliest, limitOf(invocation));
+  }
+  return earliest;
+}
+
+/** When the next request arrives; null while that depends on what the handlers do. */
+export function nextArrival(
+  { schedule: { requests }, world: { now, state }, books }: Deeds,
+  invocations: readonly Invocation[],
+  pending: readonly Pending[],
+): number | null {
+  const plan = requests[invocations.length];
+  if (!plan) return null;
+  const previous = invocations.at(-1);
+  if (!previous || plan.arrives.kind === 'together') return now;
+  if (plan.arrives.kind === 'during-charge') {
+    const charging = pending.some(({ call }) => call.request === previous.run.index && call.name === 'create');
+    return charging || previous.run.endedIn >= 0 ? now : null;
+  }
+  if (plan.arrives.kind === 'later') return previous.run.arrivedAt + plan.arrives.ms;
+  if (invocations.some(({ run }) => run.endedIn < 0)) return null;
+  const { forgottenAt } = state.processor;
+  if (plan.arrives.kind === 'overdue') return Math.max(books.claimedAt + dayMs, forgottenAt) + toleranceMs + 1_000;
+  if (plan.arrives.kind === 'forgotten')
+    return (
+      Math.max(previous.run.arrivedAt + dayMs, books.watch.forgottenAt(), forgottenAt) + (plan.arrives.ms ?? 60_000)
+    );
+  const endedAt = Math.max(...invocations.map(({ run }) => run.endedAt));
+  // Slow handlers must not push a retry past its key's expiry, where a second charge is right.
+  const lastMinute = invocations[0]!.run.arrivedAt + dayMs - 60_000;
+  const isWithinTheDay = endedAt < lastMinute && plan.arrives.ms < dayMs;
+  return Math.min(endedAt + plan.arrives.ms, isWithinTheDay ? lastMinute : Infinity);
+}
+
+/**
+ * Picks the next call to carry out, and its time. Follows the schedule's turns while any remain, then goes by due time.
+ * Never delays a call beyond its limit.
+ */
+export function choose(
+  turns: readonly number[],
+  from: number,
+  arrived: number,
+  pending: readonly Pending[],
+  now: number,
+  until: number,
+): { next: Pending | null; at: number; turn: number } {
+  let latest = until;
+  for (const { call } of pending)
+    if (call.name !== 'sleep') latest = Math.min(latest, (call.repeats ?? call).issuedAt + callMsMax);
+  if (pending.length === 0) return { next: null, at: Infinity, turn: from };
+  for (let turn = from; turn < turns.length; turn++) {
+    // Hold the turn of a request that has not arrived yet.
+    if (turns[turn]! >= arrived) return { next: earliest(pending), at: earliest(pending)!.dueAt, turn };
+    const next = earliest(pending.filter(({ call }) => call.request === turns[turn]));
+    if (!next) continue;
+    const at = next.call.name === 'sleep' ? Math.max(now, next.dueAt) : now + 1;
+    if (at <= latest) return { next, at, turn: turn + 1 };
+  }
+  const next = earliest(pending);
+  return { next, at: next?.dueAt ?? Infinity, turn: Math.max(from, turns.length) };
+}
+
+/** The call that is due first. Ties go to the call that was made first. */
+function earliest(pending: readonly Pending[]): Pending | null {
+  let first: Pending | null = null;
+  for (const one of pending) if (!first || one.dueAt < first.dueAt) first = one;
+  return first;
+}

@@ -1,0 +1,92 @@
+/** How long a handler's calls take in virtual time. */
+import { type Deeds, troubleWith } from './deeds.ts';
+import type { Call, Run } from '../runs.ts';
+import { answerMsMax, dayMs, retryMsMax, staleMs } from '../schedule.ts';
+
+/** The usual durations of a store call and of a charge. */
+const storeMs = 8;
+const chargeMs = 120;
+
+/**
+ * The store slows down for a handler that polls, so that minutes of polling cost few steps. This first slowdown is
+ * limited: a handler that counts its polls instead of reading the clock waits a minute or two longer than it intended.
+ */
+const patience = {
+  /**
+   * A handler that polls without sleeping: after `afterCalls` calls since its last sleep, each store call takes
+   * `callMs`.
+   */
+  spinning: {
+    brief: { afterCalls: 20, callMs: 100 },
+    long: { afterCalls: 100, callMs: 250 },
+  },
+  /** A handler that sleeps between polls. */
+  sleeping: {
+    /** The slowdown starts after this many calls in all, sleeps included. */
+    afterCalls: 40,
+    /** It ends once the request has waited this long, which is long enough to take over any claim. */
+    untilMs: staleMs + 30_000,
+    /** A store call then takes this fraction of the handler's last sleep. */
+    shareOfSleep: 0.8,
+    /** The cap on that duration, which matters after a long sleep. */
+    callMsMax: 2_000,
+    /** After `afterCalls` calls in all, a store call takes at least `callMsMin`, however short the sleeps are. */
+    long: { afterCalls: 100, callMsMin: 40 },
+  },
+};
+
+/**
+ * The second slowdown hurries a long wait along: each poll takes a share of the time that the request has waited, so
+ * that about a hundred polls reach any deadline. A handler that counts its polls then overshoots, and is not to blame.
+ * So only a timed schedule at the fast pace judges a long wait.
+ */
+const hurry = {
+  afterCalls: 250,
+  afterCallsIfPatient: 10_000,
+  shareOfWait: 0.2,
+  /** Short enough that a claim taken at this pace is settled long before it counts as abandoned. */
+  callMsMax: 10_000,
+};
+
+/** The calls that a request may make before a slowdown can decide its verdict. The prompt states this number. */
+export const fastCallsMax = 25_000;
+
+/** Whether the request has made enough calls for either slowdown to have begun. */
+export const hasPolled = ({ calls }: Run): boolean => calls.length > patience.spinning.brief.afterCalls;
+
+/** Whether the request has made so many calls that its wait is hurried along. */
+export function isHurried({ calls, arrivedAt }: Run, { schedule, pace }: Deeds): boolean {
+  if (pace === 'fast' && schedule.timed) return calls.length > fastCallsMax;
+  const isEarly = pace === 'patient' && (calls.at(-1)?.issuedAt ?? arrivedAt) - arrivedAt <= retryMsMax;
+  return calls.length > (isEarly ? hurry.afterCallsIfPatient : hurry.afterCalls);
+}
+
+/** Virtual milliseconds from the request's latest call to its outcome. Marks the call if it is slowed. */
+export function durationOf(call: Call, run: Run, deeds: Deeds): number {
+  const slow = troubleWith(deeds, call, 'slow');
+  if (call.name === 'create') return slow?.ms ?? chargeMs;
+  const waitedMs = call.issuedAt - run.arrivedAt;
+  const usualMs = call.name === 'sleep' ? sleepMs(call) : deeds.pace === 'fast' ? storeMs : storeCallMs(run, waitedMs);
+  // A sleep overruns only in a loop that has no store call to slow down.
+  const isPoll = call.name !== 'sleep' || run.calls.at(-2)?.name === 'sleep';
+  const hurried = isPoll && isHurried(run, deeds);
+  call.slowed = hurried || slow !== undefined;
+  return slow?.ms ?? (hurried ? Math.max(usualMs, hurriedMs(waitedMs, deeds)) : usualMs);
+}
+
+/** In a timed schedule the polls shorten again near the limit, so that a wait that ends just before it is on time. */
+function hurriedMs(waitedMs: number, { schedule }: Deeds): number {
+  const spanMs = schedule.timed ? Math.min(waitedMs, Math.abs(answerMsMax - waitedMs)) : waitedMs;
+  return Math.min(hurry.callMsMax, storeMs + Math.round(hurry.shareOfWait * spanMs));
+}
+
+function storeCallMs({ calls, polling }: Run, waitedMs: number): number {
+  const { spinning, sleeping } = patience;
+  if (polling.calls > spinning.long.afterCalls) return spinning.long.callMs;
+  if (polling.calls > spinning.brief.afterCalls) return spinning.brief.callMs;
+  if (polling.sleptMs === 0 || calls.length <= sleeping.afterCalls || waitedMs > sleeping.untilMs) return storeMs;
+  const leastMs = calls.length > sleeping.long.afterCalls ? sleeping.long.callMsMin : storeMs;
+  return Math.max(leastMs, Math.min(sleeping.callMsMax, sleeping.shareOfSleep * polling.sleptMs));
+}
+
+const sleepMs = ({ deed }: Call): number => Math.min(deed as number, 10 * dayMs);

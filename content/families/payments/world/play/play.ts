@@ -1,0 +1,94 @@
+/** Plays one schedule of payments on a store. It checks no rule. */
+import type { Steps } from '#grader/check/steps.ts';
+import type { Log } from '#grader/kit/log.ts';
+import type { Subject } from '#grader/kit/subject.ts';
+import { World } from '#grader/sim/service/world.ts';
+import { choose, deadlineOf, nextArrival } from './agenda.ts';
+import { type BackEnd, backEndOf } from './back-end.ts';
+import { Books } from './books.ts';
+import { requireAlive } from './crossing.ts';
+import type { Deeds, Pace } from './deeds.ts';
+import { hasPolled } from './durations.ts';
+import { callsMax } from './environment.ts';
+import type { History } from '../history.ts';
+import { newProcessor } from '../processor.ts';
+import type { Run } from '../runs.ts';
+import type { Schedule } from '../schedule.ts';
+import { Servers } from './servers.ts';
+import type { Store } from '../store.ts';
+
+/** A handler's error is recorded as a rejection, not thrown. */
+export function* playSchedule(store: Store, schedule: Schedule, subject: Subject, log: Log): Steps<History> {
+  const history = yield* playAt('hurried', store, schedule, subject, log);
+  return history.runs.some(mayBeHeldUp) ? yield* playAt('fast', store, schedule, subject, log) : history;
+}
+
+/** Whether the request may have run out of time only because the store slowed down for its polls. */
+export const mayBeHeldUp = (run: Run): boolean => run.end.kind === 'unanswered' && hasPolled(run);
+
+/**
+ * Runs before each step, and returns true if it has planned that step or ended the world, in the schedule's place.
+ * It calls `planNext` after a step in which no handler runs.
+ */
+export type Pilot = (deeds: Deeds, servers: Servers, planNext: () => void) => boolean;
+
+/** Plays a schedule once, at the given pace. */
+export function* playAt(
+  pace: Pace,
+  store: Store,
+  schedule: Schedule,
+  subject: Subject,
+  log: Log,
+  pilot?: Pilot,
+): Steps<History> {
+  const world = new World<BackEnd>({
+    service: backEndOf(store),
+    state: { store: store.initial(schedule), processor: newProcessor },
+    programs: subject,
+    asksMax: callsMax,
+    brief: true,
+    afterTurn(turn) {
+      servers.afterTurn(turn);
+      planNext();
+    },
+  });
+  const books = new Books(world, store, schedule);
+  const deeds: Deeds = { schedule, pace, store, world, books, charged: false };
+  const servers = new Servers(deeds, subject, log);
+  let turnsTaken = 0;
+
+  /** A schedule orders the calls that are pending, so the next step is known only after the last. */
+  function planNext(): void {
+    if (pilot?.(deeds, servers, planNext)) return;
+    const { invocations, pending } = servers;
+    const { now } = world;
+    const arrival = nextArrival(deeds, invocations, pending) ?? Infinity;
+    const deadline = deadlineOf(invocations, pending);
+    const { next, at, turn } = choose(
+      schedule.turns,
+      turnsTaken,
+      invocations.length,
+      pending,
+      now,
+      Math.min(arrival, deadline),
+    );
+    const dueAt = Math.max(now, at);
+    const soonest = Math.min(arrival, dueAt, deadline);
+    // Each handler's calls are limited, so this comes.
+    if (soonest === Infinity) return world.end();
+    world.at(Math.max(now, soonest), () => {
+      if (soonest === arrival) return servers.start(schedule.requests[invocations.length]!);
+      if (soonest === dueAt) {
+        turnsTaken = turn;
+        if (servers.step(next!) === 'resumes') return;
+      } else servers.giveUpOnTheLate();
+      planNext();
+    });
+  }
+
+  planNext();
+  yield* world.run();
+  for (const invocation of servers.invocations) requireAlive(subject, invocation);
+  if (books.history.loss) log.reached('Failovers');
+  return books.close();
+}

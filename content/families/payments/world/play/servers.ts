@@ -1,0 +1,140 @@
+/** The world's clients in an execution of payments: one server, with its own module instance, per request. */
+import type { Log } from '#grader/kit/log.ts';
+import { Crash, type Subject } from '#grader/kit/subject.ts';
+import type { Turn } from '#grader/sim/service/history.ts';
+import { type Invocation, limitOf, type Pending } from './agenda.ts';
+import type { BackEnd } from './back-end.ts';
+import { placeOf } from '../book-entries.ts';
+import { isPoll } from './chronicle.ts';
+import { errorOf, listen, requestOf } from './crossing.ts';
+import { carryOut, type Deeds, troubleWith } from './deeds.ts';
+import { durationOf, isHurried } from './durations.ts';
+import { type Asked, environmentFor } from './environment.ts';
+import type { Call, Run } from '../runs.ts';
+import { callMsMax, type RequestPlan } from '../schedule.ts';
+
+const counted = { store: 'Store calls', charge: 'Charges asked for', sleep: 'Sleeps' };
+
+export class Servers {
+  /** By request. */
+  readonly invocations: Invocation[] = [];
+  pending: Pending[] = [];
+  readonly #deeds: Deeds;
+  readonly #subject: Subject;
+  readonly #log: Log;
+
+  constructor(deeds: Deeds, subject: Subject, log: Log) {
+    this.#deeds = deeds;
+    this.#subject = subject;
+    this.#log = log;
+  }
+
+  start(plan: RequestPlan): void {
+    const { world, books } = this.#deeds;
+    const run = books.arrival(plan);
+    const process = world.start(run.index, () => process.tell(() => this.#handle(invocation)));
+    const invocation: Invocation = { process, run, said: null };
+    this.invocations.push(invocation);
+    this.#log.event(1, run.index, world.now);
+    this.#log.reached('Requests handled');
+  }
+
+  /** Carries out a pending call, and says whether its handler runs again. */
+  step(next: Pending): 'resumes' | 'waits' | 'dies' {
+    const deeds = this.#deeds;
+    const { world, books } = deeds;
+    const { call, asked } = next;
+    const { process, run } = this.invocations[call.request]!;
+    if (this.pending.at(-1) === next) this.pending.pop();
+    else this.pending.splice(this.pending.indexOf(next), 1);
+    const killed = troubleWith(deeds, call, 'killed');
+    if (killed) {
+      if (killed.applied) carryOut(deeds, call);
+      this.#close(run);
+      books.kill(run, call, !killed.applied);
+      this.#log.event(3, call.request, world.now);
+      this.#log.reached('Handlers killed');
+      return 'dies';
+    }
+    const outcome = carryOut(deeds, call);
+    if (outcome.kind !== 'misused' && this.#sendsAgain(next)) return 'waits';
+    books.settled(call, outcome);
+    this.#log.event(2, call.request, world.now, outcome.kind === 'answered' ? 1 : 0);
+    this.#log.reached(counted[placeOf(call)]);
+    const settle = (): void => {
+      if (outcome.kind === 'answered') asked.resolve(outcome.json && JSON.parse(outcome.json));
+      else if (!isAbandoned(call, run)) asked.reject(errorOf(outcome, deeds.store));
+    };
+    process.receive({ cause: 'message', handle: () => process.tell(settle) });
+    return 'resumes';
+  }
+
+  afterTurn({ life, printed, at }: Turn<BackEnd>): void {
+    const { books } = this.#deeds;
+    const { run, said } = this.invocations[life.client]!;
+    if (printed !== '') books.printed(run, printed);
+    if (!said || run.end.kind !== 'unanswered') return;
+    books.end(run, said);
+    this.#log.event(4, run.index, at, said.kind === 'answered' ? said.response.status : 0);
+  }
+
+  /** Ends the handlers whose time is up. A hurried one may only be late because of that, so its server dies instead. */
+  giveUpOnTheLate(): void {
+    const { world, books, schedule } = this.#deeds;
+    for (const invocation of this.invocations) {
+      const { process, run } = invocation;
+      if (process.condition === 'down' || limitOf(invocation) > world.now) continue;
+      const awaited = this.pending.find(({ call }) => call.request === run.index)?.call;
+      this.#close(run);
+      if (run.end.kind !== 'unanswered') continue;
+      if (awaited && !schedule.timed && isHurried(run, this.#deeds)) books.kill(run, awaited, true);
+      else books.end(run, { kind: 'unanswered' });
+    }
+  }
+
+  #handle(invocation: Invocation): void {
+    const subject = this.#subject;
+    const { process, run } = invocation;
+    try {
+      const handlePayment = subject.load().handlePayment as (request: unknown, environment: unknown) => unknown;
+      subject.sights?.set(run, handlePayment);
+      const environment = environmentFor(process, this.#deeds.store, (asked) => this.#issue(run, asked));
+      const returned = subject.touch(() => handlePayment(requestOf(run.plan), environment));
+      listen(subject, returned, invocation);
+    } catch (error) {
+      if (!(error instanceof Crash)) throw error;
+      invocation.said = { kind: 'rejected', error: error.message };
+    }
+  }
+
+  #issue(run: Run, asked: Asked): void {
+    const { sights } = this.#subject;
+    const call = this.#deeds.books.issue(run, asked.name, asked.args, this.pending);
+    sights?.set(call, sights.get(asked));
+    this.pending.push({ asked, call, dueAt: call.issuedAt + durationOf(call, run, this.#deeds) });
+  }
+
+  /** Whether the client library misses this write's answer, and repeats it within the call's time limit. */
+  #sendsAgain({ call: first, asked }: Pending): boolean {
+    const trouble = !isPoll(first) && troubleWith(this.#deeds, first, 'sent-twice');
+    if (!trouble || first.faulted || first.repeats) return false;
+    const call = this.#deeds.books.repeat(first);
+    this.#subject.sights?.set(call, this.#subject.sights.get(asked));
+    this.pending.push({ asked, call, dueAt: Math.min(call.issuedAt + trouble.ms, first.issuedAt + callMsMax - 1) });
+    this.#log.event(5, call.request, call.issuedAt);
+    this.#log.reached('Writes sent twice');
+    return true;
+  }
+
+  #close({ index }: Run): void {
+    this.#deeds.world.crash(index);
+    this.pending = this.pending.filter(({ call }) => call.request !== index);
+  }
+}
+
+/**
+ * A rule already reports a handler that responds before its last write has settled. If that call then rejected, the
+ * abandoned promise would end the job with a less helpful error.
+ */
+const isAbandoned = ({ verb }: Call, run: Run): boolean =>
+  run.end.kind === 'answered' && !run.storeFailedInTime && (verb === 'write' || verb === 'remove');

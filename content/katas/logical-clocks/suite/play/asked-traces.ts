@@ -1,0 +1,110 @@
+/** Scenarios in which the judge builds traces and passes them to `concurrentPairs` and `verify`. */
+import { vectorOrder } from '#grader/check/vector-order.ts';
+import type { Log } from '#grader/kit/log.ts';
+import { scenario } from '#grader/kit/scenario.ts';
+import type { Subject } from '#grader/kit/subject.ts';
+import type { Random } from '#grader/sim/random.ts';
+import { kindWords } from '../../world/kinds.ts';
+import type { Pair } from '../../world/pairs.ts';
+import { type Schedule, written } from '../../world/schedule.ts';
+import * as rule from '../rules/answers.ts';
+import { type Answer, ask } from '../books/answer.ts';
+import { directedLies } from '../schedules/directed-lies.ts';
+import { directedSchedules } from '../schedules/directed.ts';
+import { eventsMax, largestTraces, processesMax } from '../schedules/directed-traces.ts';
+import { fromData } from '../schedules/from-data.ts';
+import { drawGiven, type Given, givenBy } from '../schedules/given-trace.ts';
+import { seededSchedule, type Size } from '../schedules/seeded.ts';
+import { smallerSchedules } from '../schedules/smaller.ts';
+import { tampered } from '../schedules/tampering.ts';
+import { asData } from '../schedules/written-out.ts';
+
+const size: Size = { processes: [1, processesMax], events: [0, eventsMax] };
+const nothing: Schedule = written(2, []);
+/** An ordinary trace, used for a module's earlier call. */
+const another = givenBy(directedSchedules[0]!);
+
+export const concurrency = scenario<Schedule, Answer>({
+  id: 'concurrency',
+  title: 'concurrentPairs() on true traces',
+  directed: [...directedSchedules, nothing, ...largestTraces],
+  share: 10,
+  seeded: (random) => seededSchedule(random, size),
+  play: (schedule, subject, log) => put('concurrentPairs', schedule, subject, log, concurrentPairs),
+  invariants: [
+    rule.traceLeftAsGiven,
+    rule.answersWellFormed,
+    rule.concurrentPairsAreConcurrent,
+    rule.concurrentPairsComplete,
+    rule.pairsInOrderOnce,
+  ],
+  asked: (answer) => answer.function,
+  smaller: smallerSchedules,
+  asData,
+  fromData,
+  trace: ({ given }) => drawGiven(given),
+});
+
+export const verification = scenario<Schedule, Answer>({
+  id: 'verification',
+  title: 'verify() on true traces, on cut ones and on ones with false stamps',
+  directed: [...directedSchedules, nothing, ...largestTraces, ...directedLies],
+  share: 10,
+  seeded: (random: Random) => {
+    const schedule = seededSchedule(random, size);
+    return random.chance(0.3) ? schedule : tampered(random, schedule);
+  },
+  play: (schedule, subject, log) => put('verify', schedule, subject, log, deniedPairs),
+  invariants: [
+    rule.traceLeftAsGiven,
+    rule.answersWellFormed,
+    rule.verifyReportsOnlyFaults,
+    rule.verifyReportsEveryFault,
+    rule.pairsInOrderOnce,
+  ],
+  asked: (answer) => answer.function,
+  smaller: smallerSchedules,
+  asData,
+  fromData,
+  trace: ({ given }) => drawGiven(given),
+});
+
+function put(
+  name: 'concurrentPairs' | 'verify',
+  schedule: Schedule,
+  subject: Subject,
+  log: Log,
+  rightPairs: (given: Given) => Pair[],
+): Answer {
+  const given = givenBy(schedule);
+  const answer = ask(subject, name, given, another, rightPairs(given));
+  given.history.forEach(({ kind, process }, index) => {
+    const { lamport, vector } = given.stamps[index]!;
+    log.event(kindWords[kind], process, lamport, ...vector);
+  });
+  log.answer(...answer.first.pairs.flat());
+  if (name === 'verify') log.reached('Traces to verify');
+  if (name === 'verify') log.reached('Pairs whose stamps deny their order', answer.right.length);
+  else log.reached('Concurrent pairs to find', answer.right.length);
+  return answer;
+}
+
+/** All pairs of events whose vectors are concurrent, in the order that the contract requires. */
+export function concurrentPairs({ stamps }: Given): Pair[] {
+  return pairsOf(stamps.length).filter(([i, j]) => vectorOrder(stamps[i]!.vector, stamps[j]!.vector) === 'concurrent');
+}
+
+/** All pairs in which the first event happened before the second although their stamps say otherwise. */
+export function deniedPairs({ stamps, truth }: Given): Pair[] {
+  return pairsOf(stamps.length).filter(([a, b]) => {
+    if (!truth.before(a, b)) return false;
+    const [first, second] = [stamps[a]!, stamps[b]!];
+    return !(first.lamport < second.lamport && vectorOrder(first.vector, second.vector) === 'before');
+  });
+}
+
+function pairsOf(count: number): Pair[] {
+  const pairs: Pair[] = [];
+  for (let i = 0; i < count; i++) for (let j = i + 1; j < count; j++) pairs.push([i, j]);
+  return pairs;
+}

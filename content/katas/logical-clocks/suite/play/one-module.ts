@@ -1,0 +1,91 @@
+/**
+ * Scenario: the judge drives processes that all come from one module instance, so clocks in a module-level or static
+ * variable get mixed up. Only the part `process` needs it: in the whole kata, `simulate` puts them together.
+ */
+import type { Invariant } from '#grader/kit/invariant.ts';
+import { type Log, silent } from '#grader/kit/log.ts';
+import { scenario } from '#grader/kit/scenario.ts';
+import type { Subject } from '#grader/kit/subject.ts';
+import { type Move, type Schedule, written } from '../../world/schedule.ts';
+import { directedSchedules } from '../schedules/directed.ts';
+import { drive } from './driven-processes.ts';
+import { drawDriven, type Driven } from '../books/driven.ts';
+import { framed } from '../rules/framed.ts';
+import { fromData, processCount } from '../schedules/from-data.ts';
+import { processRules } from '../rules/process-rules.ts';
+import { smallerSchedules } from '../schedules/smaller.ts';
+import { asData } from '../schedules/written-out.ts';
+
+interface Sharing {
+  schedule: Schedule;
+  /** The number of processes in an execution that a module has run before it plays the schedule. */
+  earlier: number;
+}
+
+interface Shared {
+  execution: Driven;
+  /** Null if the module was fresh. */
+  earlier: number | null;
+  /** False if the processes break a rule even with a module each. Another scenario reports that. */
+  isRightApart: boolean;
+}
+
+const ordinary = directedSchedules[0]!;
+
+const ofSharing = (rule: Invariant<Driven>): Invariant<Shared> => ({
+  ...rule,
+  reached: ({ execution, isRightApart }) => isRightApart && (rule.reached?.(execution) ?? true),
+  check({ execution, earlier, isRightApart }) {
+    const reused = earlier === null ? '' : `, which had run an execution with processCount = ${earlier} before`;
+    const found = framed(
+      `These processes come from one module${reused}. `,
+      isRightApart ? rule.check(execution) : null,
+      ' With a module each they work, so look for state outside the instance, such as a module-level or static variable.',
+    );
+    // The mistake is where the state is declared, not in the method that ran.
+    return found && { ...found, by: undefined };
+  },
+});
+
+export const oneModule = scenario<Sharing, Shared>({
+  id: 'one-module',
+  title: 'Processes that share a module',
+  directed: [2, 3, 6].map((earlier) => ({ schedule: ordinary, earlier })),
+  share: 0,
+  seeded: () => ({ schedule: ordinary, earlier: 2 }),
+  play,
+  invariants: processRules.map(ofSharing),
+  *smaller({ schedule, earlier }) {
+    for (const smaller of smallerSchedules(schedule)) yield { schedule: smaller, earlier };
+  },
+  asData: ({ schedule, earlier }) => [{ kind: 'one-module', earlier }, ...asData(schedule)],
+  fromData([head, ...entries]) {
+    if (head?.kind !== 'one-module') return null;
+    const schedule = fromData(entries) ?? head.refuse('the number of processes must follow');
+    return { schedule, earlier: head.integer('earlier', processCount) };
+  },
+  trace: ({ execution }) => drawDriven(execution),
+});
+
+/** Shares more at each step, and stops at the first that breaks a rule, so that the sentence names the least cause. */
+function play({ schedule, earlier }: Sharing, subject: Subject, log: Log): Shared {
+  const apart = drive(schedule, subject, silent);
+  if (isBroken(apart)) return { execution: apart, earlier: null, isRightApart: false };
+  const together = drive(schedule, withOneModule(subject), log);
+  if (isBroken(together)) return { execution: together, earlier: null, isRightApart: true };
+  const used = withOneModule(subject);
+  drive(oneEventEach(earlier), used, silent);
+  return { execution: drive(schedule, used, log), earlier, isRightApart: true };
+}
+
+const isBroken = (execution: Driven): boolean => processRules.some((rule) => rule.check(execution));
+
+function withOneModule(subject: Subject): Subject {
+  const module = subject.load();
+  return { ...subject, load: () => module };
+}
+
+function oneEventEach(processes: number): Schedule {
+  const moves = Array.from({ length: processes }, (_, process): Move => ({ kind: 'local', at: process, process }));
+  return written(processes, moves);
+}

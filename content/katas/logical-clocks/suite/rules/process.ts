@@ -1,0 +1,103 @@
+/** Rules for `Process` that the judge can check only by driving it directly. */
+import { at, finding } from '#grader/check/finding.ts';
+import { invariant } from '#grader/kit/invariant.ts';
+import { startedWrongly, unreadable } from '../../world/early-end.ts';
+import { sameStamp, stampText } from '../../world/stamp.ts';
+import { hasReceive } from './clocks.ts';
+import { previousOf } from '../books/clocked.ts';
+import type { Driven } from '../books/driven.ts';
+
+export const clocksStartAtZero = invariant<Driven>({
+  id: 'clocks-start-at-zero',
+  title: 'Both clocks start at zero',
+  explanation: 'Each counter counts events, and a new process knows of none. Any other start shifts every later stamp.',
+  source: 'the prompt: “All start at zero”',
+  reached: ({ starts }) => starts.length > 0,
+  check: startedWrongly,
+});
+
+export const stampsWellFormed = invariant<Driven>({
+  id: 'stamps-well-formed',
+  title: 'Stamps match the contract',
+  explanation:
+    'Stamps can be compared only if each has a Lamport counter and one entry per process, all non-negative integers.',
+  source: 'the contract: Stamp, Message, Process',
+  reached: ({ events }) => events.length > 0,
+  check: unreadable,
+});
+
+export const messageNamesBothEnds = invariant<Driven>({
+  id: 'message-names-both-ends',
+  title: 'A message names its sender and receiver',
+  explanation: 'The caller delivers a message by its `from` and `to`, so wrong ones send it to the wrong process.',
+  source: 'the contract: Message',
+  reached: ({ events }) => events.some(({ addressed }) => addressed),
+  check({ events }) {
+    const tick = events.findIndex(
+      ({ process, peer, addressed }) => addressed && (addressed.from !== process || addressed.to !== peer),
+    );
+    if (tick < 0) return null;
+    const { process, peer, addressed } = events[tick]!;
+    return finding`Process ${process} was told to send to process ${peer!} ${at(tick, events[tick])}, but its message says from ${addressed!.from} to ${addressed!.to}.`;
+  },
+});
+
+export const stampsNeverChange = invariant<Driven>({
+  id: 'stamps-never-change',
+  title: 'Returned stamps and messages never change',
+  // Cites no line, because one event returns the stamp and another changes it.
+  explanation:
+    'A stamp describes one event. Returning the live vector lets later events rewrite earlier stamps and messages in flight.',
+  source: 'the prompt: “Never modify a stamp, message or trace”',
+  // Stamps are read again only at the end of an execution that was not stopped.
+  reached: ({ events, stopped }) => !stopped && events.length > 1,
+  check(execution) {
+    const { events } = execution;
+    const tick = events.findIndex(({ stamp, stampAtEnd }) => !stampAtEnd || !sameStamp(stamp, stampAtEnd));
+    if (tick < 0) return null;
+    const { process, kind, stamp, stampAtEnd } = events[tick]!;
+    const now = stampAtEnd ? stampText(stampAtEnd) : 'no longer a stamp';
+    const what = kind === 'send' ? 'message' : 'stamp';
+    const change = `It was ${stampText(stamp)}, and is now ${now}.`;
+    const last = events.findLastIndex((event) => event.process === process);
+    if (last === tick)
+      return finding`Process ${process} returned a ${what} ${at(tick)}, and the same object changed afterwards. ${change}`;
+    return finding`Process ${process} returned a ${what} ${at(tick)}, and the same object had changed after its event ${at(last)}. ${change}`;
+  },
+});
+
+export const messageLeftAsReceived = invariant<Driven>({
+  id: 'message-left-as-received',
+  title: 'A received message is not modified',
+  explanation:
+    'A message holds the stamp of its send, and the sender or a trace may still refer to it. Modifying it rewrites the past.',
+  source: 'the prompt: “Never modify a stamp, message or trace”',
+  reached: (execution) => !execution.stopped && hasReceive(execution),
+  check({ events }) {
+    const tick = events.findIndex(
+      ({ sentAt, messageAtEnd }) =>
+        sentAt !== undefined && (!messageAtEnd || !sameStamp(messageAtEnd, events[sentAt]!.stamp)),
+    );
+    if (tick < 0) return null;
+    const { process, sentAt, messageAtEnd } = events[tick]!;
+    const now = messageAtEnd ? stampText(messageAtEnd) : 'something else';
+    return finding`A message sent ${at(sentAt!)} reached process ${process} ${at(tick, events[tick])}, and the receiver modified it. It carried ${stampText(events[sentAt!]!.stamp)}, and now carries ${now}.`;
+  },
+});
+
+export const stampIsClockAfterEvent = invariant<Driven>({
+  id: 'stamp-is-clock-after-event',
+  title: 'An event is stamped with the updated clocks',
+  explanation:
+    'A stamp must count the event that it describes. If it lags behind the clocks, a receiver never learns of the send itself.',
+  source: 'Lamport 1978, C1 and C2; the contract: Process',
+  reached: ({ events }) => events.length > 0,
+  check(execution) {
+    const tick = execution.events.findIndex(({ stamp, clock }) => !sameStamp(stamp, clock));
+    if (tick < 0) return null;
+    const { process, kind, stamp, clock } = execution.events[tick]!;
+    const previous = previousOf(execution, tick);
+    const stale = previous !== undefined && sameStamp(stamp, execution.events[previous]!.clock);
+    return finding`Process ${process} had a ${kind} event ${at(tick, execution.events[tick])}, and its stamp ${stale ? 'is older than the event' : 'differs from its clocks'}. The stamp is ${stampText(stamp)}, but the clocks are ${stampText(clock)}. Update the clocks first, then stamp the event.`;
+  },
+});

@@ -1,0 +1,82 @@
+/**
+ * One execution cannot tell a random timeout from one that is computed from the term, say. So the judge plays the
+ * schedule again with other draws, and expects other timeouts. It does not count calls to `random`: a node may use
+ * `Math.random`, or seed a generator of its own.
+ */
+import { finding, type Finding } from '#grader/check/finding.ts';
+import type { Steps } from '#grader/check/steps.ts';
+import { type Log, silent } from '#grader/kit/log.ts';
+import { Crash, type Subject } from '#grader/kit/subject.ts';
+import type { Wait } from '../books/book-entries.ts';
+import { type Observed, Player } from './player.ts';
+import { timeoutDrawnAnew } from '../rules/elections.ts';
+import { electing, milliseconds, Name, type Rule, when } from '../rules/rule.ts';
+import { type RaftSchedule, withWorld } from '../schedules/schedule.ts';
+
+/** A node that polls its clock has few possible timeouts, so a shorter series might repeat by chance. */
+const seriesLength = 11;
+/** Floating-point sums of equal delays differ by less than this. */
+const sameWithinMs = 1e-6;
+
+/** Plays a schedule that compares timeouts. Only the first execution is logged and shown. */
+export function* playedTwice(player: Player, schedule: RaftSchedule, subject: Subject, log: Log): Steps<Observed> {
+  const observed = yield* played(player, schedule, subject, log);
+  const own = seriesIn(observed);
+  if (own.length === 0 || observed.findings.has(timeoutDrawnAnew.id)) return observed;
+  const found = sameWithOtherDraws(own, yield* seriesWithOtherDraws(schedule, subject, own));
+  if (found === null) return observed;
+  const written = observed.written();
+  return { ...observed, written: () => written, findings: new Map(observed.findings).set(timeoutDrawnAnew.id, found) };
+}
+
+/** `Math.random` needs no new seed: it carries on from where the first execution left it. */
+function* seriesWithOtherDraws(schedule: RaftSchedule, subject: Subject, own: readonly Wait[][]): Steps<Wait[][]> {
+  const { ids, drawsOf } = schedule.world;
+  const other = withWorld(schedule, { commonDraws: 0, drawsOf: ids.map((_, node) => (drawsOf?.[node] ?? node) + 1) });
+  try {
+    return seriesIn(yield* played(new Player([untilAllDiffer(own)]), other, subject, silent));
+  } catch (thrown) {
+    // The first execution did not crash, so the draws made a difference.
+    if (thrown instanceof Crash) return [];
+    throw thrown;
+  }
+}
+
+/** Ends the second execution once every series has differed, which spares a node that polls its clock many ticks. */
+const untilAllDiffer = (own: readonly Wait[][]): Rule => ({
+  ...timeoutDrawnAnew,
+  check({ node: { waits } }) {
+    const differs = (series: readonly Wait[]) =>
+      waits
+        ?.filter(({ cause }) => cause === series[0]?.cause)
+        .slice(0, seriesLength)
+        .some((wait, nth) => !same(wait, series[nth]));
+    return own.every(differs) ? finding`The timeouts depend on the draws.` : null;
+  },
+});
+
+const same = (one: Wait, other: Wait | undefined): boolean =>
+  one.cause === other?.cause && Math.abs(one.ms - other.ms) < sameWithinMs;
+
+function* played(player: Player, schedule: RaftSchedule, subject: Subject, log: Log): Steps<Observed> {
+  return subject.promising ? yield* player.playing(schedule, subject, log) : player.play(schedule, subject, log);
+}
+
+const seriesIn = ({ happened }: Observed): Wait[][] => seriesOf(happened[0]?.node.waits ?? []);
+
+/** The first waits after each cause of a reset, for the causes that have enough of them to compare. */
+function seriesOf(waits: readonly Wait[]): Wait[][] {
+  return [...new Set(waits.map(({ cause }) => cause))]
+    .map((cause) => waits.filter((wait) => wait.cause === cause).slice(0, seriesLength))
+    .filter(({ length }) => length === seriesLength);
+}
+
+/** Finds a series that the node repeated exactly when it had other draws: its timeouts vary, but not by chance. */
+function sameWithOtherDraws(own: readonly Wait[][], others: readonly Wait[][]): Finding | null {
+  const last = own
+    .find((series) => others.some((other) => series.every((wait, nth) => same(wait, other[nth]))))
+    ?.at(-1);
+  if (last === undefined) return null;
+  const { cause, reset, election, ms } = last;
+  return finding`${Name(election.node)}’s election timer was reset ${when(reset)}, when ${cause}, and it started an election ${when(election, electing(election))}, ${milliseconds(ms)} later. When the judge gave it other random numbers, it waited exactly as long after each of ${seriesLength} such resets. Draw every timeout from random().`;
+}

@@ -1,0 +1,78 @@
+/**
+ * Sends the scripted peers' messages: their moves, their answers to the node under test, or a counterexample's exact
+ * messages.
+ */
+import type { Flight } from '#grader/sim/world/schedule.ts';
+import type { World } from '#grader/sim/world/world.ts';
+import type { RaftDisk, RaftMessage } from '../../world/protocol.ts';
+import type { Entry } from '../../world/turn.ts';
+import type { Books } from '../books/books.ts';
+import { Director } from './peers.ts';
+import type { RaftSchedule, ScriptedMessage } from '../schedules/schedule.ts';
+
+interface Line {
+  from: number;
+  message: RaftMessage;
+}
+
+/** Connects the director to the world for one execution. It drops any message that the director does not allow. */
+export class Stage {
+  /** The messages sent so far, for replaying. */
+  readonly said: ScriptedMessage[] = [];
+  readonly #peers: RaftSchedule['peers'];
+  readonly #director: Director;
+  readonly #world: World<RaftMessage, RaftDisk>;
+  /** Scheduled answers and retorts, by the number of their moment. */
+  readonly #pending: Line[] = [];
+
+  constructor({ peers, world: { seed } }: RaftSchedule, books: Books, world: World<RaftMessage, RaftDisk>) {
+    this.#peers = peers;
+    this.#director = new Director(books, seed);
+    this.#world = world;
+  }
+
+  /** Handles a message that reached a scripted peer. `entry` dates it for the books. */
+  hear(flight: Flight<RaftMessage, RaftDisk>, entry: Entry): void {
+    this.#director.hears(flight);
+    if (this.#peers.kind !== 'scripted') return;
+    const { manners } = this.#peers;
+    for (const { message, delayMs } of this.#director.answer(flight, manners, entry))
+      this.#sayLater({ from: flight.to, message }, delayMs);
+    if (manners.retorts === undefined || flight.message.type !== 'RequestVote') return;
+    for (const move of manners.retorts) {
+      const message = move.from === flight.to ? this.#director.resolve(move) : null;
+      if (message) this.#sayLater({ from: move.from, message }, move.at);
+    }
+  }
+
+  /** Handles one of the schedule's moments, or the moment of a pending answer. */
+  moment(index: number, entry: Entry): void {
+    const peers = this.#peers;
+    switch (peers.kind) {
+      case 'submission':
+        return;
+      case 'scripted': {
+        const move = peers.moves[index];
+        if (move === undefined) return this.#say(this.#pending[index - peers.moves.length] as Line, entry);
+        const message = this.#director.resolve(move);
+        if (message) this.#say({ from: move.from, message }, entry);
+        return;
+      }
+      case 'replayed': {
+        const { from, message } = peers.messages[index] as ScriptedMessage;
+        if (message.type === 'RequestVoteReply' && message.granted) this.#director.regrant(from, message.term, entry);
+        this.#say({ from, message }, entry);
+      }
+    }
+  }
+
+  #sayLater(line: Line, delayMs: number): void {
+    this.#world.moment(this.#world.now + delayMs, this.#pending.push(line) - 1);
+  }
+
+  #say({ from, message }: Line, entry: Entry): void {
+    if (!this.#director.allows(from, message, entry)) return;
+    this.said.push({ at: this.#world.now, from, to: 0, message });
+    this.#world.sendScripted(from, 0, message, 0);
+  }
+}
