@@ -4,7 +4,7 @@ import { makeCohort } from '#server/cohort/cohorts.ts';
 import { joinCohort } from '#server/cohort/members.ts';
 import { database } from '#server/database.ts';
 import * as own from '#server/incident/testing/own-incident.ts';
-import { selectOptionalWriting } from '#server/review/queries.ts';
+import { selectOptionalWriting } from '#server/writing/queries.ts';
 import { listWaiting } from '#server/review/waiting.ts';
 import { recordReview } from '#server/review/record-review.ts';
 import { selectStanding } from '#server/standing/queries.ts';

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
 import { database } from '#server/database.ts';
-import { listAttempts } from '#server/attempt/history.ts';
+import { listAttempts } from '#server/history/attempts.ts';
 import { selectOptionalAttempt } from '#server/attempt/queries.ts';
 import { selectOptionalSubmission } from '#server/submission/queries.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';

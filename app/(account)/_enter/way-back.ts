@@ -2,7 +2,7 @@
  * Remembers the page that a user wanted before asking for a new password. The browser keeps it, because the link may
  * come tomorrow.
  */
-import { ownPath } from '#server/account/own-path.ts';
+import { ownPath } from '#contract/account/own-path.ts';
 
 const key = 'quorum-dojo:way-back';
 

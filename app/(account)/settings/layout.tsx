@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { ownWaysIn } from '#server/account/proof.ts';
-import { requireActor } from '#server/account/session.ts';
+import { requireActor } from '#server/session/session.ts';
 import { selectTeaching } from '#server/review/teaching.ts';
 import { SignedIn } from '#ui/shell/signed-in.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';

@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import { cookies } from 'next/headers';
 import type { ReactNode } from 'react';
 import { roleWords } from '#domain/account/role-words.ts';
-import { ownSessions, requireActor } from '#server/account/session.ts';
+import { ownSessions, requireActor } from '#server/session/session.ts';
 import { now } from '#domain/clock.ts';
 import { listPlaces } from '#server/cohort/agreement.ts';
 import { ownWaysIn } from '#server/account/proof.ts';

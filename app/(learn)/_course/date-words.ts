@@ -1,7 +1,7 @@
 /** Words a cohort's date for a reader who may be in another time zone. Pure. */
 import type { DateAt } from '#server/assignment/next-date.ts';
 import { nearDayWords, timeOf, wallWords, weekdayOf } from '#domain/cohort/wall-time.ts';
-import { placeOf } from '#server/assignment/zones.ts';
+import { placeOf } from '#contract/teaching/zones.ts';
 
 export interface DateWords {
   when: string;

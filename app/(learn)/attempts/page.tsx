@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { findKata } from '#content/catalogue.ts';
-import { requireActor } from '#server/account/session.ts';
-import { listHistory } from '#server/attempt/history-page.ts';
+import { requireActor } from '#server/session/session.ts';
+import { listHistory } from '#server/history/history-page.ts';
 import { now } from '#domain/clock.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { buttonClass } from '#ui/controls/button.tsx';

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { concepts } from '#content/concepts/concepts.ts';
-import { requireActor } from '#server/account/session.ts';
+import { requireActor } from '#server/session/session.ts';
 import { selectAccuracy, selectSpotting } from '#server/spotting/queries.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { AccuracyTable } from '#ui/spotting/accuracy-table.tsx';

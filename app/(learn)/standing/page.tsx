@@ -1,5 +1,5 @@
 import type { Metadata } from 'next';
-import { requireActor } from '#server/account/session.ts';
+import { requireActor } from '#server/session/session.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { selectScores } from '#server/level/wins.ts';
 import { selectAccuracy } from '#server/spotting/queries.ts';

@@ -5,7 +5,7 @@
 import { findKata } from '#content/catalogue.ts';
 import { partOnly } from '#content/words/part.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { SubmissionName } from '#server/submission/name.ts';
+import type { SubmissionName } from '#server/history/names.ts';
 import { outcomes } from '#ui/signs/status.tsx';
 
 const place = ({ number, attempt }: SubmissionName): string => `submission ${number} of attempt ${attempt}`;

@@ -3,7 +3,7 @@ import { findKata } from '#content/catalogue.ts';
 import { languageRecords, type Language } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
-import { extraWords } from '#server/extra-time/extra-time.ts';
+import { extraWords } from '#contract/teaching/extra-time.ts';
 import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
 
 const languageName = (id: string): string => languageRecords[id as Language]?.name ?? id;

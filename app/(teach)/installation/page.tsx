@@ -1,6 +1,6 @@
 /** How the installation is doing and what needs its operator. */
 import type { Metadata } from 'next';
-import { requireOperator } from '#server/account/session.ts';
+import { requireOperator } from '#server/session/session.ts';
 import { readFigures } from '#server/installation/figures.ts';
 import { warningsOf } from '#server/installation/warnings.ts';
 import { signOnStatus } from '#server/sign-on/status.ts';

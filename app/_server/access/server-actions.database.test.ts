@@ -2,7 +2,7 @@ import { beforeAll, expect, it, vi } from 'vitest';
 import { roles, type Role, type Row } from '#contract/access/roles.ts';
 import { serverActions, type Effect } from '#contract/access/server-actions.ts';
 import { mailEnvironment, readSmtpUrl } from '#contract/installation/mail-settings.ts';
-import { runSteps } from '../action-steps.ts';
+import { runSteps } from '../request/action-steps.ts';
 import { database } from '../database.ts';
 import { withServerDatabase } from '../testing/database.ts';
 import { calls } from './testing/calls.ts';
@@ -18,7 +18,7 @@ vi.mock('next/headers', () => ({
     set: () => undefined,
   }),
 }));
-vi.mock('../action-steps.ts', { spy: true });
+vi.mock('../request/action-steps.ts', { spy: true });
 
 withServerDatabase();
 
@@ -78,7 +78,7 @@ function spoiled(value: unknown): unknown[] {
 }
 
 it.each(names)('%s answers an input that the database cannot store', async (name) => {
-  const steps = await vi.importActual<{ runSteps: typeof runSteps }>('../action-steps.ts');
+  const steps = await vi.importActual<{ runSteps: typeof runSteps }>('../request/action-steps.ts');
   const scene = await enterAs(roles[(serverActions[name] as Row<Effect>).indexOf('done')] ?? 'signed out');
   const faults: string[] = [];
   vi.mocked(runSteps).mockImplementationOnce(async (declared, call) => {

@@ -2,19 +2,19 @@
 /** The account pages' forms. */
 import { z } from 'zod';
 import { database } from '../database.ts';
-import { answerForm, type Outcome } from '../form-action.ts';
+import { answerForm, type Outcome } from '../request/form-action.ts';
 import { signUpSetting } from '../settings.ts';
 import { createAccount, createFirstAccount } from './create-account.ts';
-import { endSessions } from './end-sessions.ts';
-import { emailSchema, nameSchema, newPasswordSchema, proofSchema } from './fields.ts';
+import { endSessions } from '../session/end-sessions.ts';
+import { emailSchema, nameSchema, newPasswordSchema, proofSchema } from '#contract/account/fields.ts';
 import type { FormState } from '#contract/site/form-state.ts';
 import { mayChoosePassword, maySignUp } from './policy.ts';
 import { ownWaysIn, refusalOfProof, type WaysIn } from './proof.ts';
 import { installationIsNew, selectOptionalSetUpLink } from './queries.ts';
-import { beginSession, ownFixedEnd, requireActor } from './session.ts';
-import { markSignedOut } from './shared-computer.ts';
+import { beginSession, ownFixedEnd, requireActor } from '../session/session.ts';
+import { markSignedOut } from '../session/shared-computer.ts';
 import { setPassword } from '#domain/account/set-password.ts';
-import { anybody } from './visitor.ts';
+import { anybody } from '../session/visitor.ts';
 
 const newAccountSchema = z.object({ name: nameSchema, email: emailSchema, password: newPasswordSchema });
 

@@ -7,12 +7,12 @@ import Credentials from 'next-auth/providers/credentials';
 import { database } from '../database.ts';
 import { addressOf } from '../limit/address.ts';
 import { authenticate } from './authenticate.ts';
-import { endSession } from './end-sessions.ts';
-import { rememberBrowser, thisBrowser } from './remember-browser.ts';
-import { sessionCookie } from './session-cookie.ts';
-import { recordSession } from './sessions.ts';
-import { sessionMaxAgeSeconds, sessionOf } from './session-token.ts';
-import { dropArrival, markSignedOut } from './shared-computer.ts';
+import { endSession } from '../session/end-sessions.ts';
+import { rememberBrowser, thisBrowser } from '../session/remember-browser.ts';
+import { sessionCookie } from '../session/session-cookie.ts';
+import { recordSession } from '../session/session-rows.ts';
+import { sessionMaxAgeSeconds, sessionOf } from '../session/session-token.ts';
+import { dropArrival, markSignedOut } from '../session/shared-computer.ts';
 
 declare module 'next-auth' {
   interface User {

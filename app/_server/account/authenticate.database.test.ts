@@ -4,7 +4,7 @@ import { withServerDatabase } from '../testing/database.ts';
 import { authenticate } from './authenticate.ts';
 import { createAccount } from './create-account.ts';
 import { database } from '../database.ts';
-import { openBrowser, sealBrowser, type KnownBrowser } from './known-browser.ts';
+import { openBrowser, sealBrowser, type KnownBrowser } from '../session/known-browser.ts';
 
 withServerDatabase();
 

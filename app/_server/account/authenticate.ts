@@ -9,8 +9,8 @@ import { inWords, tryAgainIn } from '../limit/in-words.ts';
 import { emailKey, limits } from '../limit/limits.ts';
 import { freeTries, slowDownMs } from '../limit/slow-down.ts';
 import { refused, type Refused } from '../refusal.ts';
-import { emailSchema, givenPasswordSchema } from './fields.ts';
-import type { KnownBrowser } from './known-browser.ts';
+import { emailSchema, givenPasswordSchema } from '#contract/account/fields.ts';
+import type { KnownBrowser } from '../session/known-browser.ts';
 import { verifyPassword } from '#domain/account/password.ts';
 import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
 

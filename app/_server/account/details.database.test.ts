@@ -3,14 +3,14 @@ import { expect, it, vi } from 'vitest';
 import { selectOptionalCohort } from '../cohort/queries.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import type { Actor } from './actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { authenticate } from './authenticate.ts';
 import { changeEmail } from '#domain/account/change-email.ts';
 import { changeName } from './details.ts';
 import { changeEmailByForm } from './details-actions.ts';
 
 const asking = vi.hoisted(() => ({ actor: null as Actor | null }));
-vi.mock('./session.ts', () => ({ requireActor: async () => asking.actor }));
+vi.mock('../session/session.ts', () => ({ requireActor: async () => asking.actor }));
 
 withServerDatabase();
 

@@ -13,10 +13,10 @@ import { startByForm } from '../attempt/start-form.ts';
 import { database } from '../database.ts';
 import { selectSolutions } from '../solution/queries.ts';
 import { selectProgress } from '../standing/progress.ts';
-import { handInFrom } from '../submission/hand-in.ts';
+import { handInFrom } from '../submission/submit.ts';
 import { kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
-import { actorOf, type Actor } from './actor.ts';
+import { actorOf, type Actor } from '../session/actor.ts';
 
 withServerDatabase();
 

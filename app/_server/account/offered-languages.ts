@@ -1,7 +1,7 @@
 /** Which languages the site offers. An optional one needs an operator to add it to a worker. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { languageRecords, type Language } from '#contract/language/languages.ts';
-import type { Actor } from './actor.ts';
+import type { Actor } from '../session/actor.ts';
 
 type Offered = Pick<Actor, 'addedLanguages'>;
 

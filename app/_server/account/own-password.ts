@@ -3,7 +3,7 @@
  * account.
  */
 import { database } from '../database.ts';
-import type { Outcome } from '../form-action.ts';
+import type { Outcome } from '../request/form-action.ts';
 import { limits } from '../limit/limits.ts';
 import { verifyPassword } from '#domain/account/password.ts';
 import { overLimit } from '../limit/over-limit.ts';

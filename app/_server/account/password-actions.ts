@@ -2,16 +2,16 @@
 /** The forms for a user who has lost their password. */
 import { z } from 'zod';
 import { database } from '../database.ts';
-import { answerForm } from '../form-action.ts';
+import { answerForm } from '../request/form-action.ts';
 import { limits } from '../limit/limits.ts';
 import { forgetTries } from './authenticate.ts';
-import { emailSchema, newPasswordSchema } from './fields.ts';
+import { emailSchema, newPasswordSchema } from '#contract/account/fields.ts';
 import type { FormState } from '#contract/site/form-state.ts';
 import { requestWords, shutLinkWords } from './link-words.ts';
 import { usePasswordLink } from '#domain/account/password-link.ts';
-import { thisBrowser } from './remember-browser.ts';
+import { thisBrowser } from '../session/remember-browser.ts';
 import { requestPassword } from './request-password.ts';
-import { anybody } from './visitor.ts';
+import { anybody } from '../session/visitor.ts';
 
 /** Field `email`. The answer does not reveal whether an account has that email. */
 export async function requestPasswordByForm(_state: FormState, data: FormData): Promise<FormState> {

@@ -2,7 +2,7 @@
 import { notFound } from 'next/navigation';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import type { Actor } from './actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { findPeople } from './find-people.ts';
 import { mayManageAccounts } from './policy.ts';
 import { roleWords } from '#domain/account/role-words.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Actor } from './actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { mayDismissOperator, mayMakePasswordLink, mayManageAccounts, mayRemoveAccount, maySignUp } from './policy.ts';
 
 const operator: Actor = { id: 'o', name: 'Olga', email: 'o@example.test', operator: true };

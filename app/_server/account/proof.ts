@@ -6,10 +6,10 @@ import { cache } from 'react';
 import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import type { Outcome } from '../form-action.ts';
+import type { Outcome } from '../request/form-action.ts';
 import { signOnSettings } from '../settings.ts';
 import { refusalOfOwnPassword } from './own-password.ts';
-import { currentSession } from './session.ts';
+import { currentSession } from '../session/session.ts';
 
 const proofLastsMs = 5 * 60_000;
 

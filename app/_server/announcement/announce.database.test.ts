@@ -3,7 +3,7 @@ import { noticeLengthMax, noticeTextSchema, type HeardCohort } from '#contract/t
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { attemptEvents } from '../attempt/events.ts';
 import { database } from '../database.ts';
 import { siteNews } from '../event-stream/site-news.ts';

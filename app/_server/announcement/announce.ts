@@ -5,7 +5,7 @@ import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { tell } from '#domain/queue.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { type CohortDone, manage } from '../cohort/cohorts.ts';
 import { refused } from '../refusal.ts';
 import { notesMark } from './heard-cohorts.ts';

@@ -4,9 +4,9 @@ import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts'
 import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
-import { jobEvents } from '../event-stream/job-events.ts';
+import { jobEvents } from '../submission/events.ts';
 import { siteNews } from '../event-stream/site-news.ts';
 import { selectOptionalSubmission } from '../submission/queries.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';

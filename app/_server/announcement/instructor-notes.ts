@@ -5,8 +5,8 @@
 import { breaksRules, type InstructorNote } from '#contract/teaching/announcements.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { sessionHolds } from '../account/actor.ts';
-import type { Session } from '../account/session-token.ts';
+import { sessionHolds } from '../session/actor.ts';
+import type { Session } from '../session/session-token.ts';
 import { database } from '../database.ts';
 import { answerNothing } from '../event-stream/answer-with-stream.ts';
 import { isUuid } from '../uuid.ts';

@@ -5,8 +5,8 @@ import { makePasswordLink, usePasswordLink } from '#domain/account/password-link
 import { restoreAccount } from '#domain/account/restore-account.ts';
 import { setPassword } from '#domain/account/set-password.ts';
 import { withClock } from '#domain/clock.ts';
-import { endSessions, removeAndEndSessions } from '../account/end-sessions.ts';
-import { ownRecords } from '../account/own-records.ts';
+import { endSessions, removeAndEndSessions } from '../session/end-sessions.ts';
+import { ownRecords } from '../own-data/lists.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { someToken } from '../token/testing/some-token.ts';

@@ -2,7 +2,7 @@
 import type { z } from 'zod';
 import { errorBody, type ErrorCode, errorStatuses } from '#contract/api/errors.ts';
 import type { OperationName, operations } from '#contract/api/operations.ts';
-import { json } from '../json-answer.ts';
+import { json } from '../request/answers.ts';
 import { tryAgainIn } from '../limit/in-words.ts';
 import type { Limiter } from '../limit/limiter.ts';
 import type { Bearer } from '../token/bearer.ts';

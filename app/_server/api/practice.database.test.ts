@@ -8,7 +8,7 @@ import { lockNewest } from '../attempt/current.ts';
 import { end } from '../attempt/end.ts';
 import { selectLastLanguage } from '../attempt/last-language.ts';
 import { openAttempt } from '../attempt/open.ts';
-import { dailyBytes } from '../attempt/quota.ts';
+import { dailyBytes } from '../limit/quota.ts';
 import { selectWork } from '../attempt/work.ts';
 import { database } from '../database.ts';
 import { raft, someTerm } from '../gradebook/testing/term.ts';

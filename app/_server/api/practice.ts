@@ -14,7 +14,7 @@ import { mayOpenAttempt } from '../assignment/lock.ts';
 import { ownCoursesOf } from '../assignment/own-course.ts';
 import { lockNewest } from '../attempt/current.ts';
 import { openAttempt } from '../attempt/open.ts';
-import { quotaExceeded, selectQuota } from '../attempt/quota.ts';
+import { quotaExceeded, selectQuota } from '../limit/quota.ts';
 import { readMemberships } from '../cohort/own-memberships.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';

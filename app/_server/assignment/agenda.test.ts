@@ -7,7 +7,7 @@ import { accepted, attempt, explanation, submission, waiting } from '#content/te
 import { agendaOf } from './agenda.ts';
 import { courseProgressOf } from './course-progress.ts';
 import { bestLanguages, languageWarnings } from './earning-languages.ts';
-import { wallAt } from './moment-of.ts';
+import { wallAt } from '../cohort/moment-of.ts';
 import type { OwnCourse } from './own-course.ts';
 import { someCourse } from './testing/some-course.ts';
 

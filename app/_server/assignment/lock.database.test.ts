@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { withClock } from '#domain/clock.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { start } from '../attempt/start.ts';
 import { startByForm } from '../attempt/start-form.ts';
 import { database } from '../database.ts';
 import { saveDraft } from '../draft/save.ts';
-import { handIn } from '../submission/hand-in.ts';
+import { handIn } from '../submission/submit.ts';
 import { after, deadlineAt, kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 

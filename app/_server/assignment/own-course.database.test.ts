@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { selectOptionalBoard } from '../cohort/select-board.ts';
+import { selectOptionalBoard } from '../board/select-board.ts';
 import { database } from '../database.ts';
 import { selectProgress } from '../standing/progress.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

@@ -2,8 +2,8 @@
 import { courseOf, type Course } from '#content/course/course.ts';
 import type { Due } from '#content/course/credit.ts';
 import { database } from '../database.ts';
-import { momentOf } from './moment-of.ts';
-import { storedZone } from './time-zone.ts';
+import { momentOf } from '../cohort/moment-of.ts';
+import { storedZone } from '../cohort/time-zone.ts';
 
 export interface CohortCourse extends Course {
   /** The IANA name of the zone that its dates are in. */

@@ -2,7 +2,7 @@
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { asOffered } from '../account/offered-languages.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { bestLanguages, languageWarnings } from './earning-languages.ts';

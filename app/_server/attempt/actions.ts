@@ -1,7 +1,7 @@
 'use server';
 /** The server actions for attempts. Refusals are values, so that a redirect never loses a learner's work. */
 import { redirect } from 'next/navigation';
-import { currentActor } from '../account/session.ts';
+import { currentActor } from '../session/session.ts';
 import { end, type EndRequest, type Ended } from './end.ts';
 import { grant, type Granted, type GrantMinutes } from './grant.ts';
 import { noteHint, type HintOpened, type OpenHint } from './open-hint.ts';

@@ -1,8 +1,8 @@
 /** Just enough about an attempt to name it, under the same rules as its pages. */
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { selectWorkOwner } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
-import { sightOfAttempt, type Sight } from './history-sight.ts';
+import { sightOfAttempt, type Sight } from '../visibility/sight.ts';
 
 export type AttemptSubject =
   /** `learner`: null for the actor's own attempt. */

@@ -18,7 +18,7 @@ import {
   submitted,
 } from '../testing/attempt.ts';
 import { end } from './end.ts';
-import { listAttempts } from './history.ts';
+import { listAttempts } from '../history/attempts.ts';
 import { selectOpenAttempt, selectOptionalAttempt, selectPracticeWork } from './queries.ts';
 import { start } from './start.ts';
 

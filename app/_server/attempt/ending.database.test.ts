@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { handIn } from '../submission/hand-in.ts';
+import { handIn } from '../submission/submit.ts';
 import { selectOptionalSubmission } from '../submission/queries.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { after, deadlineAt, judgingJobs, kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';

@@ -4,15 +4,15 @@
  */
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import type { PieceOfNews } from '#contract/job/queue.ts';
-import { actorOf, type Actor } from '../account/actor.ts';
-import type { Session } from '../account/session-token.ts';
+import { actorOf, type Actor } from '../session/actor.ts';
+import type { Session } from '../session/session-token.ts';
 import { afterAnnouncement } from '../announcement/heard-cohorts.ts';
 import { now } from '#domain/clock.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { listUnread } from '../conversation/lists.ts';
 import { database } from '../database.ts';
 import { answerNothing, answerWithStream } from '../event-stream/answer-with-stream.ts';
-import { listHidings } from './hiding.ts';
+import { listHidings } from '../visibility/hiding.ts';
 import { selectNewsRow, type NewsRow } from './news-row.ts';
 import { maySeeAttempt, maySeeOldWork } from './policy.ts';
 import { attemptState, takesWork } from '#domain/attempt/state.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { addPass } from '#ops/commands/regrade/add-pass.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { withClock } from '#domain/clock.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { selectStanding } from '../standing/queries.ts';
 import { after, saved, started, startedAt, submitted } from '../testing/attempt.ts';

@@ -1,13 +1,13 @@
 /** Grants extra minutes during an attempt. The deadline's job notices the extra time by itself. */
 import { z } from 'zod';
 import { tell } from '#domain/queue.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { answerJson } from '../json-action.ts';
+import { answerJson } from '../request/json-action.ts';
 import { refused, missing, type Refused } from '../refusal.ts';
-import { cohortBetween, instructsLearner } from '../review/standpoint.ts';
+import { cohortBetween, instructsLearner } from '../writing/standpoint.ts';
 import { lockAttempt } from './current.ts';
 import { mayGrant } from './policy.ts';
 import { deadlineOf } from '#domain/attempt/state.ts';

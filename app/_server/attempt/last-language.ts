@@ -1,7 +1,7 @@
 /** The language that a learner's next attempt opens in, unless they choose another. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 
 /** The editor's last one for this kata, or else for any kata. Null if the learner has used none of this kata's. */

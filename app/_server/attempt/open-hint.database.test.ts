@@ -5,7 +5,7 @@ import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { after, kata, started, startedAt } from '../testing/attempt.ts';
 import { end } from './end.ts';
-import { listAttempts } from './history.ts';
+import { listAttempts } from '../history/attempts.ts';
 import { noteHint } from './open-hint.ts';
 import { selectOpenAttempt } from './queries.ts';
 

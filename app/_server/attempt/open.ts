@@ -9,7 +9,7 @@ import { ownCoursesOf } from '../assignment/own-course.ts';
 import { readMemberships } from '../cohort/own-memberships.ts';
 import { findExtraMinutes } from '../extra-time/find-extra-minutes.ts';
 import { refused, type Refused } from '../refusal.ts';
-import { enqueueDeadline } from '../submission/queue.ts';
+import { enqueueDeadline } from './deadline-queue.ts';
 import { contentHash } from '#domain/attempt/content-hash.ts';
 import { lockNewest } from './current.ts';
 import { storedMode } from '#domain/attempt/mode.ts';

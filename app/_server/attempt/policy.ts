@@ -2,7 +2,7 @@
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { argumentLeastWords } from '#content/prose/argument.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { missing } from '../refusal.ts';
 

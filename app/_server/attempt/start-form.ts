@@ -1,7 +1,7 @@
 /** Starts an attempt from a native form post, which a page sends before it has hydrated. */
 import { findKata } from '#content/catalogue.ts';
 import { languageSchema } from '#contract/language/languages.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import type { Refused } from '../refusal.ts';
 import { start } from './start.ts';
 

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { saveDraft } from '../draft/save.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

@@ -5,10 +5,10 @@
 import { z } from 'zod';
 import { draftLimitBytes, proseSchema, sameProse, type Prose } from '#contract/attempt/draft.ts';
 import { encodeText, decodeText } from '#contract/text/codec.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
-import { answerJson } from '../json-action.ts';
-import { sightOfAttempt } from './history-sight.ts';
+import { answerJson } from '../request/json-action.ts';
+import { sightOfAttempt } from '../visibility/sight.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
 
 const copySchema = z.object({

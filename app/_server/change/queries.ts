@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { notFound } from 'next/navigation';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { mayManageAccounts } from '../account/policy.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
 import { changeDetails, type ChangeKind, type ChangeOf } from '#domain/change/changes.ts';

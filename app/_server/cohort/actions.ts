@@ -3,16 +3,16 @@
 import { refresh } from 'next/cache';
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
-import { emailSchema, nameSchema } from '../account/fields.ts';
+import { emailSchema, nameSchema } from '#contract/account/fields.ts';
 import type { FormState } from '#contract/site/form-state.ts';
-import { requireActor, type Actor } from '../account/session.ts';
-import { answerForm, type Outcome } from '../form-action.ts';
+import { requireActor, type Actor } from '../session/session.ts';
+import { answerForm, type Outcome } from '../request/form-action.ts';
 import { missing } from '../refusal.ts';
 import { answerSharing } from './agreement.ts';
 import { archiveCohort, makeCohort, renameCohort, replaceJoinCode, type CohortDone } from './cohorts.ts';
 import { appointInstructor, dismissMember, joinCohort, leaveCohort, stepDown } from './members.ts';
 import { mayMakeCohort } from './policy.ts';
-import { timeZoneSchema } from '../assignment/time-zone.ts';
+import { timeZoneSchema } from './time-zone.ts';
 import { typedCodeLimit } from '#domain/cohort/typed-code.ts';
 
 const cohort = z.uuid(missing.cohort);

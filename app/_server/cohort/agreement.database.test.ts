@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { handInExplanation } from '../review/hand-in-again.ts';
+import { handInExplanation } from '../writing/submit.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { answerSharing, listPlaces, selectOptionalQuestion } from './agreement.ts';
 import { archiveCohort, makeCohort } from './cohorts.ts';

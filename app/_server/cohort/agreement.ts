@@ -1,9 +1,9 @@
 /** What learners have agreed to show their instructors, and how they agree to more. */
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { refused } from '../refusal.ts';
-import { isOfCohort } from '../review/policy.ts';
+import { isOfCohort } from '../writing/policy.ts';
 import type { CohortDone } from './cohorts.ts';
 import { listOwnCohorts } from './own-memberships.ts';
 import { mayAnswerSharing } from './policy.ts';

@@ -1,7 +1,7 @@
 /** Creates, renames and archives cohorts, and replaces their join codes. members.ts handles membership. */
 import type { Prisma } from '#prisma/generated/client.ts';
 import { tell } from '#domain/queue.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';

@@ -1,9 +1,9 @@
 'use server';
 /** Shows who owns an email address before they are appointed instructor. */
 import { z } from 'zod';
-import { emailSchema } from '../account/fields.ts';
-import { currentActor, type Actor } from '../account/session.ts';
-import { answerJson } from '../json-action.ts';
+import { emailSchema } from '#contract/account/fields.ts';
+import { currentActor, type Actor } from '../session/session.ts';
+import { answerJson } from '../request/json-action.ts';
 import { missing, type Refused } from '../refusal.ts';
 import { findAppointee, type Appointee } from './members.ts';
 

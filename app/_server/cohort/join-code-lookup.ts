@@ -2,7 +2,7 @@
  * Shows which cohort a join code opens, before the user joins. A look-up counts as a try, or it could be used to guess
  * codes.
  */
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { readJoinCode } from '#domain/cohort/join-code.ts';
 import { overLimit } from '../limit/over-limit.ts';

@@ -1,7 +1,7 @@
 /** Adds and removes a cohort's members. A membership is never deleted, so work done during it stays reviewed. */
 import type { Prisma } from '#prisma/generated/client.ts';
 import { tell } from '#domain/queue.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';

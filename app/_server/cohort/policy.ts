@@ -1,5 +1,5 @@
 /** Who may do what with cohorts. Pure functions. */
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { missing } from '../refusal.ts';
 

@@ -1,10 +1,10 @@
 /** Cohort queries for pages. */
 import { cache } from 'react';
-import type { Actor } from '../account/actor.ts';
-import { storedZone } from '../assignment/time-zone.ts';
+import type { Actor } from '../session/actor.ts';
+import { storedZone } from './time-zone.ts';
 import { database } from '../database.ts';
 import { isUuid } from '../uuid.ts';
-import { ms } from './bulk-sql.ts';
+import { ms } from '../bulk-sql.ts';
 import { mayManageCohort, type Role } from './policy.ts';
 
 export type CohortRow = {

@@ -1,5 +1,5 @@
 /** Decides whose work an instructor sees: only what the learners agreed to share. */
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 
 /**

@@ -1,7 +1,7 @@
 'use server';
 /** The server actions for conversations. Each answers with all of the submission's conversations. */
 import type { Discussed } from '#contract/teaching/conversation.ts';
-import { currentActor } from '../account/session.ts';
+import { currentActor } from '../session/session.ts';
 import { closeRequest, markRead } from './marks.ts';
 import { writeComment } from './write-comment.ts';
 

@@ -1,7 +1,7 @@
 /** The conversations on a submission, as one reader gets them. */
 import type { Conversation, Discussion } from '#contract/teaching/conversation.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { selectStandpoint, type Standpoint } from './standpoint.ts';
 import { placeOf } from './stored-place.ts';

@@ -1,7 +1,7 @@
 /** Keeps an open page's conversations up to date, for both sides. */
 import type { Discussion } from '#contract/teaching/conversation.ts';
-import { actorOf } from '../account/actor.ts';
-import type { Session } from '../account/session-token.ts';
+import { actorOf } from '../session/actor.ts';
+import type { Session } from '../session/session-token.ts';
 import { answerNothing, answerWithStream } from '../event-stream/answer-with-stream.ts';
 import { selectDiscussion } from './discussion.ts';
 

@@ -2,15 +2,15 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { handIn } from '../submission/hand-in.ts';
+import { handIn } from '../submission/submit.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { answerDraftSave } from './save-request.ts';
 import { saveDraft } from './save.ts';
 import type { SaveOutcome } from './store.ts';
-import { listDrafts, selectOptionalDraft } from '../attempt/history.ts';
+import { listDrafts, selectOptionalDraft } from '../history/attempts.ts';
 import { selectOpenAttempt } from '../attempt/queries.ts';
 
 withServerDatabase();

@@ -5,7 +5,7 @@ import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { endOf } from '#domain/attempt/mode.ts';
 import { takesWork } from '#domain/attempt/state.ts';
 import { lockAttempt, lockNewest } from '../attempt/current.ts';
-import { keepRevision } from '../attempt/keep-revision.ts';
+import { keepRevision } from './keep-revision.ts';
 import { openAttempt } from '../attempt/open.ts';
 import { mayStart } from '../attempt/policy.ts';
 import { missing } from '../refusal.ts';

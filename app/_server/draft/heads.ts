@@ -4,8 +4,8 @@
  */
 import type { Attempt } from '#prisma/generated/client.ts';
 import { sizeOf } from '#domain/attempt/stored-draft.ts';
-import type { AttemptFacts, Revision } from '../attempt/keep-revision.ts';
-import { keptPerMinute } from '../attempt/merging.ts';
+import type { AttemptFacts, Revision } from './keep-revision.ts';
+import { keptPerMinute } from './merging.ts';
 import { database } from '../database.ts';
 
 export interface Head {

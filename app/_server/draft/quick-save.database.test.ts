@@ -9,7 +9,7 @@ import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { withClock } from '#domain/clock.ts';
 import { attemptEvents } from '../attempt/events.ts';
-import { dailyBytes } from '../attempt/quota.ts';
+import { dailyBytes } from '../limit/quota.ts';
 import { database, databaseUrl } from '../database.ts';
 import { limits } from '../limit/limits.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';

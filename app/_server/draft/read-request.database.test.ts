@@ -5,7 +5,7 @@ import { newestDraftSchema } from '#contract/attempt/newest-draft.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { answerDraftText } from './read-request.ts';
 import { saveDraft } from './save.ts';
 

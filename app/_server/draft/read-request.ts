@@ -2,15 +2,15 @@
 import { z } from 'zod';
 import type { Draft } from '#contract/attempt/draft.ts';
 import type { NewestDraft } from '#contract/attempt/newest-draft.ts';
-import { actorOf, type Actor } from '../account/actor.ts';
-import type { Session } from '../account/session-token.ts';
+import { actorOf, type Actor } from '../session/actor.ts';
+import type { Session } from '../session/session-token.ts';
 import { plain } from '../event-stream/stream-request.ts';
 import type { DraftDetail } from '../attempt/detail.ts';
 import { selectAttemptNews } from '../attempt/events.ts';
-import { selectOptionalDraft } from '../attempt/history.ts';
+import { selectOptionalDraft } from '../history/attempts.ts';
 import { selectOptionalAttempt } from '../attempt/queries.ts';
 import { signInFirst } from '../refusal.ts';
-import { selectLeisureDraft } from '../review/leisure-drafts.ts';
+import { selectLeisureDraft } from '../writing/standalone-drafts.ts';
 import { leisureTextOf, type LeisureAddress } from './address.ts';
 
 const revisionSchema = z.coerce.number().int().positive();

@@ -1,9 +1,9 @@
 /** PUT /api/drafts/…: checks the request, saves the draft and picks the HTTP status. */
 import type { DraftAnswer } from '#contract/attempt/draft.ts';
 import { now } from '#domain/clock.ts';
-import { actorOf } from '../account/actor.ts';
-import type { Session } from '../account/session-token.ts';
-import { isSameOrigin } from '../same-origin.ts';
+import { actorOf } from '../session/actor.ts';
+import type { Session } from '../session/session-token.ts';
+import { isSameOrigin } from '../request/same-origin.ts';
 import { targetOf, type DraftAddress } from './address.ts';
 import { countWriters, paceMs } from './pace.ts';
 import { quickSave } from './quick-save.ts';

@@ -7,13 +7,13 @@ import { draftLimitBytes, draftTooLarge, type LeisureText } from '#contract/atte
 import type { Prisma } from '#prisma/generated/client.ts';
 import { decodeDraft, sizeOf, type NewDraft } from '#domain/attempt/stored-draft.ts';
 import { now } from '#domain/clock.ts';
-import type { Actor } from '../account/actor.ts';
-import { admitDraft } from '../attempt/quota.ts';
+import type { Actor } from '../session/actor.ts';
+import { admitDraft } from '../limit/quota.ts';
 import { database } from '../database.ts';
 import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
 import { attemptStore, type AttemptTarget } from './attempt-store.ts';
-import { leisureStore } from './leisure-store.ts';
+import { leisureStore } from './standalone-store.ts';
 import { holdsSame, largestPart, newDraftOf } from './new-draft.ts';
 import { refused, saved, type DraftStore, type Refused, type SaveOutcome } from './store.ts';
 

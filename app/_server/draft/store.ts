@@ -3,7 +3,7 @@ import type { z } from 'zod';
 import type { DraftAnswer, draftSaveSchema } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { NewDraft, StoredDraft } from '#domain/attempt/stored-draft.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 
 /** The place where one draft lives: an attempt, or a leisure text. */
 export interface DraftStore {

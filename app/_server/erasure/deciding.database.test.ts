@@ -10,7 +10,7 @@ import { allRows, query } from '#prisma/testing/tables.ts';
 import { eraseAccount } from '#domain/erasure/erase.ts';
 import { readLedger } from '#domain/erasure/ledger.ts';
 import { createRecords } from '#worker/records.ts';
-import { removeAndEndSessions } from '../account/end-sessions.ts';
+import { removeAndEndSessions } from '../session/end-sessions.ts';
 import { database } from '../database.ts';
 import { kata, started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

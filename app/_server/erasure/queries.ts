@@ -3,7 +3,7 @@ import type { ErasureRequest } from '#prisma/generated/client.ts';
 import type { Decision } from '#domain/decision.ts';
 import { mayErase } from '#domain/erasure/may-erase.ts';
 import { type Preview, previewErasure } from '#domain/erasure/preview.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { mayManageAccounts } from '../account/policy.ts';
 import { database } from '../database.ts';
 import { isUuid } from '../uuid.ts';

@@ -4,9 +4,9 @@ import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, type Decision, denied } from '#domain/decision.ts';
 import { ledgerIn, readLedger } from '#domain/erasure/ledger.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
-import type { Outcome } from '../form-action.ts';
+import type { Outcome } from '../request/form-action.ts';
 import { refused } from '../refusal.ts';
 import { backupDirectory } from '../settings.ts';
 

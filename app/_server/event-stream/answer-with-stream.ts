@@ -1,6 +1,6 @@
 /** What all event stream routes share: the site's news, and a status that follows from the first read. */
-import { actorOf } from '../account/actor.ts';
-import type { Session } from '../account/session-token.ts';
+import { actorOf } from '../session/actor.ts';
+import type { Session } from '../session/session-token.ts';
 import { signInFirst } from '../refusal.ts';
 import { eventStream, type Watched } from './event-stream.ts';
 import { siteNews } from './site-news.ts';

@@ -6,9 +6,9 @@ import { syllabusOf } from '#content/course/syllabus.ts';
 import { standard } from '#content/standing/standard.ts';
 import { exportedStuckWords } from '#content/trouble/stuck-words.ts';
 import { now } from '#domain/clock.ts';
-import type { BoardCell, BoardWork as Work } from '../cohort/board.ts';
-import { workOf } from '../cohort/board-work.ts';
-import { listLearnerFacts } from '../cohort/learner-facts.ts';
+import type { BoardCell, BoardWork as Work } from '../board/board.ts';
+import { workOf } from '../board/learner-row.ts';
+import { listLearnerFacts } from '../standing/learner-facts.ts';
 import { secondsOf, type Cell, type Table } from './table.ts';
 
 /** The matrix measures the completion standard and every variant, regardless of what a cohort has set. */

@@ -1,6 +1,6 @@
 /** Exports a cohort's records as a file, for its managers. */
 import { encodeText } from '#contract/text/codec.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { selectOptionalCohort } from '../cohort/queries.ts';
 import { attempts } from './attempts.ts';
 import { fileNameOf, type ExportedFile } from './exported-file.ts';

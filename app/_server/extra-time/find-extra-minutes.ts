@@ -1,7 +1,7 @@
 /** Finds the extra time for a learner's next attempt at a kata. */
 import type { Prisma } from '#prisma/generated/client.ts';
 import { learnsIn, type OwnMembership } from '../cohort/own-memberships.ts';
-import { extraMinutesOf, type ExtraTime } from './extra-time.ts';
+import { extraMinutesOf, type ExtraTime } from '#contract/teaching/extra-time.ts';
 
 /** The extra time from each open cohort that gives the learner any. `by` is the account that set it. */
 export const extraTimesOf = (memberships: readonly OwnMembership[]): (ExtraTime & { by: string | null })[] =>

@@ -2,7 +2,7 @@
 import { catalogue } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
-import { extraMinutesOf } from './extra-time.ts';
+import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
 import { extraTimesOf } from './find-extra-minutes.ts';
 
 /** The extra minutes for the learner's next attempt at a kata with this limit. */

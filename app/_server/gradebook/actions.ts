@@ -2,9 +2,9 @@
 /** What instructors do before they hand in grades. The functions behind these check that they manage the cohort. */
 import { z } from 'zod';
 import type { FormState } from '#contract/site/form-state.ts';
-import { currentActor, requireActor, type Actor } from '../account/session.ts';
-import { answerForm } from '../form-action.ts';
-import { answerJson } from '../json-action.ts';
+import { currentActor, requireActor, type Actor } from '../session/session.ts';
+import { answerForm } from '../request/form-action.ts';
+import { answerJson } from '../request/json-action.ts';
 import { missing, type Refused } from '../refusal.ts';
 import { excuseSchema, setExcuse } from './excuse.ts';
 import { caveatsOf, type Caveats } from './gradebook.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Actor } from '../account/actor.ts';
-import { ownRecords } from '../account/own-records.ts';
+import type { Actor } from '../session/actor.ts';
+import { ownRecords } from '../own-data/lists.ts';
 import { database } from '../database.ts';
 import { withServerDatabase } from '../testing/database.ts';
 import { excuseSchema, setExcuse } from './excuse.ts';

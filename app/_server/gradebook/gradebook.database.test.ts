@@ -1,8 +1,8 @@
 import Papa from 'papaparse';
 import { expect, test } from 'vitest';
-import type { Actor } from '../account/actor.ts';
-import { selectOptionalPlace } from '../cohort/learner.ts';
-import { selectLearnerSheet } from '../cohort/learner-sheet.ts';
+import type { Actor } from '../session/actor.ts';
+import { selectOptionalPlace } from '../cohort/learner-place.ts';
+import { selectLearnerSheet } from '../learner/sheet.ts';
 import { database } from '../database.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

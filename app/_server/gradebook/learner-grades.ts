@@ -4,7 +4,7 @@ import { requiredKatas } from '#content/standing/required-katas.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '../assignment/read-course.ts';
-import type { LearnerPlace } from '../cohort/learner.ts';
+import type { LearnerPlace } from '../cohort/learner-place.ts';
 import { gradesOf, type Grade } from './grade.ts';
 
 export interface LearnerGrades {

@@ -1,8 +1,8 @@
 /** Reads a cohort's gradebook in a fixed number of queries, and writes it as a file. For the cohort's managers. */
 import { now } from '#domain/clock.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { readCourse } from '../assignment/read-course.ts';
-import { listLearnerFacts } from '../cohort/learner-facts.ts';
+import { listLearnerFacts } from '../standing/learner-facts.ts';
 import { selectOptionalCohort } from '../cohort/queries.ts';
 import { fileNameOf, type ExportedFile } from '../export/exported-file.ts';
 import { formats } from '../export/formats.ts';

@@ -3,14 +3,14 @@
  * they import may load Next. They are keyed as contract/access/addresses.ts is.
  */
 import type { Front } from '#contract/site/site-process.ts';
-import type { Session } from '../account/session-token.ts';
+import type { Session } from '../session/session-token.ts';
 import { answerInstructorNotes } from '../announcement/instructor-notes.ts';
 import { attemptEvents, attemptNow } from '../attempt/events.ts';
-import { cohortEvents } from '../cohort/events.ts';
+import { cohortEvents } from '../board/events.ts';
 import { discussionEvents } from '../conversation/events.ts';
 import { answerDraftText, answerLeisureDraft } from '../draft/read-request.ts';
 import { answerDraftSave } from '../draft/save-request.ts';
-import { jobEvents } from '../event-stream/job-events.ts';
+import { jobEvents } from '../submission/events.ts';
 import { answerInspection } from '../inspection/request.ts';
 import { answerHealth, answerMetrics } from '../installation/monitor-requests.ts';
 import { answerHandIn, answerSubmissionList } from '../submission/requests.ts';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { fromThisMachineHeader } from '#contract/site/site-process.ts';
-import { endSessions } from '../account/end-sessions.ts';
-import { sealToken, type Session } from '../account/session-token.ts';
+import { endSessions } from '../session/end-sessions.ts';
+import { sealToken, type Session } from '../session/session-token.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { askRoute } from './testing/ask-route.ts';

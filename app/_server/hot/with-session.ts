@@ -1,10 +1,10 @@
 /** Gives a hot route its request's session, as account/session.ts does for pages and actions. */
 import { now } from '#domain/clock.ts';
-import { actorOf } from '../account/actor.ts';
-import { cookieFor, sessionSecret, tokenIn } from '../account/session-cookie.ts';
-import { isDueForRenewal, sealToken, type Session } from '../account/session-token.ts';
-import { sessionIn } from '../account/session-in.ts';
-import { keepSeen } from '../account/sessions.ts';
+import { actorOf } from '../session/actor.ts';
+import { cookieFor, sessionSecret, tokenIn } from '../session/session-cookie.ts';
+import { isDueForRenewal, sealToken, type Session } from '../session/session-token.ts';
+import { sessionIn } from '../session/session-in.ts';
+import { keepSeen } from '../session/session-rows.ts';
 import { database } from '../database.ts';
 
 /** Only the database knows whether the session has ended since, so `answer` must ask it. */

@@ -1,6 +1,6 @@
 /** Who may know a cohort's own incidents. Every query for one starts from a condition here. */
 import { Prisma } from '#prisma/generated/client.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 
 type Where = Prisma.OwnIncidentWhereInput;
 

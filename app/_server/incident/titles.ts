@@ -2,7 +2,7 @@
 import { cache } from 'react';
 import { ownSlug, type IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { knownTo, managedBy } from './policy.ts';
 

@@ -8,7 +8,7 @@ import { putOnBill } from '#grader/sandbox/processes/processor-time.ts';
 import { Connection } from '#prisma/connection.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { startInspections, sweepInspections, type InspectionContext } from '#worker/inspections.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database, databaseUrl } from '../database.ts';
 import { siteNews } from '../event-stream/site-news.ts';
 import { limits } from '../limit/limits.ts';

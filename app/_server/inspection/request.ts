@@ -5,10 +5,10 @@ import { findKata } from '#content/catalogue.ts';
 import { languageRecords, languageSchema } from '#contract/language/languages.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { byteLength } from '#contract/text/codec.ts';
-import type { Session } from '../account/session-token.ts';
+import type { Session } from '../session/session-token.ts';
 import { limits } from '../limit/limits.ts';
 import { missing, refused, signedOut } from '../refusal.ts';
-import { isSameOrigin } from '../same-origin.ts';
+import { isSameOrigin } from '../request/same-origin.ts';
 import { inspect, notYet, type Outcome, type Patience } from './inspect.ts';
 
 const askedSchema = z.object({ kata: z.string().max(100), language: languageSchema, source: z.string() });

@@ -5,8 +5,8 @@ import { judgingChannel } from '#contract/job/queue.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import { lackedByAll } from '#contract/job/turns.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { sessionHolds } from '../account/actor.ts';
-import type { Session } from '../account/session-token.ts';
+import { sessionHolds } from '../session/actor.ts';
+import type { Session } from '../session/session-token.ts';
 import { database } from '../database.ts';
 
 export interface Asked {

@@ -1,5 +1,5 @@
 /** The first steps for a new installation's operator, computed from its records and settings. */
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { isOpenToNetwork, publicUrl } from '../settings.ts';
 

@@ -4,7 +4,7 @@ import { puzzleSchema, winSchema } from '#contract/game/level.ts';
 import { movesMax, steeredSchema, offeredIn, type Position } from '#contract/game/steering.ts';
 import { waysToWin } from '#ops/commands/demo/wins.ts';
 import { withClock } from '#domain/clock.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
 import { cohortOf, learnerIn } from '../review/testing/classroom.ts';

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { currentActor } from '../account/session.ts';
+import { currentActor } from '../session/session.ts';
 import { database } from '../database.ts';
 import { readFigures } from '../installation/figures.ts';
 import { warningsOf } from '../installation/warnings.ts';
@@ -16,7 +16,7 @@ import { someActor } from '../testing/database.ts';
 import { readMailFigures } from './queries.ts';
 import { deliver, down, inMinutes, setMail, withOutbox } from './testing/outbox.ts';
 
-vi.mock('../account/session.ts', () => ({ currentActor: vi.fn() }));
+vi.mock('../session/session.ts', () => ({ currentActor: vi.fn() }));
 withOutbox();
 
 const day = 24 * 60;

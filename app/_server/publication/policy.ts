@@ -1,5 +1,5 @@
 /** Who may manage publishers' texts. */
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { operatorsOnly } from '../refusal.ts';
 

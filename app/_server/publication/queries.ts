@@ -4,10 +4,10 @@ import { findIncident, incidents } from '#content/katas/outage-postmortem/incide
 import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { decodeText } from '#contract/text/codec.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { selectOptionalOwnReport } from '../incident/select-own.ts';
-import type { WritingDetail } from '../review/queries.ts';
+import type { WritingDetail } from '../writing/queries.ts';
 import { mayManagePublications } from './policy.ts';
 import { selectOptionalText, type StoredText } from '#domain/publication/stored-text.ts';
 

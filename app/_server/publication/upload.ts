@@ -1,10 +1,10 @@
 /** Answers the upload of a saved report. */
 import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import type { Actor } from '../account/actor.ts';
-import { boundedBytes } from '../bounded-body.ts';
+import type { Actor } from '../session/actor.ts';
+import { boundedBytes } from '../request/bounded-body.ts';
 import { database } from '../database.ts';
 import { signedOut, missing } from '../refusal.ts';
-import { isSameOrigin } from '../same-origin.ts';
+import { isSameOrigin } from '../request/same-origin.ts';
 import { type Done, type Doubted, keepText } from '#domain/publication/keep-text.ts';
 import { mayManagePublications } from './policy.ts';
 import { readApart } from '#domain/publication/reading/read-apart.ts';

@@ -1,6 +1,6 @@
 'use server';
 /** The server actions for completion records on the standing page. */
-import { currentActor } from '../account/session.ts';
+import { currentActor } from '../session/session.ts';
 import { makeRecord, withdrawRecord, type RecordMade, type RecordWithdrawn } from './make-record.ts';
 
 /** Creates the actor's record, unless they already have a valid one. */

@@ -2,7 +2,7 @@
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
-import { listRecords } from '../standing/records.ts';
+import { listRecords } from '../standing/work.ts';
 import { checkEntry, type EntryCheck } from './check-entry.ts';
 import { snapshotSchema, type RecordEntry } from './snapshot.ts';
 import { selectTextHashes } from './text-hashes.ts';

@@ -6,13 +6,13 @@ import { keepChanges } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { queueReviewNotices } from '#domain/mail/outbox.ts';
 import { tellAll } from '#domain/queue.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
-import { answerJson } from '../json-action.ts';
+import { answerJson } from '../request/json-action.ts';
 import { missing, refused, type Refused } from '../refusal.ts';
 import { readExplanations, type Explanation } from './explanation-versions.ts';
-import { isOfCohort, mayReview } from './policy.ts';
-import { changeSince, type ChangeSince } from './state.ts';
+import { isOfCohort, mayReview } from '../writing/policy.ts';
+import { changeSince, type ChangeSince } from '../writing/state.ts';
 
 type Transaction = Prisma.TransactionClient;
 

@@ -1,9 +1,9 @@
 'use server';
 /** The server actions for prose. Refusals are values, so that a redirect never loses a user's text. */
-import { currentActor } from '../account/session.ts';
+import { currentActor } from '../session/session.ts';
 import type { WritingHandedIn } from '#domain/writing/hand-in.ts';
 import { acceptExplanations, type PageAccepted } from './accept-explanations.ts';
-import { handInExplanation, handInRevision } from './hand-in-again.ts';
+import { handInExplanation, handInRevision } from '../writing/submit.ts';
 import type { Reviewed } from './record-judgement.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 import { dropRemark, keepRemark, type RemarksKept } from './saved-remarks.ts';

@@ -1,8 +1,8 @@
 /** Finds the code that an argument argues about. */
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
-import type { WritingRow } from './queries.ts';
+import type { WritingRow } from '../writing/queries.ts';
 
 export type ArgumentCode =
   | { kind: 'passed' | 'latest'; submission: string }

@@ -1,10 +1,10 @@
 /** Reads a page of explanations with their other versions, in a fixed number of statements. */
 import { leisureName } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import type { Actor } from '../account/actor.ts';
-import { reviewAfter } from './judgement.ts';
-import { detailsOf, withReviews } from './queries.ts';
-import { writingState } from './state.ts';
+import type { Actor } from '../session/actor.ts';
+import { reviewAfter } from '../writing/judgement.ts';
+import { detailsOf, withReviews } from '../writing/queries.ts';
+import { writingState } from '../writing/state.ts';
 
 export type Explanation = Awaited<ReturnType<typeof readExplanations>>[number];
 

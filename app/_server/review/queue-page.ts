@@ -1,5 +1,5 @@
 /** What a review's page shows of the queue: the stretch around one text, and its neighbours. */
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { neighboursOf } from './neighbours.ts';
 import type { QueueFilter } from './queue-filter.ts';
 import { describeWaiting, listWaitingIds } from './waiting.ts';

@@ -6,14 +6,14 @@ import { now } from '#domain/clock.ts';
 import type { Decision } from '#domain/decision.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { refused, changedElsewhere, missing, type Refused } from '../refusal.ts';
-import { dropLeisureDraft, leisureRevision } from './leisure-drafts.ts';
-import type { Standpoint } from './policy.ts';
-import type { remarksSchema } from './queries.ts';
-import { standpointOf } from './standpoint.ts';
-import { writingState } from './state.ts';
+import { dropLeisureDraft, leisureRevision } from '../writing/standalone-drafts.ts';
+import type { Standpoint } from '../writing/policy.ts';
+import type { remarksSchema } from '../writing/queries.ts';
+import { standpointOf } from '../writing/standpoint.ts';
+import { writingState } from '../writing/state.ts';
 
 type Transaction = Prisma.TransactionClient;
 

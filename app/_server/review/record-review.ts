@@ -7,16 +7,16 @@ import { keepChange } from '#domain/change/keep-change.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { queueReviewNotices } from '#domain/mail/outbox.ts';
 import { tell } from '#domain/queue.ts';
-import type { Actor } from '../account/actor.ts';
-import { answerJson } from '../json-action.ts';
+import type { Actor } from '../session/actor.ts';
+import { answerJson } from '../request/json-action.ts';
 import { refused, missing } from '../refusal.ts';
-import { nextReview } from './judgement.ts';
-import { revisionField } from './leisure-drafts.ts';
-import { mayReview, maySelfAssess } from './policy.ts';
-import { remarksSchema } from './queries.ts';
+import { nextReview } from '../writing/judgement.ts';
+import { revisionField } from '../writing/standalone-drafts.ts';
+import { mayReview, maySelfAssess } from '../writing/policy.ts';
+import { remarksSchema } from '../writing/queries.ts';
 import { recordJudgement, type Reviewed, type Conclusion, type JudgedWriting } from './record-judgement.ts';
-import { cohortBetween } from './standpoint.ts';
-import { changeSince } from './state.ts';
+import { cohortBetween } from '../writing/standpoint.ts';
+import { changeSince } from '../writing/state.ts';
 
 export const reviewSchema = z.object({
   writing: z.uuid(missing.writing),

@@ -1,17 +1,17 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';
 import { appointInstructor, joinCohort, leaveCohort } from '../cohort/members.ts';
-import { listAtWork } from '../cohort/at-work.ts';
+import { listAtWork } from '../board/at-work.ts';
 import { lookUpJoinCode } from '../cohort/join-code-lookup.ts';
 import { listCohorts, selectOptionalCohort } from '../cohort/queries.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { start } from '../attempt/start.ts';
-import { listEarlierVersions } from './earlier.ts';
-import { handInExplanation, handInRevision } from './hand-in-again.ts';
-import { listWritings, selectOptionalWriting } from './queries.ts';
+import { listEarlierVersions } from '../writing/earlier.ts';
+import { handInExplanation, handInRevision } from '../writing/submit.ts';
+import { listWritings, selectOptionalWriting } from '../writing/queries.ts';
 import { listWaiting } from './waiting.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 

@@ -1,7 +1,7 @@
 /** The texts that await an instructor's review. Each function is one statement, however long the queue is. */
 import { Prisma } from '#prisma/generated/client.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { reviewableIn } from '../incident/policy.ts';
 import type { QueueFilter } from './queue-filter.ts';

@@ -3,10 +3,10 @@
 import { z } from 'zod';
 import type { FormState } from '#contract/site/form-state.ts';
 import { counted } from '#contract/text/counted.ts';
-import { currentActor, requireActor, type Actor } from '../account/session.ts';
+import { currentActor, requireActor, type Actor } from '../session/session.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
-import { answerForm, type Outcome } from '../form-action.ts';
-import { answerJson } from '../json-action.ts';
+import { answerForm, type Outcome } from '../request/form-action.ts';
+import { answerJson } from '../request/json-action.ts';
 import { overLimit } from '../limit/over-limit.ts';
 import { refused, missing } from '../refusal.ts';
 import { correctInvitation } from './correct-invitation.ts';
@@ -16,7 +16,14 @@ import { cohortMails, mailInvitations } from './mail-invitations.ts';
 import { matchLearner } from './match-learner.ts';
 import { readApart } from './reading/read-apart.ts';
 import type { Read } from './reading/read-roster.ts';
-import { columnsMax, fileBytesMax, legacyEncodings, namePartsMax, rowsMax, textTooLarge } from './row.ts';
+import {
+  columnsMax,
+  fileBytesMax,
+  legacyEncodings,
+  namePartsMax,
+  rowsMax,
+  textTooLarge,
+} from '#contract/roster/row.ts';
 
 const managedCohort = {
   subject: (actor: Actor, { cohort }: { cohort: string }) => selectManagedCohort(actor, cohort),

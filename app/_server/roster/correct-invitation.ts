@@ -1,16 +1,16 @@
 /** Corrects one person's name, email, student ID or section. Their link stays the same. */
 import { plainEmail } from '#domain/account/email-address.ts';
-import { nameSchema } from '../account/fields.ts';
+import { nameSchema } from '#contract/account/fields.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { database } from '../database.ts';
-import type { Outcome } from '../form-action.ts';
+import type { Outcome } from '../request/form-action.ts';
 import { refused } from '../refusal.ts';
-import { detailsOf } from './details.ts';
+import { detailsOf } from '#contract/roster/details.ts';
 import { isOpen, type Invitation } from './invitation.ts';
-import { isUnmatched } from './person.ts';
-import { findProblems } from './problems.ts';
+import { isUnmatched } from '#contract/roster/person.ts';
+import { findProblems } from '#contract/roster/problems.ts';
 import { listPeople } from './queries.ts';
-import type { RosterRow } from './row.ts';
+import type { RosterRow } from '#contract/roster/row.ts';
 
 /** `by` is the correcting account. The caller must have checked the policy. */
 export const correctInvitation = (

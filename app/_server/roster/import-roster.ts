@@ -2,20 +2,20 @@
 import { plainEmail } from '#domain/account/email-address.ts';
 import { queueInvitations } from '#domain/mail/outbox.ts';
 import { tell } from '#domain/queue.ts';
-import { nameSchema } from '../account/fields.ts';
+import { nameSchema } from '#contract/account/fields.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
 import { personalLength } from '#domain/cohort/typed-code.ts';
 import { database } from '../database.ts';
 import { refused, type Refused } from '../refusal.ts';
-import { byAddress, compareRoster, mayDrop } from './compare.ts';
-import { detailsOf } from './details.ts';
-import { nameFromAddress } from './name-from-address.ts';
-import type { Person } from './person.ts';
-import { findProblems } from './problems.ts';
+import { byAddress, compareRoster, mayDrop } from '#contract/roster/compare.ts';
+import { detailsOf } from '#contract/roster/details.ts';
+import { nameFromAddress } from '#contract/roster/name-from-address.ts';
+import type { Person } from '#contract/roster/person.ts';
+import { findProblems } from '#contract/roster/problems.ts';
 import { listPeople } from './queries.ts';
-import { invitationsMax, type RosterRow } from './row.ts';
+import { invitationsMax, type RosterRow } from '#contract/roster/row.ts';
 import { insertInvitations, type Kept, linkMembers, type Made, updateInvitations } from './store.ts';
 
 export interface Roster {

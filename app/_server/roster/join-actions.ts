@@ -2,12 +2,12 @@
 /** The forms on the page that an invitation link opens. */
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
-import { emailSchema, nameSchema, newPasswordSchema } from '../account/fields.ts';
+import { emailSchema, nameSchema, newPasswordSchema } from '#contract/account/fields.ts';
 import type { FormState } from '#contract/site/form-state.ts';
 import { mayChoosePassword } from '../account/policy.ts';
-import { requireActor } from '../account/session.ts';
-import { anybody } from '../account/visitor.ts';
-import { answerForm, type Outcome } from '../form-action.ts';
+import { requireActor } from '../session/session.ts';
+import { anybody } from '../session/visitor.ts';
+import { answerForm, type Outcome } from '../request/form-action.ts';
 import { refused } from '../refusal.ts';
 import { thisArrival } from '../sign-on/cookies.ts';
 import { enter } from '../sign-on/enter.ts';

@@ -1,8 +1,8 @@
 /** Exports a cohort's unused invitation links as a file. */
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { formats } from '../export/formats.ts';
-import { awaited } from './person.ts';
+import { awaited } from '#contract/roster/person.ts';
 import { listPeople } from './queries.ts';
 
 /**

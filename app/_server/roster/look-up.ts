@@ -1,5 +1,5 @@
 /** Shows what an invitation link opens, before the user joins. */
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { readJoinCode } from '#domain/cohort/join-code.ts';
 import { personalLength } from '#domain/cohort/typed-code.ts';
 import { database } from '../database.ts';

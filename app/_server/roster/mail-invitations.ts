@@ -4,7 +4,7 @@ import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { queueInvitations } from '#domain/mail/outbox.ts';
 import { database } from '../database.ts';
-import type { Person } from './person.ts';
+import type { Person } from '#contract/roster/person.ts';
 
 export const cohortMails = async (id: string): Promise<boolean> =>
   mailIsOn() && (await database().cohort.count({ where: { id, demo: false, archivedAt: null } })) > 0;

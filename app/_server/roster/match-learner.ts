@@ -2,10 +2,10 @@
 import { keepChange } from '#domain/change/keep-change.ts';
 import { tell } from '#domain/queue.ts';
 import { database } from '../database.ts';
-import type { Outcome } from '../form-action.ts';
+import type { Outcome } from '../request/form-action.ts';
 import { refused } from '../refusal.ts';
 import type { Invitation } from './invitation.ts';
-import { isUnmatched } from './person.ts';
+import { isUnmatched } from '#contract/roster/person.ts';
 import { listPeople } from './queries.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';
 import { joinCohort, leaveCohort } from '../cohort/members.ts';
 import { database } from '../database.ts';
@@ -10,7 +10,7 @@ import { importRoster } from './import-roster.ts';
 import { removeInvitation, replaceLink, selectOptionalInvitation } from './invitation.ts';
 import { lookUpInvitation } from './look-up.ts';
 import { countInvitations, listPeople } from './queries.ts';
-import type { RosterRow } from './row.ts';
+import type { RosterRow } from '#contract/roster/row.ts';
 
 withServerDatabase();
 

@@ -1,8 +1,8 @@
 /** How every successful sign-on ends. */
 import { now } from '#domain/clock.ts';
-import { endSession } from '../account/end-sessions.ts';
-import { beginSession, currentSession } from '../account/session.ts';
-import { markSignedOut } from '../account/shared-computer.ts';
+import { endSession } from '../session/end-sessions.ts';
+import { beginSession, currentSession } from '../session/session.ts';
+import { markSignedOut } from '../session/shared-computer.ts';
 import { database } from '../database.ts';
 import { signOnSettings } from '../settings.ts';
 import { keepSignOn } from './identities.ts';

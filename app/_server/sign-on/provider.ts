@@ -1,7 +1,7 @@
 /** Reaches the provider, and says why that failed. */
 import * as oidc from 'openid-client';
 import type { SignOnSettings } from '#contract/installation/sign-on-settings.ts';
-import { boundedBytes } from '../bounded-body.ts';
+import { boundedBytes } from '../request/bounded-body.ts';
 import { publicUrl } from '../settings.ts';
 
 const timeoutSeconds = 10;

@@ -1,6 +1,6 @@
 /** The only way from a kata's solutions and its mistakes in the wild to a page. */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { isOffered } from '../account/offered-languages.ts';
 import { selectSolutionAccess } from './access.ts';
 import type { SolutionAccess } from './policy.ts';

@@ -2,8 +2,8 @@
 import { wild } from '#content/generated/wild.ts';
 import type { WildMistake } from '#content/kata-definition/kata.ts';
 import { brokenRulesOf } from '#content/trouble/broken-rules.ts';
-import { readVersions } from '../cohort/rows-by-learner.ts';
-import { readTries } from '../cohort/tries.ts';
+import { readVersions } from '../standing/rows-by-learner.ts';
+import { readTries } from '../standing/tries.ts';
 import { database } from '../database.ts';
 
 export interface RuleInTheWild {

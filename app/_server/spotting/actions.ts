@@ -1,6 +1,6 @@
 'use server';
 /** The server action for the spotting drill. */
-import { currentActor } from '../account/session.ts';
+import { currentActor } from '../session/session.ts';
 import { answerVignette, type Answered } from './answer.ts';
 
 /** Records an answer and returns its result. */

@@ -7,9 +7,9 @@ import type { SpottingStory } from '#content/spotting/stories/story.ts';
 import { findStory } from '#content/spotting/stories/stories.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
-import { answerJson } from '../json-action.ts';
+import { answerJson } from '../request/json-action.ts';
 import type { Refused } from '../refusal.ts';
 import { listAnswers } from './queries.ts';
 

@@ -4,7 +4,7 @@ import { forCohort } from '#content/standing/cohort-count.ts';
 import { nextBestStep } from '#content/standing/next-best-step.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { NextBestStep, Standing } from '#content/standing/standing.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { asOffered } from '../account/offered-languages.ts';
 import { agendaOf, type Agenda } from '../assignment/agenda.ts';
 import { courseProgressOf, type CourseProgress } from '../assignment/course-progress.ts';
@@ -13,7 +13,7 @@ import { now } from '#domain/clock.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { selectOwnKatas } from '../extra-time/queries.ts';
 import { selectRecords } from './queries.ts';
-import type { LearnerRecords } from './records.ts';
+import type { LearnerRecords } from './work.ts';
 
 /** The standing that a learner's cohorts count. It is the same in all of them. */
 export interface CohortStanding {

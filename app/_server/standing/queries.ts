@@ -1,7 +1,7 @@
 /** A learner's standing. It is never stored, but computed from their records each time. */
 import { standingOf } from '#content/standing/standard.ts';
 import type { Standing } from '#content/standing/standing.ts';
-import { listRecords, type LearnerRecords } from './records.ts';
+import { listRecords, type LearnerRecords } from './work.ts';
 
 /** Reads the learner's own records, from which the standing is computed. */
 export async function selectRecords(learner: { id: string }): Promise<LearnerRecords> {

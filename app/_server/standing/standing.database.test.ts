@@ -6,12 +6,12 @@ import { expect, it } from 'vitest';
 import { graceMs, type Mode } from '#contract/attempt/attempt.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { end } from '../attempt/end.ts';
 import { start } from '../attempt/start.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { handIn } from '../submission/hand-in.ts';
+import { handIn } from '../submission/submit.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { selectStanding } from './queries.ts';
 

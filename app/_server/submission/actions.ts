@@ -1,8 +1,8 @@
 'use server';
 /** The same as requests.ts, for programs that call server actions. Refusals are values, never redirects. */
 import type { HandedIn } from '#contract/job/submit.ts';
-import { currentActor } from '../account/session.ts';
-import { handIn, type HandIn } from './hand-in.ts';
+import { currentActor } from '../session/session.ts';
+import { handIn, type HandIn } from './submit.ts';
 
 /** Submits the source to be judged and kept. */
 export async function submitSolution(input: HandIn): Promise<HandedIn> {

@@ -1,7 +1,7 @@
 /** Access rules for submissions and runs. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 
 /** Actors may see their own work, and that of learners who share it with them. cohort/sharing.ts computes `shared`. */

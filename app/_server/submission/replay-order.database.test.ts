@@ -3,12 +3,12 @@ import type { ReplayChoice } from '#contract/verdict/replay.ts';
 import { failedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
 import { after, judgingJobs, kata, started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { handIn, handInFrom } from './hand-in.ts';
+import { handIn, handInFrom } from './submit.ts';
 
 withServerDatabase();
 

@@ -1,8 +1,8 @@
 /** Finds the counterexample that a learner asks to play again. */
 import type { ReplayChoice, ReplayOrder } from '#contract/verdict/replay.ts';
 import { type Counterexample, type Verdict, verdictSchema, violationsOf } from '#contract/verdict/verdict.ts';
-import type { Actor } from '../account/actor.ts';
-import { listHidings } from '../attempt/hiding.ts';
+import type { Actor } from '../session/actor.ts';
+import { listHidings } from '../visibility/hiding.ts';
 import { maySeeOldWork } from '../attempt/policy.ts';
 import { database } from '../database.ts';
 

@@ -3,13 +3,13 @@ import { findKata } from '#content/catalogue.ts';
 import { listedMax, type HandedIn } from '#contract/job/submit.ts';
 import type { JudgingJob } from '#contract/job/queue.ts';
 import { now } from '#domain/clock.ts';
-import { actorOf } from '../account/actor.ts';
-import type { Session } from '../account/session-token.ts';
+import { actorOf } from '../session/actor.ts';
+import type { Session } from '../session/session-token.ts';
 import { plain } from '../event-stream/stream-request.ts';
-import { json } from '../json-answer.ts';
+import { json } from '../request/answers.ts';
 import { missing, refused, signedOut, signInFirst } from '../refusal.ts';
-import { isSameOrigin } from '../same-origin.ts';
-import { handInFrom } from './hand-in.ts';
+import { isSameOrigin } from '../request/same-origin.ts';
+import { handInFrom } from './submit.ts';
 import { listSubmissions } from './queries.ts';
 
 function statusOf(answer: HandedIn): number {

@@ -5,10 +5,10 @@ import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { budgetMs } from '#contract/job/turns.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { sendJob } from '#domain/queue.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { handIn } from './hand-in.ts';
+import { handIn } from './submit.ts';
 import { listSubmissions, selectOptionalSubmission } from './queries.ts';
 import { submissionState } from './state.ts';
 

@@ -2,8 +2,8 @@
 import type { RunState, SubmissionState } from '#contract/job/progress.ts';
 import type { JudgingJob } from '#contract/job/queue.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { actorOf, sessionHolds } from '../account/actor.ts';
-import type { Session } from '../account/session-token.ts';
+import { actorOf, sessionHolds } from '../session/actor.ts';
+import type { Session } from '../session/session-token.ts';
 import { hasJoined } from '../announcement/audience.ts';
 import { withInstructorNotes } from '../announcement/instructor-notes.ts';
 import { maySeeOldWork, type Hiding } from '../attempt/policy.ts';

@@ -6,7 +6,7 @@ import type { ReplayOrder } from '#contract/verdict/replay.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { sendingJob } from '#domain/queue.ts';
-import { hasQuotaLeft } from '../attempt/quota.ts';
+import { hasQuotaLeft } from '../limit/quota.ts';
 
 export interface Work {
   accountId: string;

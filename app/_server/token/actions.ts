@@ -4,11 +4,11 @@ import { refresh } from 'next/cache';
 import { z } from 'zod';
 import { lifetimesDays, scopes } from '#contract/api/token.ts';
 import type { FormState } from '#contract/site/form-state.ts';
-import { nameSchema, proofSchema } from '../account/fields.ts';
+import { nameSchema, proofSchema } from '#contract/account/fields.ts';
 import { refusalOfProof } from '../account/proof.ts';
-import { currentSession, requireActor } from '../account/session.ts';
+import { currentSession, requireActor } from '../session/session.ts';
 import { database } from '../database.ts';
-import { answerForm } from '../form-action.ts';
+import { answerForm } from '../request/form-action.ts';
 import { refused, signedOut } from '../refusal.ts';
 import { createToken, revokeToken } from './tokens.ts';
 

@@ -2,7 +2,7 @@
 import { isToken, type Scope } from '#contract/api/token.ts';
 import { hashToken } from '#domain/account/set-up-link.ts';
 import { now } from '#domain/clock.ts';
-import type { Actor } from '../account/actor.ts';
+import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { refused, type Refused } from '../refusal.ts';
 import { tokensWork } from '../sign-on/tokens-work.ts';

@@ -1,7 +1,7 @@
 /** The manual's tables and lists, compared with the code they describe. */
 import { expect, test } from 'vitest';
-import { keptPerMinute } from '#server/attempt/merging.ts';
-import { dailyBytes } from '#server/attempt/quota.ts';
+import { keptPerMinute } from '#server/draft/merging.ts';
+import { dailyBytes } from '#server/limit/quota.ts';
 import { fileLimitBytes } from '#domain/publication/reading/report.ts';
 import { catalogue } from '#content/catalogue.ts';
 import { standard } from '#content/standing/standard.ts';

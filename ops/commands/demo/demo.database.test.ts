@@ -1,6 +1,6 @@
 /** The demo in a database with real people. */
 import { expect, it } from 'vitest';
-import { selectOptionalBoard } from '#server/cohort/select-board.ts';
+import { selectOptionalBoard } from '#server/board/select-board.ts';
 import { joinCohort } from '#server/cohort/members.ts';
 import { installationIsNew } from '#server/account/queries.ts';
 import { withClock } from '#domain/clock.ts';

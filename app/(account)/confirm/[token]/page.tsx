@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
 import { selectConfirmation } from '#domain/mail/confirmation.ts';
-import { requireActor } from '#server/account/session.ts';
+import { requireActor } from '#server/session/session.ts';
 import { database } from '#server/database.ts';
-import { linkToken } from '#server/link-token.ts';
+import { linkToken } from '#server/request/link-token.ts';
 import { confirmAddressByForm } from '#server/mail/actions.ts';
 import { confirmationWords } from '#server/mail/confirmation-words.ts';
 import { Link } from '#ui/controls/link.tsx';

@@ -1,5 +1,5 @@
-import { exportOwnData } from '#server/account/own-data.ts';
-import { requireActor } from '#server/account/session.ts';
+import { exportOwnData } from '#server/own-data/download.ts';
+import { requireActor } from '#server/session/session.ts';
 
 export const dynamic = 'force-dynamic';
 

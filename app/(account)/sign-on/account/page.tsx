@@ -3,7 +3,7 @@ import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
 import { visibleText } from '#content/words/visible-text.ts';
 import { selectPasswordLink } from '#domain/account/password-link.ts';
-import { optionalActor } from '#server/account/session.ts';
+import { optionalActor } from '#server/session/session.ts';
 import { database } from '#server/database.ts';
 import { linkSignOn, signUpBySignOn } from '#server/sign-on/actions.ts';
 import { type Arrival, thisArrival } from '#server/sign-on/cookies.ts';

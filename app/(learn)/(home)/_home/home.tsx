@@ -1,5 +1,5 @@
 /** The home page: the next step, a row per kata, and the learner's standing. */
-import { requireActor } from '#server/account/session.ts';
+import { requireActor } from '#server/session/session.ts';
 import { selectOptionalQuestion } from '#server/cohort/agreement.ts';
 import { Checklist } from '#ui/controls/checklist.tsx';
 import { DiskNotice } from '#ui/disk/disk-notice.tsx';

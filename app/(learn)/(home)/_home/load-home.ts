@@ -7,7 +7,7 @@ import type { WorkItem } from '#content/standing/work.ts';
 import type { Standing } from '#content/standing/standing.ts';
 import { ofKata } from '#content/words/lookup.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
-import type { Actor } from '#server/account/actor.ts';
+import type { Actor } from '#server/session/actor.ts';
 import type { CourseProgress } from '#server/assignment/course-progress.ts';
 import { now } from '#domain/clock.ts';
 import { selectOwnRecord } from '#server/record/queries.ts';

@@ -1,7 +1,7 @@
 /** What the home page asks an operator to see to. Server only. */
 import { cookies } from 'next/headers';
 import { cache } from 'react';
-import type { Actor } from '#server/account/actor.ts';
+import type { Actor } from '#server/session/actor.ts';
 import { readDisk } from '#server/installation/disk.ts';
 import { type InstallationSteps, selectInstallationSteps } from '#server/installation/first-steps.ts';
 import type { Disk } from '#ui/disk/disk-words.ts';

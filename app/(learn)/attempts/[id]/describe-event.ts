@@ -3,7 +3,7 @@ import { arrivalWord } from '#content/attempt/arrival.ts';
 import { findKata } from '#content/catalogue.ts';
 import { languageRecords } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { Timeline, TimelineEvent } from '#server/attempt/timeline.ts';
+import type { Timeline, TimelineEvent } from '#server/history/timeline.ts';
 import type { TimelineItem } from '#ui/history/timeline-item.ts';
 
 type Of = Pick<Timeline, 'id' | 'kata' | 'deadlineAt'>;

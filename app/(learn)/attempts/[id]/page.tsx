@@ -1,13 +1,13 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
-import { requireActor } from '#server/account/session.ts';
-import { sightOfAttempt } from '#server/attempt/history-sight.ts';
-import { selectOptionalTimeline } from '#server/attempt/timeline.ts';
+import { requireActor } from '#server/session/session.ts';
+import { sightOfAttempt } from '#server/visibility/sight.ts';
+import { selectOptionalTimeline } from '#server/history/timeline.ts';
 import { now } from '#domain/clock.ts';
 import { selectWorkOwner } from '#server/cohort/sharing.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
-import { isWithheld } from '#server/incident/work-sight.ts';
+import { isWithheld } from '#server/visibility/own-incident.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { compareLines } from '#ui/text/line-difference.ts';
 import { Timeline } from '#ui/history/timeline.tsx';

@@ -3,9 +3,9 @@
  * attempt at the same kata, and anything else is a submission's id. Server only.
  */
 import type { Language } from '#contract/language/languages.ts';
-import type { Actor } from '#server/account/session.ts';
-import { selectOptionalDraft } from '#server/attempt/history.ts';
-import { sightOfAttempt } from '#server/attempt/history-sight.ts';
+import type { Actor } from '#server/session/session.ts';
+import { selectOptionalDraft } from '#server/history/attempts.ts';
+import { sightOfAttempt } from '#server/visibility/sight.ts';
 import { selectOptionalSubmission } from '#server/submission/queries.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';

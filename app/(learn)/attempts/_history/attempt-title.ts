@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { findKata } from '#content/catalogue.ts';
-import { requireActor } from '#server/account/session.ts';
+import { requireActor } from '#server/session/session.ts';
 import { selectAttemptSubject } from '#server/attempt/attempt-subject.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';

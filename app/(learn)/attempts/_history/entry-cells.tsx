@@ -5,8 +5,8 @@ import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incide
 import { partOnly } from '#content/words/part.ts';
 import { languageRecords } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { AttemptRow } from '#server/attempt/history.ts';
-import type { HistoryEntry } from '#server/attempt/history-page.ts';
+import type { AttemptRow } from '#server/history/attempts.ts';
+import type { HistoryEntry } from '#server/history/history-page.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { AttemptOutcomeStatus, outcomeOf } from '#ui/history/attempt-outcome.tsx';
 import { spanText } from '#ui/history/time-words.ts';

@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { isConceptId } from '#content/concepts/concept-ids.ts';
 import { conceptOf } from '#content/concepts/concepts.ts';
-import { requireActor } from '#server/account/session.ts';
+import { requireActor } from '#server/session/session.ts';
 import { selectAccuracy } from '#server/spotting/queries.ts';
 import { ConceptArticle } from '../_glossary/concept-article.tsx';
 import { ConceptNeighbours } from '../_glossary/concept-neighbours.tsx';

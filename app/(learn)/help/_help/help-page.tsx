@@ -1,8 +1,8 @@
 /** A page of the manual, beside a list of the others. */
 import { optionalLanguages } from '#contract/language/languages.ts';
 import { isOffered } from '#server/account/offered-languages.ts';
-import { requireActor } from '#server/account/session.ts';
-import { listHidings } from '#server/attempt/hiding.ts';
+import { requireActor } from '#server/session/session.ts';
+import { listHidings } from '#server/visibility/hiding.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { renderGuide } from './guide-text.tsx';

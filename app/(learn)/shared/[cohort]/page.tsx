@@ -1,9 +1,9 @@
 /** Shows learners the page that their instructors see about them. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { requireActor } from '#server/account/session.ts';
-import { selectOptionalPlace } from '#server/cohort/learner.ts';
-import { selectLearnerSheet } from '#server/cohort/learner-sheet.ts';
+import { requireActor } from '#server/session/session.ts';
+import { selectOptionalPlace } from '#server/cohort/learner-place.ts';
+import { selectLearnerSheet } from '#server/learner/sheet.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { LearnerView } from '#app/(teach)/cohorts/[id]/learners/[account]/_learner/learner-view.tsx';

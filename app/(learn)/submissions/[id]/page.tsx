@@ -1,13 +1,13 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
-import { requireActor } from '#server/account/session.ts';
-import { sightOfSubmission } from '#server/attempt/history-sight.ts';
+import { requireActor } from '#server/session/session.ts';
+import { sightOfSubmission } from '#server/visibility/sight.ts';
 import { selectRuleGuide } from '#server/attempt/rule-guide.ts';
 import { selectWorkOwner } from '#server/cohort/sharing.ts';
 import { selectDiscussion } from '#server/conversation/discussion.ts';
-import { selectSurroundings } from '#server/submission/history.ts';
-import { selectOptionalSubmissionName } from '#server/submission/name.ts';
+import { selectSurroundings } from '#server/history/surroundings.ts';
+import { selectOptionalSubmissionName } from '#server/history/names.ts';
 import { selectOptionalSubmission } from '#server/submission/queries.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { shownSource } from '#ui/history/shown-source.ts';

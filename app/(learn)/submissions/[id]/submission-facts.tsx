@@ -1,7 +1,7 @@
 /** When, in which language and how the code was submitted, and with what help. None of this affects the result. */
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageRecords } from '#contract/language/languages.ts';
-import type { Surroundings } from '#server/submission/history.ts';
+import type { Surroundings } from '#server/history/surroundings.ts';
 import type { SubmissionDetail } from '#server/submission/queries.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { Arrival } from '#ui/history/arrival.tsx';

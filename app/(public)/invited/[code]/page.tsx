@@ -2,7 +2,7 @@
 import type { Metadata } from 'next';
 import { headers } from 'next/headers';
 import { cache } from 'react';
-import { currentActor } from '#server/account/session.ts';
+import { currentActor } from '#server/session/session.ts';
 import { addressOf } from '#server/limit/address.ts';
 import { lookUpInvitation } from '#server/roster/look-up.ts';
 import { Brand } from '#ui/shell/brand.tsx';

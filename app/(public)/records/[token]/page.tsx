@@ -6,7 +6,7 @@ import { countInWords } from '#content/standing/count-in-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { addressOf } from '#server/limit/address.ts';
 import { inWords } from '#server/limit/in-words.ts';
-import { linkToken } from '#server/link-token.ts';
+import { linkToken } from '#server/request/link-token.ts';
 import { selectSharedRecord } from '#server/record/queries.ts';
 import { publicUrl } from '#server/settings.ts';
 import { StatePage } from '#ui/shell/state-page.tsx';

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { variants } from '#content/catalogue.ts';
 import { onService } from '#content/kata-definition/variants.ts';
-import type { BrokenRule } from '#server/cohort/board.ts';
+import type { BrokenRule } from '#server/board/board.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';

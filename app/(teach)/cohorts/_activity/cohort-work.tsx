@@ -3,8 +3,8 @@
  * takes.
  */
 import { findKata } from '#content/catalogue.ts';
-import type { AtWork as OpenAttempt } from '#server/cohort/at-work.ts';
-import type { Board } from '#server/cohort/board.ts';
+import type { AtWork as OpenAttempt } from '#server/board/at-work.ts';
+import type { Board } from '#server/board/board.ts';
 import type { CohortDetail } from '#server/cohort/queries.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
 import { AtWork } from './at-work.tsx';

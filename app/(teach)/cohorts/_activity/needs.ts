@@ -1,6 +1,6 @@
 /** Sorts the learners who need an instructor by how soon. Each of them is in one group. Pure. */
 import { stuckThresholds } from '#content/trouble/stuck.ts';
-import type { Board, BoardRow } from '#server/cohort/board.ts';
+import type { Board, BoardRow } from '#server/board/board.ts';
 import type { OpenRequest } from '#server/conversation/open-requests.ts';
 
 export interface Asking extends OpenRequest {

@@ -2,10 +2,10 @@
 import { CircleHelp } from 'lucide-react';
 import type { RefObject } from 'react';
 import { stuckRules } from '#content/trouble/stuck-words.ts';
-import type { BoardTable, ColumnSet } from '#server/cohort/board.ts';
+import type { BoardTable, ColumnSet } from '#server/board/board.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { Tip } from '#ui/controls/tip.tsx';
-import { type BoardView, columnSets, type Show, shows } from './board-view.ts';
+import { columnSets, shows, type BoardView, type Show } from './board-view.ts';
 
 const showTitles: Record<Show, string> = {
   all: 'All',

@@ -1,7 +1,7 @@
 /** The board's header row: each column's name, how many have met it, and its sort button. */
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { counted } from '#contract/text/counted.ts';
-import type { BoardRow } from '#server/cohort/board.ts';
+import type { BoardRow } from '#server/board/board.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { dueWords } from './board-dues.tsx';
 import type { RowLayout } from './board-row.tsx';

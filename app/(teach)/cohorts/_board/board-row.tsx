@@ -1,7 +1,7 @@
 /** A learner's row on the board. On a phone it is a line with their ring. */
 import { memo } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { BoardCell, BoardRow as Row } from '#server/cohort/board.ts';
+import type { BoardCell, BoardRow as Row } from '#server/board/board.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { RequirementRing } from '#ui/standing/ring.tsx';
 import { Tip } from '#ui/controls/tip.tsx';

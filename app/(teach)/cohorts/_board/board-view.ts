@@ -4,7 +4,7 @@
  */
 import { catalogue } from '#content/catalogue.ts';
 import { standard } from '#content/standing/standard.ts';
-import type { BoardCell, BoardColumn, BoardRow, BoardTable, ColumnSet } from '#server/cohort/board.ts';
+import type { BoardCell, BoardColumn, BoardRow, BoardTable, ColumnSet } from '#server/board/board.ts';
 
 export const shows = ['all', 'stuck', 'late', 'at-work', 'not-started', 'complete'] as const;
 export type Show = (typeof shows)[number];

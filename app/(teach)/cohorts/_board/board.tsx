@@ -2,7 +2,6 @@
 /** People by requirements: each learner's standing, who is stuck, and on what. */
 import { useRouter, useSearchParams } from 'next/navigation';
 import {
-  type MouseEvent,
   startTransition,
   useDeferredValue,
   useEffect,
@@ -10,8 +9,9 @@ import {
   useRef,
   useState,
   useSyncExternalStore,
+  type MouseEvent,
 } from 'react';
-import type { BoardColumn, ColumnSet } from '#server/cohort/board.ts';
+import type { BoardColumn, ColumnSet } from '#server/board/board.ts';
 import { isWriting, isShortcut } from '#ui/keyboard/shortcut.ts';
 import { BoardFilters } from './board-filters.tsx';
 import { DuesLine } from './board-dues.tsx';

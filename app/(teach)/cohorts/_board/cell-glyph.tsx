@@ -1,5 +1,5 @@
 /** A cell's state as a glyph. Overdue work gets an exclamation mark, and work that was met late gets a clock's hands. */
-import type { BoardCell } from '#server/cohort/board.ts';
+import type { BoardCell } from '#server/board/board.ts';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
 
 export function CellGlyph({ state, lateness }: Pick<BoardCell, 'state' | 'lateness'>) {

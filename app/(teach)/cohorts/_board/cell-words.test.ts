@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { BoardCell } from '#server/cohort/board.ts';
+import type { BoardCell } from '#server/board/board.ts';
 import { agoText, cellWords, lateWords, lineWords } from './cell-words.ts';
 
 const blank: BoardCell = {

@@ -1,6 +1,6 @@
 /** The text of the cells on a cohort's board. Pure. */
 import type { Lateness } from '#content/course/credit.ts';
-import type { BoardCell, BoardColumn } from '#server/cohort/board.ts';
+import type { BoardCell, BoardColumn } from '#server/board/board.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 
 const stateWords: Record<BoardCell['state'], string> = {

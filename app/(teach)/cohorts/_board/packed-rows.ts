@@ -2,7 +2,7 @@
  * The board's rows on their way to the browser. As tuples in one text they are a quarter of the size, and React does not
  * walk through thousands of objects. Pure.
  */
-import type { BoardCell, BoardRow, BoardWork } from '#server/cohort/board.ts';
+import type { BoardCell, BoardRow, BoardWork } from '#server/board/board.ts';
 
 const states = ['open', 'partly', 'in-review', 'met'] as const;
 const latenesses = ['not-late', 'overdue', 'late', 'excused'] as const;

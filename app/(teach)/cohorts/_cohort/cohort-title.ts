@@ -1,5 +1,5 @@
 import type { Metadata } from 'next';
-import { requireActor } from '#server/account/session.ts';
+import { requireActor } from '#server/session/session.ts';
 import { selectManagedCohort } from '#server/cohort/managed.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 

@@ -2,7 +2,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import { requireOperator } from '#server/account/session.ts';
+import { requireOperator } from '#server/session/session.ts';
 import { selectOptionalPublication } from '#server/publication/queries.ts';
 import { summaryOf } from '#domain/publication/reading/report.ts';
 import { Link } from '#ui/controls/link.tsx';

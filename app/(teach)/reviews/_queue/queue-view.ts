@@ -1,8 +1,8 @@
 /** The queue as a review's desk shows it. Every address in it keeps the filter. */
 import { z } from 'zod';
 import { now } from '#domain/clock.ts';
-import type { Actor } from '#server/account/actor.ts';
-import type { WritingRow } from '#server/review/queries.ts';
+import type { Actor } from '#server/session/actor.ts';
+import type { WritingRow } from '#server/writing/queries.ts';
 import {
   explanationsAddress,
   queueAddress,

@@ -1,5 +1,5 @@
 /** Reads what the queue's filter offers. */
-import type { Actor } from '#server/account/actor.ts';
+import type { Actor } from '#server/session/actor.ts';
 import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { tallyWaiting } from '#server/review/waiting.ts';

@@ -2,7 +2,7 @@
 /** The key with its marks, and earlier reviews. */
 import type { ReactNode } from 'react';
 import type { Mark, Marks, Rubric } from '#content/prose/rubric.ts';
-import type { WritingDetail } from '#server/review/queries.ts';
+import type { WritingDetail } from '#server/writing/queries.ts';
 import { Pane } from '#ui/desk/desk.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { Rubric } from '#content/prose/rubric.ts';
 import type { LeisureText } from '#contract/attempt/draft.ts';
-import type { WritingDetail } from '#server/review/queries.ts';
+import type { WritingDetail } from '#server/writing/queries.ts';
 import type { SavedRemark } from '#server/review/saved-remarks.ts';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 import type { Quoted } from '#ui/prose/quotation-state.tsx';

@@ -9,7 +9,7 @@ import * as details from '#server/account/details-actions.ts';
 import * as lostPassword from '#server/account/password-actions.ts';
 import * as people from '#server/account/people-actions.ts';
 import { endSessionByForm } from '#server/account/session-actions.ts';
-import { openToken } from '#server/account/session-token.ts';
+import { openToken } from '#server/session/session-token.ts';
 import * as announcement from '#server/announcement/actions.ts';
 import * as assignment from '#server/assignment/actions.ts';
 import * as attempt from '#server/attempt/actions.ts';

@@ -2,7 +2,7 @@
 import { usualTerms } from '#content/course/course.ts';
 import type { OwnMembership } from '#server/cohort/own-memberships.ts';
 import { ownCoursesOf, type OwnCourse } from '../own-course.ts';
-import type { KataTerms } from '../plan.ts';
+import type { KataTerms } from '#content/course/plan.ts';
 
 /** `katas` holds the terms that an instructor has changed, by slug. Dates are in UTC. */
 export function someCourse(

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import type { Actor } from '#server/account/actor.ts';
+import type { Actor } from '#server/session/actor.ts';
 import { database } from '#server/database.ts';
 import { someActor } from '#server/testing/database.ts';
 

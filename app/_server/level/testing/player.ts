@@ -1,7 +1,7 @@
 /** Someone who plays levels through their routes. */
 import type { Prisma } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import type { Actor } from '#server/account/actor.ts';
+import type { Actor } from '#server/session/actor.ts';
 import { database } from '#server/database.ts';
 import { answerWin } from '../requests.ts';
 

@@ -1,7 +1,7 @@
 /** Cohorts, learners and waiting texts, written straight to the database. */
 import { randomUUID } from 'node:crypto';
 import type { Prisma } from '#prisma/generated/client.ts';
-import type { Actor } from '#server/account/actor.ts';
+import type { Actor } from '#server/session/actor.ts';
 import { database } from '#server/database.ts';
 import { someActor } from '#server/testing/database.ts';
 

@@ -1,6 +1,6 @@
 /** Handles a name on one line and its address on the next, as copied from web pages and address books. */
-import { holdsAddress, isAddress } from './cells.ts';
-import { isAllHeadings, isHeading } from './headings.ts';
+import { holdsAddress, isAddress } from './table/cells.ts';
+import { isAllHeadings, isHeading } from './table/headings.ts';
 
 /** Joins each pair of lines if the whole text has that form. Otherwise returns it unchanged. */
 export function pairLines(text: string): string {

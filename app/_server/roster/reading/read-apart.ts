@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { runReader } from '#domain/file/run-reader.ts';
 import { refused } from '#server/refusal.ts';
-import type { Choice, GivenList } from '../row.ts';
+import type { Choice, GivenList } from '#contract/roster/row.ts';
 import type { Read } from './read-roster.ts';
 
 const tooComplex = refused('This list is too complex to read. Keep only the names and emails, then try again.');

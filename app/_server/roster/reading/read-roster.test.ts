@@ -1,6 +1,6 @@
 import iconv from 'iconv-lite';
 import { expect, it } from 'vitest';
-import type { LegacyEncoding } from '../row.ts';
+import type { LegacyEncoding } from '#contract/roster/row.ts';
 import { readFile, readText, type Read } from './read-roster.ts';
 
 const people = (read: Read): string[] =>

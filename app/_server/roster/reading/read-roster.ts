@@ -1,17 +1,24 @@
 /** Reads a roster from a file's bytes or from pasted text. Pure: the same bytes and choice give the same people. */
 import { counted } from '#contract/text/counted.ts';
 import { refused, type Refused } from '#server/refusal.ts';
-import { fileBytesMax, fileTooLarge, legacyEncodings, rowsMax, type Choice, type Reading } from '../row.ts';
-import { asideByLabel } from './aside.ts';
-import { holdsAddress, isBlank } from './cells.ts';
-import { decode } from './decode.ts';
-import { foreignText, kindOfFile, pageWithoutTable } from './foreign-file.ts';
-import type { Grid, NamedGrid } from './grid.ts';
-import { headingOf } from './headings.ts';
-import { readMessage } from './mail-header.ts';
+import {
+  fileBytesMax,
+  fileTooLarge,
+  legacyEncodings,
+  rowsMax,
+  type Choice,
+  type Reading,
+} from '#contract/roster/row.ts';
+import { asideByLabel } from './table/aside.ts';
+import { holdsAddress, isBlank } from './table/cells.ts';
+import { decode } from './formats/decode.ts';
+import { foreignText, kindOfFile, pageWithoutTable } from './formats/foreign-file.ts';
+import type { Grid, NamedGrid } from './table/grid.ts';
+import { headingOf } from './table/headings.ts';
+import { readMessage } from './formats/mail-header.ts';
 import { pairLines } from './pair-lines.ts';
-import { readTable, type TableRead } from './read-table.ts';
-import { separate } from './separate.ts';
+import { readTable, type TableRead } from './table/read-table.ts';
+import { separate } from './formats/separate.ts';
 
 export type Read = { kind: 'read'; reading: Reading } | Refused;
 
@@ -31,14 +38,14 @@ export async function readFile(bytes: Uint8Array, choice: Choice = {}): Promise<
   const file = kindOfFile(bytes);
   if (file.kind === 'foreign') return refused(file.advice);
   if (file.kind === 'workbook') {
-    const workbook = await (await import('./workbook.ts')).readWorkbook(bytes);
+    const workbook = await (await import('./formats/workbook.ts')).readWorkbook(bytes);
     return workbook.kind === 'read' ? readSheets(workbook.grids, choice) : workbook;
   }
   const { text, guessed } = decode(bytes, choice.encoding);
   const advice = foreignText(text);
   if (advice !== null) return refused(advice);
   const grids = /<(!doctype html|html|table)[\s>]/i.test(text)
-    ? (await import('./web-page.ts')).readWebPage(text)
+    ? (await import('./formats/web-page.ts')).readWebPage(text)
     : null;
   if (grids?.length === 0) return refused(pageWithoutTable);
   const read = grids === null ? readText(text, choice) : readSheets(grids, choice);

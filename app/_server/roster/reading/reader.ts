@@ -1,6 +1,6 @@
 /** The child process of read-apart.ts. It takes a list and a choice on standard input and prints a `Read`, as JSON. */
 import { json } from 'node:stream/consumers';
-import type { Choice, GivenList } from '../row.ts';
+import type { Choice, GivenList } from '#contract/roster/row.ts';
 import { readFile, readText } from './read-roster.ts';
 
 const { list, choice } = (await json(process.stdin)) as { list: GivenList; choice: Choice };

@@ -4,7 +4,7 @@ import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { encodeWriting } from '#domain/writing/texts.ts';
-import type { Actor } from '#server/account/actor.ts';
+import type { Actor } from '#server/session/actor.ts';
 import { database } from '#server/database.ts';
 
 const start = new Date('2025-11-23T09:00:00Z');

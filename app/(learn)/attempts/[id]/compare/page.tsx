@@ -1,10 +1,10 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
-import { requireActor } from '#server/account/session.ts';
-import { listComparable } from '#server/attempt/comparable.ts';
-import { sightOfAttempt } from '#server/attempt/history-sight.ts';
-import { selectOptionalTimeline } from '#server/attempt/timeline.ts';
+import { requireActor } from '#server/session/session.ts';
+import { listComparable } from '#server/history/comparable.ts';
+import { sightOfAttempt } from '#server/visibility/sight.ts';
+import { selectOptionalTimeline } from '#server/history/timeline.ts';
 import { selectWorkOwner } from '#server/cohort/sharing.ts';
 import { compareLines } from '#ui/text/line-difference.ts';
 import { CompareForm } from '#ui/history/compare-form.tsx';

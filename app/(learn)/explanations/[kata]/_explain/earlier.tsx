@@ -1,6 +1,6 @@
 /** Earlier submissions and their reviews, newest first. */
 import { visibleText } from '#content/words/visible-text.ts';
-import type { WritingDetail } from '#server/review/queries.ts';
+import type { WritingDetail } from '#server/writing/queries.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { HowItStands } from '#app/(learn)/writings/[id]/_writing/how-it-stands.tsx';

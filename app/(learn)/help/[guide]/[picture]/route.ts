@@ -1,6 +1,6 @@
 /** A picture of the manual, unless an attempt from memory is open: most pictures show a rule or a trap. */
-import { requireActor } from '#server/account/session.ts';
-import { listHidings } from '#server/attempt/hiding.ts';
+import { requireActor } from '#server/session/session.ts';
+import { listHidings } from '#server/visibility/hiding.ts';
 import { picturesIn, readGuide, readPicture } from '#server/help/read-guide.ts';
 import { isGuide } from '../../_help/guides.ts';
 

@@ -2,7 +2,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
-import { requireActor } from '#server/account/session.ts';
+import { requireActor } from '#server/session/session.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { BreakItOffer } from './_passed/break-it-offer.tsx';

@@ -2,9 +2,9 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
-import { requireActor } from '#server/account/session.ts';
+import { requireActor } from '#server/session/session.ts';
 import { selectStartTerms } from '#server/assignment/start-terms.ts';
-import { listAttempts } from '#server/attempt/history.ts';
+import { listAttempts } from '#server/history/attempts.ts';
 import { selectOpenAttempt } from '#server/attempt/queries.ts';
 import { selectExtraMinutes } from '#server/extra-time/queries.ts';
 import {
@@ -15,7 +15,7 @@ import {
 } from '#server/incident/for-learner.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { isStored } from '#server/publication/queries.ts';
-import { listWritings } from '#server/review/queries.ts';
+import { listWritings } from '#server/writing/queries.ts';
 import { selectNextStep } from '#server/standing/progress.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';

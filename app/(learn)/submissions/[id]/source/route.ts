@@ -1,5 +1,5 @@
 import { fileNameIn } from '#contract/language/languages.ts';
-import { currentActor } from '#server/account/session.ts';
+import { currentActor } from '#server/session/session.ts';
 import { selectOptionalSubmission } from '#server/submission/queries.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 

@@ -1,7 +1,7 @@
 'use client';
 /** The writing's status and, once the learner may see it, the key with its marks. */
 import { assess, type Rubric } from '#content/prose/rubric.ts';
-import type { WritingDetail } from '#server/review/queries.ts';
+import type { WritingDetail } from '#server/writing/queries.ts';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Pane } from '#ui/desk/desk.tsx';

@@ -1,5 +1,5 @@
 /** What a text's page gives its desk. */
-import type { WritingDetail } from '#server/review/queries.ts';
+import type { WritingDetail } from '#server/writing/queries.ts';
 import type { Reviewed } from '#server/review/record-judgement.ts';
 import type { SelfAssessmentGiven } from '#server/review/record-review.ts';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';

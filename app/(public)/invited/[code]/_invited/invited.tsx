@@ -1,6 +1,6 @@
 /** Shows an open invitation before the user joins. */
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Actor } from '#server/account/actor.ts';
+import type { Actor } from '#server/session/actor.ts';
 import type { OpenedLink } from '#server/roster/look-up.ts';
 import { WhatJoiningMeans } from '#ui/sharing/what-joining-means.tsx';
 import { JoinAs } from './join-as.tsx';

@@ -1,6 +1,6 @@
 /** Creates an account and joins, with a password or through the provider. */
 import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
-import { signInPath } from '#server/account/own-path.ts';
+import { signInPath } from '#contract/account/own-path.ts';
 import { signOnByLink, signUpByLink } from '#server/roster/join-actions.ts';
 import { type Arrival, thisArrival } from '#server/sign-on/cookies.ts';
 import { mayHaveNewAccount } from '#server/sign-on/new-account.ts';

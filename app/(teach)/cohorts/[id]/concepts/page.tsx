@@ -1,7 +1,7 @@
 /** The concepts that a cohort misses in the spotting drill, and what it mistakes them for. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { listMissedConcepts } from '#server/cohort/concepts.ts';
+import { listMissedConcepts } from '#server/board/concepts.ts';
 import { listSharing, selectManagedCohort } from '#server/cohort/managed.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
 import { EmptyRing } from '#ui/signs/empty-ring.tsx';

@@ -3,7 +3,7 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
-import { selectOptionalPulse } from '#server/cohort/pulse.ts';
+import { selectOptionalPulse } from '#server/board/pulse.ts';
 import { selectOptionalCohort } from '#server/cohort/queries.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
 import { cohortMails, withDeliveries } from '#server/roster/mail-invitations.ts';

@@ -1,7 +1,7 @@
 /** Where an operator decides on an erasure, and afterwards sees which backups still hold the person. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { requireOperator } from '#server/account/session.ts';
+import { requireOperator } from '#server/session/session.ts';
 import { selectOptionalCase } from '#server/erasure/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Moment } from '#ui/time/moment.tsx';

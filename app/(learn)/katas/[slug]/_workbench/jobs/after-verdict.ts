@@ -1,6 +1,6 @@
 /** Decides how much of the workbench a verdict has outdated. Pure. */
 import type { SubmissionRow } from '#contract/job/submit.ts';
-import type { AttemptRow } from '#server/attempt/history.ts';
+import type { AttemptRow } from '#server/history/attempts.ts';
 
 interface Rendered {
   /** Newest first. */

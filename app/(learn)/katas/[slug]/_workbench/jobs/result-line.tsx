@@ -5,7 +5,7 @@ import { checkArgument } from '#content/prose/argument.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
-import type { AttemptRow } from '#server/attempt/history.ts';
+import type { AttemptRow } from '#server/history/attempts.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { RequirementRing } from '#ui/standing/ring.tsx';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { requirementsOf } from '#content/standing/standard.ts';
 import { argument, attempt, submission } from '#content/testing/work-items.ts';
 import type { End } from '#contract/attempt/attempt.ts';
-import type { AttemptRow } from '#server/attempt/history.ts';
+import type { AttemptRow } from '#server/history/attempts.ts';
 import { argumentSentence, endSentence, passedSentence, personalBestMs, requirementSentence } from './result.ts';
 
 const start = new Date('2026-11-23T18:00:00Z');

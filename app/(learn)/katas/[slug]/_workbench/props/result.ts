@@ -2,7 +2,7 @@
 import { isGivenUp } from '#content/standing/evidence.ts';
 import type { RequirementStanding, WhyNot } from '#content/standing/standing.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { AttemptRow } from '#server/attempt/history.ts';
+import type { AttemptRow } from '#server/history/attempts.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { ordinalWord } from '#ui/attempt/mode-words.ts';
 

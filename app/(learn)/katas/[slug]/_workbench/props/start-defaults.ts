@@ -1,7 +1,7 @@
 /** What the start page offers first. Pure. */
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
-import type { AttemptRow } from '#server/attempt/history.ts';
+import type { AttemptRow } from '#server/history/attempts.ts';
 
 /** Practice until a first pass, then timed, unless the address asks for a mode. */
 export const firstMode = (asked: Mode | null, attempts: readonly Pick<AttemptRow, 'passed'>[]): Mode =>

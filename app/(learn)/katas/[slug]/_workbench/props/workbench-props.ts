@@ -4,7 +4,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { StartTerms } from '#server/assignment/start-terms.ts';
-import type { AttemptRow } from '#server/attempt/history.ts';
+import type { AttemptRow } from '#server/history/attempts.ts';
 import type { SubmissionRow } from '#server/submission/queries.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import type { NoteHint } from '#ui/attempt/hints/send-hints.ts';

@@ -2,7 +2,7 @@
 /** An incident's page while it has no open attempt: the incident and the task to read, and the form to start. */
 import { leastWordsForReview, listed } from '#content/katas/outage-postmortem/findings.ts';
 import { compareCopy, postStart } from '#server/attempt/actions.ts';
-import type { AttemptRow } from '#server/attempt/history.ts';
+import type { AttemptRow } from '#server/history/attempts.ts';
 import { Hints } from '#ui/attempt/hints/hints.tsx';
 import { attemptName, clockTerms, extraText, nextAttemptName, type Offer } from '#ui/attempt/mode-words.ts';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';

@@ -1,10 +1,10 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
-import { requireActor } from '#server/account/session.ts';
-import { sightOfSubmission } from '#server/attempt/history-sight.ts';
+import { requireActor } from '#server/session/session.ts';
+import { sightOfSubmission } from '#server/visibility/sight.ts';
 import { selectWorkOwner } from '#server/cohort/sharing.ts';
-import { selectOptionalSubmissionName } from '#server/submission/name.ts';
+import { selectOptionalSubmissionName } from '#server/history/names.ts';
 import { selectOptionalSubmission, type SubmissionDetail } from '#server/submission/queries.ts';
 import { compareLines } from '#ui/text/line-difference.ts';
 import { CompareView } from '#ui/history/compare-view.tsx';

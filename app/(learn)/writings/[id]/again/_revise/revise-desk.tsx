@@ -1,6 +1,6 @@
 'use client';
 /** The desk for a returned text: the feedback, the new version and, for an analysis, the checks. */
-import type { WritingDetail } from '#server/review/queries.ts';
+import type { WritingDetail } from '#server/writing/queries.ts';
 import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
 import { Desk, Pane } from '#ui/desk/desk.tsx';
 import type { PaneTab } from '#ui/controls/pane-switch.tsx';

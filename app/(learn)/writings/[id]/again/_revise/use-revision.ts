@@ -4,7 +4,7 @@ import { useRef } from 'react';
 import type { Prose } from '#contract/attempt/draft.ts';
 import { checkQuotation } from '#server/publication/actions.ts';
 import { submitRevision } from '#server/review/actions.ts';
-import type { WritingDetail } from '#server/review/queries.ts';
+import type { WritingDetail } from '#server/writing/queries.ts';
 import { useFront } from '#ui/desk/desk.tsx';
 import { useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
 import { analysisOf, proseOf } from '#ui/prose/analysis/analysis-draft.ts';

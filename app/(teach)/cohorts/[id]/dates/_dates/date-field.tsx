@@ -1,7 +1,7 @@
 'use client';
 /** Native date and time fields, with the weekday. */
 import { useId } from 'react';
-import type { KataDates } from '#server/assignment/plan.ts';
+import type { KataDates } from '#content/course/plan.ts';
 import { weekdayOf } from '#domain/cohort/wall-time.ts';
 import type { Fields } from './fields.ts';
 

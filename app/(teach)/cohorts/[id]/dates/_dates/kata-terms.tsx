@@ -1,9 +1,9 @@
 'use client';
 /** One kata's row: whether it is set, its points, its dates and its lock, with notes on them. */
 import { X } from 'lucide-react';
-import { type MouseEvent, type ReactNode, useId } from 'react';
-import type { Fault, PlannedKata } from '#server/assignment/plan-faults.ts';
-import { dateRoles } from '#server/assignment/plan.ts';
+import { useId, type MouseEvent, type ReactNode } from 'react';
+import type { Fault, PlannedKata } from '#content/course/plan-faults.ts';
+import { dateRoles } from '#content/course/plan.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { DateField } from './date-field.tsx';

@@ -2,7 +2,7 @@
 /** The languages that earn a cohort's points. */
 import { useId } from 'react';
 import { languageRecords, type Language } from '#contract/language/languages.ts';
-import type { Fault } from '#server/assignment/plan-faults.ts';
+import type { Fault } from '#content/course/plan-faults.ts';
 import { Tick } from './tick.tsx';
 import type { Edits } from './use-edits.ts';
 

@@ -1,4 +1,4 @@
-import { currentActor } from '#server/account/session.ts';
+import { currentActor } from '#server/session/session.ts';
 import { downloadOf } from '#server/export/exported-file.ts';
 import { selectCohortFile } from '#server/gradebook/select-gradebook.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';

@@ -1,8 +1,8 @@
 /** A learner, as their instructors see them. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { selectOptionalPlace } from '#server/cohort/learner.ts';
-import { selectLearnerSheet } from '#server/cohort/learner-sheet.ts';
+import { selectOptionalPlace } from '#server/cohort/learner-place.ts';
+import { selectLearnerSheet } from '#server/learner/sheet.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';

@@ -2,9 +2,9 @@
 /** Asks which column holds the address, if two could and no heading decides. */
 import { useId } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Layout } from '#server/roster/row.ts';
+import type { Layout } from '#contract/roster/row.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { type ChoiceProps, each, headingOf } from './column-choice.tsx';
+import { each, headingOf, type ChoiceProps } from './column-choice.tsx';
 
 /** Buttons rather than radios, because an arrow key would choose a radio on its way to the next. */
 export function AddressQuestion({ layout: { columns, rivals }, choice, onChoose }: ChoiceProps & { layout: Layout }) {

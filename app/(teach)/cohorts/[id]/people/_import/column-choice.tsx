@@ -9,7 +9,7 @@ import {
   type Layout,
   type LegacyEncoding,
   type Reading,
-} from '#server/roster/row.ts';
+} from '#contract/roster/row.ts';
 import { Select } from './select.tsx';
 
 export interface ChoiceProps {

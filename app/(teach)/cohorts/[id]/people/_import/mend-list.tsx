@@ -1,10 +1,10 @@
 'use client';
 /** Rows that cannot be imported yet or that the instructor is editing, each with its number, fields and verdict. */
 import { visibleText } from '#content/words/visible-text.ts';
-import { nameFromAddress } from '#server/roster/name-from-address.ts';
+import { nameFromAddress } from '#contract/roster/name-from-address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Held } from '#ui/signs/status.tsx';
-import { type Detail, detailLabels, useShown } from './row-table.tsx';
+import { detailLabels, useShown, type Detail } from './row-table.tsx';
 import type { Edit, Line } from './sheet.ts';
 
 interface MendActions {

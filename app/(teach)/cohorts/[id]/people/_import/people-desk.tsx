@@ -1,7 +1,7 @@
 'use client';
 /** Shows the links and a box for a list, or the preview of the list that was given. */
-import { type ReactNode, useMemo } from 'react';
-import type { Person } from '#server/roster/person.ts';
+import { useMemo, type ReactNode } from 'react';
+import type { Person } from '#contract/roster/person.ts';
 import { Told } from '#ui/controls/told.tsx';
 import { Intake } from './intake.tsx';
 import { Preview } from './preview.tsx';

@@ -1,12 +1,12 @@
 'use client';
 /** A roster's rows in three groups: those to fix, those that are ready, and those set aside. */
 import { useDeferredValue, useState } from 'react';
-import { plainName } from '#server/roster/compare.ts';
+import { plainName } from '#contract/roster/compare.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { MendList } from './mend-list.tsx';
 import { MovedPeople } from './moved-people.tsx';
 import { RowTable } from './row-table.tsx';
-import { type Line, type Review, type Sheet, withEdit, withSkipped } from './sheet.ts';
+import { withEdit, withSkipped, type Line, type Review, type Sheet } from './sheet.ts';
 
 interface PreviewRowsProps {
   sheet: Sheet;

@@ -1,10 +1,10 @@
 'use client';
 /** Previews a roster before anyone is invited: which columns were read, what to fix, who is new, and who is missing. */
 import { FileText } from 'lucide-react';
-import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
+import { useLayoutEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { Choice } from '#server/roster/row.ts';
+import type { Choice } from '#contract/roster/row.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { icon } from '#ui/signs/icon.ts';
 import { isShortcut } from '#ui/keyboard/shortcut.ts';

@@ -2,10 +2,10 @@
 /** Rows that need no fixing: those that will be imported and what that changes, or those set aside and why. */
 import { useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { RowState } from '#server/roster/compare.ts';
-import { nameFromAddress } from '#server/roster/name-from-address.ts';
+import type { RowState } from '#contract/roster/compare.ts';
+import { nameFromAddress } from '#contract/roster/name-from-address.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { type Column, LedgerHead } from '#ui/controls/ledger-head.tsx';
+import { LedgerHead, type Column } from '#ui/controls/ledger-head.tsx';
 import type { Line } from './sheet.ts';
 
 /** Which of a person's details the list has columns for. */

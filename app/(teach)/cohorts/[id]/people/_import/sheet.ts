@@ -1,8 +1,8 @@
 /** A roster being imported: what was read, what the instructor changed, and what the import will do. */
-import { byAddress, compareRoster, mayDrop, stateOf, type RowState } from '#server/roster/compare.ts';
-import type { Person } from '#server/roster/person.ts';
-import { findProblems, type Problem } from '#server/roster/problems.ts';
-import type { Choice, Reading, ReadRow, RosterRow } from '#server/roster/row.ts';
+import { byAddress, compareRoster, mayDrop, stateOf, type RowState } from '#contract/roster/compare.ts';
+import type { Person } from '#contract/roster/person.ts';
+import { findProblems, type Problem } from '#contract/roster/problems.ts';
+import type { Choice, Reading, ReadRow, RosterRow } from '#contract/roster/row.ts';
 
 export type Edit = Partial<Record<Problem['field'], string>>;
 

@@ -3,7 +3,7 @@
 import { useCallback, useLayoutEffect, useRef, useState } from 'react';
 import { bodyTooLarge, isTooLarge } from '#contract/access/body-limits.ts';
 import { inviteRoster, readRoster } from '#server/roster/actions.ts';
-import { fileBytesMax, fileTooLarge, textTooLarge, type Choice, type GivenList } from '#server/roster/row.ts';
+import { fileBytesMax, fileTooLarge, textTooLarge, type Choice, type GivenList } from '#contract/roster/row.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { importedWords } from './imported-words.ts';
 import { openSheet, type Review, type Sheet } from './sheet.ts';

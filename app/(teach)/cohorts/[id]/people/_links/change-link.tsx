@@ -10,7 +10,7 @@ import {
   removeInvitationByForm,
   replaceLinkByForm,
 } from '#server/roster/actions.ts';
-import type { Person } from '#server/roster/person.ts';
+import type { Person } from '#contract/roster/person.ts';
 import { Question } from '#ui/controls/ask-first.tsx';
 import { CorrectFields, MatchField } from './person-fields.tsx';
 

@@ -2,7 +2,7 @@
 /** One invited person: their link while it is open, and afterwards when they joined. */
 import { Ellipsis } from 'lucide-react';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Person } from '#server/roster/person.ts';
+import type { Person } from '#contract/roster/person.ts';
 import { icon } from '#ui/signs/icon.ts';
 import { Moment } from '#ui/time/moment.tsx';
 import { Disclosure, panelItem } from '#ui/controls/disclosure.tsx';

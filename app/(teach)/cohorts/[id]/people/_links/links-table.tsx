@@ -2,8 +2,8 @@
 /** Everyone invited, with their personal links, and everyone who has joined. */
 import { Download } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { plainName } from '#server/roster/compare.ts';
-import { awaited, isUnmatched, type Person } from '#server/roster/person.ts';
+import { plainName } from '#contract/roster/compare.ts';
+import { awaited, isUnmatched, type Person } from '#contract/roster/person.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { FollowDeliveries } from '#ui/mail/delivery.tsx';

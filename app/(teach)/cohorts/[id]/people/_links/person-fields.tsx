@@ -3,8 +3,8 @@
 import { type ComponentProps, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { fieldLengthMax } from '#contract/site/form-state.ts';
-import { plainName } from '#server/roster/compare.ts';
-import type { Person } from '#server/roster/person.ts';
+import { plainName } from '#contract/roster/compare.ts';
+import type { Person } from '#contract/roster/person.ts';
 import { Select } from '../_import/select.tsx';
 
 export function CorrectFields({ person }: { person: Person }) {

@@ -1,4 +1,4 @@
-import { currentActor } from '#server/account/session.ts';
+import { currentActor } from '#server/session/session.ts';
 import { selectOptionalLinks } from '#server/roster/links-file.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 

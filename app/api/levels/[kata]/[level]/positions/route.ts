@@ -1,4 +1,4 @@
-import { currentActor } from '#server/account/session.ts';
+import { currentActor } from '#server/session/session.ts';
 import { answerPosition, type LevelAddress } from '#server/level/requests.ts';
 
 export const dynamic = 'force-dynamic';

@@ -1,6 +1,6 @@
 /** Finds the attempt whose clock the viewer's own page shows. Server only. */
 import { findKata } from '#content/catalogue.ts';
-import type { Actor } from '#server/account/session.ts';
+import type { Actor } from '#server/session/session.ts';
 import { selectOpenAttempt } from '#server/attempt/queries.ts';
 import type { SubmissionDetail } from '#server/submission/queries.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';

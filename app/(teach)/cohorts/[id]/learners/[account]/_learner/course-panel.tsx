@@ -2,9 +2,9 @@
 import { totalOf } from '#content/course/credit.ts';
 import type { RequirementState } from '#content/standing/standing.ts';
 import { wallWords } from '#domain/cohort/wall-time.ts';
-import { wallAt } from '#server/assignment/moment-of.ts';
-import { placeOf } from '#server/assignment/zones.ts';
-import type { LearnerPlace } from '#server/cohort/learner.ts';
+import { wallAt } from '#server/cohort/moment-of.ts';
+import { placeOf } from '#contract/teaching/zones.ts';
+import type { LearnerPlace } from '#server/cohort/learner-place.ts';
 import { titleOf, type Grade } from '#server/gradebook/grade.ts';
 import type { LearnerGrades } from '#server/gradebook/learner-grades.ts';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';

@@ -1,7 +1,7 @@
 /** Finds the previous and next learner, using the order and filter of the cohort's page. Server only. */
-import type { Actor } from '#server/account/session.ts';
+import type { Actor } from '#server/session/session.ts';
 import { listLearnerNames } from '#server/cohort/learner-names.ts';
-import { selectOptionalTable } from '#server/cohort/select-board.ts';
+import { selectOptionalTable } from '#server/board/select-board.ts';
 import { rowsOf, viewOf } from '#app/(teach)/cohorts/_board/board-view.ts';
 import { neighboursIn, type Neighbours } from './neighbours.ts';
 import type { SheetQuery } from './attempts/sheet-address.ts';

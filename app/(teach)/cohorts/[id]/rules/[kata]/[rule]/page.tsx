@@ -7,7 +7,7 @@ import { notFound } from 'next/navigation';
 import { medianOf } from '#content/trouble/broken-rules.ts';
 import { counted } from '#contract/text/counted.ts';
 import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
-import { selectOptionalClearest } from '#server/cohort/rule.ts';
+import { selectOptionalClearest } from '#server/board/rule.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
 import { needsNoPass } from '#server/solution/policy.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';

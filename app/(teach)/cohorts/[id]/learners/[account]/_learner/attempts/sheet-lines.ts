@@ -7,7 +7,7 @@ import type { WritingItem } from '#content/standing/work.ts';
 import { stagesHeld } from '#content/trouble/progress.ts';
 import { partOnly } from '#content/words/part.ts';
 import { inTime } from '#domain/attempt/state.ts';
-import type { SheetAttempt, SheetSubmission } from '#server/cohort/learner-sheet.ts';
+import type { SheetAttempt, SheetSubmission } from '#server/learner/sheet.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { outcomeOf, type AttemptOutcome } from '#ui/history/attempt-outcome.tsx';
 import { spanText } from '#ui/history/time-words.ts';

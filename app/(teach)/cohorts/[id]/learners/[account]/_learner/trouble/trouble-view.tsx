@@ -4,7 +4,7 @@ import { stuckThresholds } from '#content/trouble/stuck.ts';
 import { ofKata } from '#content/words/lookup.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { placePath } from '#contract/teaching/conversation.ts';
-import type { Trouble } from '#server/cohort/trouble.ts';
+import type { Trouble } from '#server/learner/trouble.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';

@@ -1,6 +1,6 @@
 /** Replaces the figures when there is nothing to count, and says why. */
 import { counted } from '#contract/text/counted.ts';
-import type { CohortRule } from '#server/cohort/rule.ts';
+import type { CohortRule } from '#server/board/rule.ts';
 import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 
 /** `learners` counts those who have submitted the kata. */

@@ -1,6 +1,6 @@
 /** The cohort's note on this rule, and the way to its notes on the kata's other rules. */
 import { listRuleNotes } from '#server/announcement/queries.ts';
-import type { CohortRule } from '#server/cohort/rule.ts';
+import type { CohortRule } from '#server/board/rule.ts';
 import { readRuleTitles } from '#server/submission/rule-titles.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';

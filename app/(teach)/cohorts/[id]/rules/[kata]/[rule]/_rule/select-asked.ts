@@ -1,6 +1,6 @@
 /** The rule that the address names. A page and its title share one read. Server only. */
 import { cache } from 'react';
-import { type CohortRule, selectOptionalRule } from '#server/cohort/rule.ts';
+import { type CohortRule, selectOptionalRule } from '#server/board/rule.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
 
 export interface RulePageProps {

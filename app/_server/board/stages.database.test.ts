@@ -1,0 +1,124 @@
+/** What instructors and History make of unfinished verdicts, and of a pass of a part. */
+import { randomUUID } from 'node:crypto';
+import { describe, expect, it } from 'vitest';
+import { findRule } from '#content/kata-files/read-rules.ts';
+import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import type { StageResult } from '#contract/verdict/verdict.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { withClock } from '#domain/clock.ts';
+import { listAttempts } from '../history/attempts.ts';
+import { selectOptionalTimeline } from '../history/timeline.ts';
+import { database } from '../database.ts';
+import { matrix } from '../export/matrix.ts';
+import { selectOptionalSubmissionName } from '../history/names.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
+import { selectOptionalPlace } from '../cohort/learner-place.ts';
+import { selectLearnerSheet } from '../learner/sheet.ts';
+import { selectOptionalCohort } from '../cohort/queries.ts';
+import { selectOptionalBoard } from './select-board.ts';
+
+withServerDatabase();
+
+const kata = 'logical-clocks';
+const [early, late] = ['merge-takes-maximum', 'a-rule-of-verify'];
+const minute = (count: number): Date => new Date(Date.UTC(2026, 2, 10, 12, count));
+
+const stagesWith = (held: number, of = 4): StageResult[] =>
+  Array.from({ length: of }, (_, index) => ({
+    id: `stage-${index}`,
+    title: `Stage ${index}`,
+    outcome: index < held ? 'held' : 'not-started',
+  }));
+const judged = { rules: [ruleThat('held', early), ruleThat('not-reached', late)] };
+/** As clocks gives it, and as payments does. */
+const unfinished = (held: number): object => ({
+  kind: 'crashed',
+  ...judged,
+  unfinished: true,
+  stages: stagesWith(held),
+});
+const standIn = (held: number): object => ({
+  ...failedWith([], ['not-started']),
+  unfinished: true,
+  stages: stagesWith(held),
+});
+const partPassed = { ...passedWith([ruleThat('held', early)]), part: 'process', stages: stagesWith(1, 1) };
+
+/** A cohort whose only learner got these verdicts in one attempt, one a minute. */
+async function after(verdicts: readonly object[], mode: 'timed' | 'from_memory' = 'timed') {
+  const [instructor, learner] = [await someActor(), await someActor()];
+  const learns = { accountId: learner.id, role: 'learner', sharesSince: minute(0) } as const;
+  const memberships = { create: [{ accountId: instructor.id, role: 'instructor' } as const, learns] };
+  const cohort = await database().cohort.create({ data: { name: 'Systems', joinCode: randomUUID(), memberships } });
+  const times = { startedAt: minute(0), deadlineAt: minute(20), endedAt: minute(15) };
+  const attempt = await someAttempt(database(), learner.id, { kata, mode, end: 'handed_in', ...times });
+  const work = { accountId: learner.id, attemptId: attempt.id, kata, language: 'typescript', source: Buffer.from('') };
+  await database().submission.createMany({
+    data: verdicts.map((verdict, index) => ({ ...work, verdict, state: 'done', createdAt: minute(index + 1) })),
+  });
+  return withClock(minute(30), async () => {
+    const board = (await selectOptionalBoard(instructor, cohort.id))!;
+    const { members } = (await selectOptionalCohort(instructor, cohort.id))!;
+    const measure = () => ({ added: 0, removed: 0 });
+    return {
+      instructor,
+      board,
+      work: board.rows[0]!.work!,
+      sheet: await selectLearnerSheet(instructor, (await selectOptionalPlace(instructor, cohort.id, learner.id))!),
+      exported: (await matrix.read(members.filter(({ id }) => id === learner.id))).get(learner.id)![0]!,
+      history: (await listAttempts(learner, { limit: 1 }))[0]!,
+      timeline: (await selectOptionalTimeline(instructor, attempt.id, { measure }))!,
+    };
+  });
+}
+
+describe.each([
+  ['crashed', unfinished],
+  ['failed', standIn],
+])('unfinished verdicts that are stored as %s', (_, verdictAt) => {
+  it('show how far a learner is, who is not stuck while they advance', async () => {
+    const { board, work, sheet, history, timeline } = await after([0, 0, 1, 1, 1, 2, 2].map(verdictAt));
+    expect(work.stuck).toEqual([]);
+    expect(work.cells.flatMap(({ stages }) => stages ?? [])).toEqual(['2 of 4']);
+    expect(board.rules).toEqual([]);
+    expect(sheet.work).toMatchObject({ stuck: [], trouble: null });
+    expect(sheet.attempts[0]!.submissions.at(-1)).toMatchObject({ rules: [], progress: { held: 2, stages: 4 } });
+    expect([history.outcome, timeline.last]).toEqual(['right-so-far', 'right-so-far']);
+  });
+
+  it('make a learner stuck who stays at one stage, but blame no code', async () => {
+    const { work, sheet } = await after([1, 2, 2, 2, 2, 2, 2].map(verdictAt));
+    expect(work.stuck).toEqual([
+      { mark: '6 tries, same stage', why: 'Lamport and vector clocks: still at 2 of 4 stages after 6 tries.' },
+    ]);
+    expect(sheet.work).toMatchObject({ stuck: work.stuck, trouble: null });
+  });
+});
+
+it('takes a rule for fixed only if the verdict that skips stages judged it', async () => {
+  for (const verdict of [unfinished(1), partPassed]) {
+    const { board } = await after([failedWith([], [early, late]), verdict]);
+    expect(Object.fromEntries(board.rules.map(({ rule, still }) => [rule, still]))).toEqual({ [early]: 0, [late]: 1 });
+  }
+});
+
+it('sets no time for a pass of a part, which is only half of the requirement', async () => {
+  const { instructor, board, work, sheet, timeline } = await after([partPassed], 'from_memory');
+  expect(work.cells[0]).toMatchObject({ state: 'partly', have: 1, bestMs: null, stages: null });
+  expect(board.times[0]).toMatchObject({ kata, timesMs: [], medianMs: null });
+  expect(timeline.passed?.covers).toBe('Covers the clock rules only');
+  const name = await selectOptionalSubmissionName(instructor, sheet.attempts[0]!.submissions[0]!.id);
+  expect(name).toMatchObject({ outcome: 'passed', part: 'process' });
+  expect((await after([passedWith([])])).board.times[0]!.timesMs).toEqual([60_000]);
+});
+
+it('names a rule by its title on pages, and by its id in exports', async () => {
+  const { title } = (await findRule(kata, early))!;
+  const { board, work, sheet, exported } = await after(Array.from({ length: 4 }, () => failedWith([], [early, late])));
+  const broke = 'Lamport and vector clocks: each of the last 4 tries broke';
+  expect(work.stuck[0]!.why).toBe(`${broke} “${title.replaceAll('`', '')}”.`);
+  expect(board.rules.map((rule) => rule.title)).toEqual(['A rule of verify', title]);
+  expect(sheet.work!.trouble).toMatchObject({ rule: early, ruleTitle: title });
+  expect(sheet.attempts[0]!.submissions[0]!.headline).toBe(title);
+  expect(exported.stuck[0]!.why).toBe(`${broke} ${early}.`);
+});

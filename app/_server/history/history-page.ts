@@ -1,0 +1,84 @@
+/**
+ * A page of a learner's history: attempts and writings, newest first. Each page continues from a cursor, so new entries
+ * cause neither repeats nor gaps.
+ */
+import { z } from 'zod';
+import type { Actor } from '../session/actor.ts';
+import { listWritings, type WritingRow } from '../writing/queries.ts';
+import { standpointOf } from '../writing/standpoint.ts';
+import { isUuid } from '../uuid.ts';
+import { listHidings } from '../visibility/hiding.ts';
+import { listAttempts, type AttemptCursor, type AttemptRow } from './attempts.ts';
+import { maySeeOldWork, type Hiding } from '../attempt/policy.ts';
+
+export type HistoryEntry =
+  | { kind: 'attempt'; at: Date; attempt: AttemptRow }
+  /** `toAssess`: the writer must assess it, because no instructor will review it. */
+  | { kind: 'writing'; at: Date; writing: WritingRow; toAssess: boolean };
+
+export type HistoryPage = {
+  entries: HistoryEntry[];
+  /** Where the next page begins; null on the last one. */
+  next: string | null;
+  /** Slugs of the katas whose older work is hidden by an open from-memory attempt. */
+  hidden: string[];
+};
+
+/** Attempts per page. Writings are interleaved with them. */
+const pageAttempts = 40;
+
+/** Parses a link's cursor, `<ms since 1970>.<id>`, and rejects anything else. */
+const cursorSchema = z
+  .string()
+  .regex(/^\d{1,15}\.[0-9a-f-]{36}$/)
+  .transform((text): AttemptCursor => {
+    const [ms, id] = text.split('.') as [string, string];
+    return { startedAt: new Date(Number(ms)), id };
+  })
+  .refine(({ id }) => isUuid(id));
+
+const cursorOf = ({ startedAt, id }: AttemptCursor): string => `${startedAt.getTime()}.${id}`;
+
+/** `after` is the previous page's `next`; any other value gives the first page. `attempts` limits the page's size. */
+export async function listHistory(
+  actor: Actor,
+  { kata, after, attempts = pageAttempts }: { kata?: string; after?: string; attempts?: number },
+): Promise<HistoryPage> {
+  const before = cursorSchema.safeParse(after).data;
+  const [found, writings, hidings] = await Promise.all([
+    listAttempts(actor, { kata, before, limit: attempts + 1 }),
+    listWritings(actor, { kata }),
+    listHidings(actor),
+  ]);
+  const shown = found.slice(0, attempts);
+  const last = found.length > attempts ? shown.at(-1)! : null;
+  const entries: HistoryEntry[] = [
+    ...shown.map((attempt): HistoryEntry => ({ kind: 'attempt', at: attempt.startedAt, attempt })),
+    ...(await Promise.all(
+      writings
+        .filter((writing) => isSeen(hidings, writing) && isWithin(writing.createdAt, before, last))
+        .map((writing) => writingEntry(actor, writing)),
+    )),
+  ];
+  return {
+    entries: entries.sort((one, other) => other.at.getTime() - one.at.getTime()),
+    next: last && cursorOf(last),
+    hidden: hidings.filter((hiding) => kata === undefined || hiding.kata === kata).map((hiding) => hiding.kata),
+  };
+}
+
+async function writingEntry(actor: Actor, writing: WritingRow): Promise<HistoryEntry> {
+  const waits = writing.state.kind === 'waiting';
+  const toAssess = waits && !(await standpointOf(actor, { ...writing, accountId: actor.id })).writerInCohort;
+  return { kind: 'writing', at: writing.createdAt, writing, toAssess };
+}
+
+/** Prose about a kata gives away as much as code does. */
+const isSeen = (hidings: readonly Hiding[], { kata, attemptId, createdAt }: WritingRow): boolean =>
+  maySeeOldWork(hidings, attemptId === null ? { kata, createdAt } : { kata, attempt: attemptId }).kind === 'allowed';
+
+/**
+ * Each moment belongs to exactly one page: at or after its last attempt, and before the previous page's last attempt.
+ */
+const isWithin = (at: Date, before: AttemptCursor | undefined, last: AttemptCursor | null): boolean =>
+  (before === undefined || at < before.startedAt) && (last === null || at >= last.startedAt);

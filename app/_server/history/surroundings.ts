@@ -1,0 +1,76 @@
+/** The context of one submission in its learner's history. */
+import { type ShownOutcome, shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import type { Actor } from '../session/actor.ts';
+import { database } from '../database.ts';
+import { listSubmissions, type SubmissionDetail, type SubmissionRow } from '../submission/queries.ts';
+import { quoted, readRuleTitles } from '../submission/rule-titles.ts';
+import type { Gist } from '../submission/summary.ts';
+
+export type Surroundings = {
+  /** The other submissions for the same kata, newest first. */
+  others: SubmissionRow[];
+  /** The one right before it; null for the first. */
+  previous: string | null;
+  /** The hints that were open in its attempt when it was submitted. */
+  hintsBefore: number;
+  /** Milliseconds, granted minutes included; null in practice. */
+  limitMs: number | null;
+  /** Set if an older suite failed it and regrading passed it. `outcome` and `said` come from the older verdict. */
+  regraded: Regraded | null;
+};
+
+interface Regraded {
+  at: Date;
+  outcome: ShownOutcome;
+  /** The titles of the rules that the verdict reported as broken, worst first, or its error message. */
+  said: string;
+}
+
+/** The verdict that a regrade replaced. `rules` are ids. */
+type EarlierRow = Pick<Gist, 'unfinished' | 'stages'> & {
+  at: Date;
+  kind: Verdict['kind'];
+  rules: string[];
+  ending: string;
+};
+
+/** Enough to choose from. */
+const othersMax = 200;
+
+/** `submission`: one that this actor may see now. */
+export async function selectSurroundings(actor: Actor, submission: SubmissionDetail): Promise<Surroundings> {
+  const { id, owner, kata, createdAt } = submission;
+  const attemptId = submission.attempt.id;
+  const [rows, hintsBefore, attempt, [regraded]] = await Promise.all([
+    listSubmissions(actor, { owner, kata, limit: othersMax }),
+    database().hintUse.count({ where: { attemptId, openedAt: { lte: createdAt } } }),
+    database().attempt.findUniqueOrThrow({ where: { id: attemptId }, select: { startedAt: true, deadlineAt: true } }),
+    database().$queryRaw<EarlierRow[]>`
+      select "addedAt" as at, verdict->>'kind' as kind, verdict->'unfinished' as unfinished, verdict->'stages' as stages,
+        jsonb_path_query_array(verdict, '$.violations[*] ? (@.bonus == false).invariant') as rules,
+        coalesce(split_part(verdict->>'error', chr(10), 1), verdict->>'message', verdict->>'resource', '') as ending
+      from (select "addedAt", "earlierVerdict" as verdict from "Regrade" where "submissionId" = ${id}::uuid and "addedAt" is not null) as earlier`,
+  ]);
+  const others = rows.filter((row) => row.id !== id);
+  const earlier = others.find(
+    (row) => row.createdAt < createdAt || (row.createdAt.getTime() === createdAt.getTime() && row.id < id),
+  );
+  const { startedAt, deadlineAt } = attempt;
+  return {
+    others,
+    previous: earlier?.id ?? null,
+    hintsBefore,
+    limitMs: deadlineAt && deadlineAt.getTime() - startedAt.getTime(),
+    regraded: regraded ? await regradedOf(submission, regraded) : null,
+  };
+}
+
+async function regradedOf(
+  { kata, language }: SubmissionDetail,
+  { at, kind, unfinished, stages, rules, ending }: EarlierRow,
+): Promise<Regraded> {
+  if (unfinished) return { at, outcome: shownOutcome({ kind, unfinished, stages: stages ?? undefined }), said: '' };
+  const nameRule = quoted(await readRuleTitles());
+  return { at, outcome: kind, said: rules.map((rule) => nameRule(kata, rule, language)).join(', ') || ending };
+}

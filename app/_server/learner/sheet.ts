@@ -1,0 +1,127 @@
+/** A learner's activity as their instructors see it. Takes a fixed number of queries and reads at most one trace. */
+import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
+import { forCohort } from '#content/standing/cohort-count.ts';
+import type { KataScores } from '#content/standing/level-scores.ts';
+import { standingOf } from '#content/standing/standard.ts';
+import type { AttemptItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
+import type { Standing } from '#content/standing/standing.ts';
+import type { Try } from '#content/trouble/stuck.ts';
+import { stuckWords, type StuckWords } from '#content/trouble/stuck-words.ts';
+import type { Actor } from '../session/actor.ts';
+import { listHidings } from '../visibility/hiding.ts';
+import { maySeeOldWork } from '../attempt/policy.ts';
+import type { Student } from '../gradebook/gradebook.ts';
+import { selectLearnerGrades, type LearnerGrades } from '../gradebook/learner-grades.ts';
+import { selectRosterEntry } from '../gradebook/students.ts';
+import { selectIncidentTitles } from '../incident/titles.ts';
+import { selectScores } from '../level/wins.ts';
+import { listRecords } from '../standing/work.ts';
+import { quoted, readRuleTitles, type TitleOfRule } from '../submission/rule-titles.ts';
+import type { LearnerPlace } from '../cohort/learner-place.ts';
+import { readAround, readResults, type Around } from './around.ts';
+import { listLearnerFacts } from '../standing/learner-facts.ts';
+import { readSyllabus } from '../board/syllabus.ts';
+import { failedTryOf, selectTrouble, type Trouble } from './trouble.ts';
+
+export type SheetSubmission = SubmissionItem & Pick<Try, 'rules' | 'progress'>;
+
+/** An attempt with everything that belongs to it. Each list is oldest first. */
+export interface SheetAttempt extends AttemptItem, Around {
+  submissions: readonly SheetSubmission[];
+  writings: readonly WritingItem[];
+}
+
+interface Work {
+  /** As the cohort counts it. */
+  standing: Standing;
+  /** Null if the cohort's course is just the standard. */
+  course: LearnerGrades | null;
+  /** The most urgent first. */
+  stuck: readonly StuckWords[];
+  trouble: Trouble | null;
+  /** In Break it. */
+  scores: readonly KataScores[];
+}
+
+export interface LearnerSheet {
+  /** Null if they are not on the cohort's roster. */
+  entry: Pick<Student, 'studentId' | 'section'> | null;
+  /** Newest first. If the learner does not share their work, only open attempts are listed. */
+  attempts: readonly SheetAttempt[];
+  /** Newest first. */
+  writings: readonly WritingItem[];
+  /** Null if the learner does not share their work. */
+  work: Work | null;
+  /** The slugs of katas for which the viewer has a from-memory attempt open. The sheet omits those katas. */
+  hidden: readonly string[];
+  /** Only this cohort's, even for a reader who knows another's: the sheet is what this cohort sees. */
+  titles: IncidentTitles;
+}
+
+/** `place` must come from selectOptionalPlace, which checks the policy. */
+export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Promise<LearnerSheet> {
+  const { id, shares, reads } = place;
+  const hidings = await listHidings(actor);
+  const [found, around, results, entry, titles] = await Promise.all([
+    listRecords([id], hidings),
+    readAround(id),
+    readResults(id),
+    selectRosterEntry(place.cohort.id, id),
+    selectIncidentTitles(actor, place.cohort.id),
+  ]);
+  const { attempts, records: own } = found.get(id)!;
+  const records = forCohort(own);
+  const isSeen = (kata: string, attempt = ''): boolean => maySeeOldWork(hidings, { kata, attempt }).kind === 'allowed';
+  const seen = records.filter(({ kata, attempt }) => isSeen(kata, attempt?.id));
+  const submissions = seen.flatMap((record): SheetSubmission[] =>
+    record.kind === 'submission' ? [{ ...record, rules: [], ...results.get(record.id) }] : [],
+  );
+  const writings = seen.flatMap((record) => (record.kind === 'submission' || !reads ? [] : record));
+  const sheet = attempts
+    .filter((attempt) => isSeen(attempt.kata, attempt.id))
+    .map((attempt): SheetAttempt => ({
+      ...attempt,
+      ...around(attempt.id),
+      submissions: submissions.filter((submission) => submission.attempt.id === attempt.id),
+      writings: writings.filter((writing) => writing.attempt?.id === attempt.id),
+    }))
+    .toReversed();
+  const rest = { entry, titles, writings: writings.toReversed(), hidden: hidings.map(({ kata }) => kata) };
+  if (!shares) return { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf), work: null };
+  const [course, stuck, allScores] = await Promise.all([
+    selectLearnerGrades(place, records),
+    selectStuck(place, submissions),
+    selectScores(place),
+  ]);
+  const scores = allScores.filter(({ kata }) => isSeen(kata));
+  return { ...rest, attempts: sheet, work: { standing: standingOf(records), course, scores, ...stuck } };
+}
+
+/** Reduces an attempt to what every learner shares: that it is open, and until when. */
+const clockOf = (attempt: SheetAttempt): SheetAttempt => ({
+  ...attempt,
+  submissions: [],
+  writings: [],
+  hints: [],
+  savedAt: null,
+});
+
+async function selectStuck(
+  { id, cohort }: LearnerPlace,
+  tries: readonly SheetSubmission[],
+): Promise<Pick<Work, 'stuck' | 'trouble'>> {
+  const [facts, syllabus, titleIn] = await Promise.all([
+    listLearnerFacts([id]),
+    readSyllabus(cohort.id),
+    readRuleTitles(),
+  ]);
+  const { stuck } = syllabus.measure(facts.get(id)!);
+  const counted = tries.filter(({ language }) => syllabus.course.languages?.includes(language) ?? true);
+  const titleOf: TitleOfRule = (kata, rule) =>
+    titleIn(kata, rule, counted.findLast((one) => one.kata === kata)?.language);
+  const failed = failedTryOf(stuck, counted);
+  return {
+    stuck: stuck.map((reason) => stuckWords(reason, quoted(titleOf))),
+    trouble: failed && (await selectTrouble(failed, titleOf)),
+  };
+}

@@ -1,0 +1,74 @@
+import { randomUUID } from 'node:crypto';
+import { expect, it } from 'vitest';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { database } from '../database.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
+import { kata, started } from '../testing/attempt.ts';
+import type { Actor } from '../session/actor.ts';
+import { exportOwnData } from './download.ts';
+
+withServerDatabase();
+
+async function download(actor: Actor): Promise<string> {
+  const data = await exportOwnData(actor);
+  if (data.kind === 'refused') throw new Error(data.message);
+  return new Response(data.body).text();
+}
+
+/** Creates the given number of drafts and submissions with this source, and one reviewed sentence. */
+async function work({ id: accountId }: Actor, source: string, times: number): Promise<void> {
+  const { id: attemptId } = await someAttempt(database(), accountId);
+  const code = { attemptId, language: 'typescript', source: Buffer.from(source) };
+  const revisions = Array.from({ length: times }, (_, index) => index + 1);
+  await database().draft.createMany({
+    data: revisions.map((revision) => ({ ...code, revision, tab: randomUUID(), savedAt: new Date() })),
+  });
+  await database().submission.createMany({ data: revisions.map(() => ({ ...code, accountId, kata })) });
+  const review = {
+    reviewerId: accountId,
+    selfAssessed: true,
+    marks: {},
+    remarks: [],
+    reasons: '',
+    createdAt: new Date(),
+  };
+  const text = Buffer.from(JSON.stringify({ sentence: source }));
+  await database().writing.create({
+    data: {
+      ...{ accountId, kind: 'explanation', kata, text, words: 1, complete: true, createdAt: new Date() },
+      reviews: { create: { ...review, outcome: 'accepted' } },
+    },
+  });
+}
+
+it('gives a learner all their work exactly as they wrote it, and nothing of anybody else’s', async () => {
+  const [learner, other] = [await someActor(), await someActor()];
+  const source = '"},\n\u0000\u2028 é';
+  await work(learner, source, 41);
+  await work(other, 'somebody else’s', 1);
+  const text = await download(learner);
+  expect(JSON.parse(text)).toMatchObject({
+    account: { email: learner.email },
+    attempts: [{ kata, number: 1 }],
+    drafts: Array.from({ length: 41 }, (_, index) => ({ revision: index + 1, source })),
+    submissions: Array.from({ length: 41 }, () => ({ source })),
+    writings: [{ text: { sentence: source }, reviews: [{ outcome: 'accepted' }] }],
+    savedRemarks: [],
+    conversations: [],
+    spottingAnswers: [],
+    wins: [],
+  });
+  expect(text).not.toMatch(/somebody else|passwordHash/);
+});
+
+it('is refused while an attempt from memory hides old work', async () => {
+  const learner = await someActor();
+  await started(learner, 'from-memory', new Date());
+  expect(await exportOwnData(learner)).toMatchObject({ kind: 'refused', status: 409 });
+});
+
+it('is refused after ten downloads in an hour', async () => {
+  const learner = await someActor();
+  for (let count = 0; count < 10; count++) await download(learner);
+  expect(await exportOwnData(learner)).toMatchObject({ kind: 'refused', status: 429 });
+});

@@ -1,0 +1,65 @@
+/** Exports a user's own account and work as one JSON file. */
+import { listHidings } from '../visibility/hiding.ts';
+import { now } from '#domain/clock.ts';
+import { database } from '../database.ts';
+import { overLimit } from '../limit/over-limit.ts';
+import type { Actor } from '../session/actor.ts';
+import { ownRecords } from './lists.ts';
+
+export type OwnData =
+  | { kind: 'file'; body: ReadableStream<Uint8Array> }
+  | { kind: 'refused'; status: 409 | 429; message: string };
+
+/**
+ * Why the download is unavailable for now, or null. The file would hold the old work that an attempt from memory hides.
+ */
+export async function whyNoDownload(actor: Actor): Promise<string | null> {
+  const hidings = await listHidings(actor);
+  return hidings.length > 0 ? 'You can download your data once your from-memory attempt has ended.' : null;
+}
+
+/** Streams the file, since a term's drafts and verdicts can take hundreds of megabytes. */
+export async function exportOwnData(actor: Actor): Promise<OwnData> {
+  const message = await whyNoDownload(actor);
+  if (message !== null) return { kind: 'refused', status: 409, message };
+  const tooMany = await overLimit('ownData', actor.id);
+  if (tooMany !== null) return { ...tooMany, status: 429 };
+  const pieces = piecesOf(actor);
+  const body = new ReadableStream<Uint8Array>({
+    async pull(controller) {
+      const { done, value } = await pieces.next();
+      if (done) controller.close();
+      else controller.enqueue(Buffer.from(value));
+    },
+  });
+  return { kind: 'file', body };
+}
+
+/** One record per line. */
+async function* piecesOf({ id }: Actor): AsyncGenerator<string, void> {
+  const account = await database().account.findUniqueOrThrow({
+    where: { id },
+    select: { name: true, email: true, emailConfirmedAt: true, mailNotices: true, operator: true, createdAt: true },
+  });
+  yield `{\n"exportedAt": ${JSON.stringify(now())},\n"account": ${JSON.stringify(account)}`;
+  for (const [name, read] of Object.entries(ownRecords)) {
+    yield `,\n"${name}": [`;
+    let separator = '\n';
+    for await (const row of await read(id)) {
+      yield separator + JSON.stringify(row);
+      separator = ',\n';
+    }
+    yield '\n]';
+  }
+  yield '\n}\n';
+}
+
+/** The people who can erase an account. Only their names: an email address is half of a sign-in. */
+export async function listOperatorNames(): Promise<string[]> {
+  const operators = await database().account.findMany({
+    where: { operator: true, removedAt: null },
+    orderBy: { createdAt: 'asc' },
+    select: { name: true },
+  });
+  return operators.map(({ name }) => name);
+}

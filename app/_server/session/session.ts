@@ -1,0 +1,123 @@
+/**
+ * The session of a page, an action or one of Next's routes. It identifies the user on every request, from the
+ * database's current state. Hot routes have hot/with-session.ts.
+ */
+import { cookies, headers } from 'next/headers';
+import { notFound, redirect } from 'next/navigation';
+import { cache } from 'react';
+import { ownPathHeader } from '#contract/site/site-process.ts';
+import { now } from '#domain/clock.ts';
+import { database } from '../database.ts';
+import { actorOfSession, type Actor } from './actor.ts';
+import { signInPath } from '#contract/account/own-path.ts';
+import { rememberBrowser } from './remember-browser.ts';
+import { sessionCookie, sessionSecret } from './session-cookie.ts';
+import { sessionIn } from './session-in.ts';
+import { isDueForRenewal, sealToken, sessionMaxAgeSeconds, type Session } from './session-token.ts';
+import { keepSeen, listOwnSessions, recordSession, type OwnSession } from './session-rows.ts';
+
+export type { Actor } from './actor.ts';
+
+/**
+ * The request's session and its owner. Null if nobody is signed in, the session has ended, or the account was removed.
+ * Read once per page.
+ */
+const present = cache(async (): Promise<{ session: Session; actor: Actor } | null> => {
+  const session = await ownSession();
+  const actor = session && (await actorOfSession(database(), session));
+  return session && actor && { session, actor };
+});
+
+/**
+ * The user who calls an action or a route, or null if nobody is signed in. Renews the session once a day, so that a
+ * daily user stays signed in, up to any fixed end (session-end.ts).
+ */
+export async function currentActor(): Promise<Actor | null> {
+  const found = await present();
+  if (found === null) return null;
+  if (isDueForRenewal(found.session, now())) await renew(found.session);
+  return found.actor;
+}
+
+/**
+ * The body for next-auth's session endpoint, or `{}` without a session. We answer it because next-auth would renew any
+ * cookie, even that of an ended session.
+ */
+export async function tellSession(): Promise<{ expires?: Date; accountId?: string; version?: number }> {
+  if ((await currentActor()) === null) return {};
+  const { endsAt, accountId, version } = (await ownSession())!;
+  return { expires: endsAt, accountId, version };
+}
+
+/**
+ * The user who requests a page or posts one of its forms. Redirects a signed-out user to sign in, and then back to that
+ * page.
+ */
+export async function requireActor(): Promise<Actor> {
+  const found = await present();
+  if (found !== null) return found.actor;
+  redirect(signInPath((await headers()).get(ownPathHeader)));
+}
+
+/** The signed-in user, if they are an operator. Other users get a 404. */
+export async function requireOperator(): Promise<Actor> {
+  const actor = await requireActor();
+  if (!actor.operator) notFound();
+  return actor;
+}
+
+/** Lists the current user's sessions. The list is empty if nobody is signed in. */
+export async function ownSessions(): Promise<OwnSession[]> {
+  const found = await present();
+  if (found === null) return [];
+  const sessions = await listOwnSessions(database(), found.session);
+  if (sessions.some(({ current }) => current)) return sessions;
+  // This session began before sessions had rows, and has not been renewed since.
+  await keepSeen(database(), found.session, (await headers()).get('user-agent'));
+  return listOwnSessions(database(), found.session);
+}
+
+/** Gives this browser a new session. `endsBy` is its fixed end (session-end.ts), or null if it may renew for ever. */
+export async function beginSession(accountId: string, sessionVersion: number, endsBy: Date | null): Promise<void> {
+  const session = { accountId, version: sessionVersion };
+  const id = await recordSession(database(), session, (await headers()).get('user-agent'), endsBy);
+  setSessionCookie(await cookies(), await sealToken({ ...session, id }, sessionSecret()));
+  await rememberBrowser(accountId);
+}
+
+/** The fixed end of this browser's session, which a session that replaces it must inherit. */
+export async function ownFixedEnd(): Promise<Date | null> {
+  const session = await ownSession();
+  const row = session && (await database().session.findUnique({ where: { id: session.id } }));
+  return row?.endsBy ?? null;
+}
+
+async function renew(session: Session): Promise<void> {
+  const token = await sealToken(session, sessionSecret());
+  const jar = await cookies();
+  try {
+    setSessionCookie(jar, token);
+  } catch {
+    // The caller is a page, which cannot set cookies, and Next only reveals that by throwing. The next action or save
+    // renews the session.
+    return;
+  }
+  await keepSeen(database(), session, (await headers()).get('user-agent'));
+}
+
+/** The session in this browser's cookie. Only the database knows whether it has ended since. */
+async function ownSession(): Promise<Session | null> {
+  const token = (await cookies()).get(sessionCookie().name)?.value;
+  return token === undefined ? null : sessionIn(token);
+}
+
+function setSessionCookie(jar: Awaited<ReturnType<typeof cookies>>, token: string): void {
+  const { name, options } = sessionCookie();
+  jar.set(name, token, { ...options, maxAge: sessionMaxAgeSeconds });
+}
+
+/** The user who requests a page that also opens for visitors, or null. */
+export const optionalActor = async (): Promise<Actor | null> => (await present())?.actor ?? null;
+
+/** The request's session, unless it has ended. */
+export const currentSession = async (): Promise<Session | null> => (await present())?.session ?? null;

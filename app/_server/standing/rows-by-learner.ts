@@ -1,0 +1,64 @@
+/**
+ * Reads each learner's rows only if their work has changed since this process last did. Every request asks PostgreSQL
+ * for the versions, so the answer is never stale. An unchanged learner keeps the same array, by which `remembered`
+ * knows its earlier results.
+ */
+import type { Prisma } from '#prisma/generated/client.ts';
+import { database } from '../database.ts';
+import { uuids } from '../bulk-sql.ts';
+
+/** By account id: a text that changes whenever one of the learner's attempts, submissions, texts or reviews does. */
+export type Versions = ReadonlyMap<string, string>;
+
+/**
+ * `xmin` names the transaction that last wrote a row, so no writer has to remember to raise a version. Submissions are
+ * too many for that, but a judged one changes only with its `Regrade`, so their number and the unjudged ones will do.
+ */
+export async function readVersions(ids: readonly string[]): Promise<Versions> {
+  const [{ versions }] = await database().$queryRaw<[{ versions: string | null }]>`
+    with learner as materialized (select unnest(${uuids(ids)}) as id)
+    select json_object_agg(id, concat((select count(*) from "Submission" where "accountId" = learner.id), written))::text as versions
+    from learner left join (
+      select "accountId", concat('/', count(*), '/', sum(writer::text::bigint)) as written from (
+        select "accountId", xmin as writer from "Attempt"
+        union all select "accountId", xmin from "Writing"
+        union all select "accountId", r.xmin from "Review" r join "Writing" w on w.id = r."writingId"
+        union all select "accountId", r.xmin from "Regrade" r join "Submission" s on s.id = r."submissionId"
+        union all select "accountId", xmin from "Submission" where state in ('queued', 'running')) as work
+      where "accountId" in (select id from learner) group by 1) as rows on "accountId" = learner.id`;
+  const found = JSON.parse(versions ?? '{}') as Record<string, string>;
+  return new Map(ids.map((id) => [id, found[id]!]));
+}
+
+interface Held<Row> {
+  version: string;
+  rows: readonly Row[];
+}
+
+/** A learner takes about 20 kB over all readers. */
+const learnersMax = 4000;
+
+/**
+ * `query` selects an "accountId" among its columns, for the account ids in a `uuid[]`, and may read only the tables that
+ * `readVersions` covers. Each list is in no particular order.
+ */
+export function rowsByLearner<Row>(query: (ids: Prisma.Sql) => Prisma.Sql) {
+  const held = new Map<string, Held<Row>>();
+  return async (versions: Versions): Promise<Map<string, readonly Row[]>> => {
+    // Another request may replace an entry while this one waits.
+    const own = new Map([...versions.keys()].map((id) => [id, held.get(id)]));
+    const changed = [...versions].filter(([id, version]) => own.get(id)?.version !== version);
+    const found = await database().$queryRaw<{ id: string; rows: string }[]>`
+      select "accountId" as id, json_agg(found)::text as rows
+      from (${query(uuids(changed.map(([id]) => id)))}) as found group by 1`;
+    const texts = new Map(found.map(({ id, rows }) => [id, rows]));
+    if (held.size > learnersMax) held.clear();
+    // These rows may be newer than their version. Then the next request just reads them again.
+    for (const [id, version] of changed) {
+      const entry = { version, rows: JSON.parse(texts.get(id) ?? '[]') as Row[] };
+      own.set(id, entry);
+      held.set(id, entry);
+    }
+    return new Map([...own].map(([id, entry]) => [id, entry!.rows]));
+  };
+}

@@ -1,0 +1,73 @@
+/** The event stream of a job: a submission or a run. */
+import { judgingKinds, type JudgingJob } from '#contract/job/queue.ts';
+import type { Session } from '../session/session-token.ts';
+import { placeOf } from './line.ts';
+import { selectJobState, type JobState } from './watched-job.ts';
+import { isUuid } from '../uuid.ts';
+import { answerNothing, answerWithStream, type Streamed } from '../event-stream/answer-with-stream.ts';
+
+/** Waiting pages all learn their places on the second, so that they share one read of the queue. */
+const tickMs = 1000;
+/** Just under the stream's heartbeat, so that a moving queue never puts off the check of who may watch. */
+const checkMs = 13_000;
+
+/** The wait for the next place. Far back in a long queue it is longer, because each message costs a little. */
+const placeDelayMs = (ahead: number): number => Math.max(1, Math.ceil(ahead / 4)) * tickMs - (Date.now() % tickMs);
+
+/**
+ * Answers GET /api/submissions/:id/events and /api/runs/:id/events. 401 if signed out; 404 if the actor may see no such
+ * job.
+ */
+export async function jobEvents(
+  session: Session | null,
+  kind: JudgingJob['kind'],
+  id: string,
+  request: Request,
+): Promise<Response> {
+  if (session === null || !isUuid(id)) return answerNothing(session);
+  return answerWithStream(session, request, watching(session, { kind, id: id.toLowerCase() }));
+}
+
+/** Places and progress reach the page without a read of its job. A result always passes every check first. */
+function watching(session: Session, job: JudgingJob): Streamed<JobState> {
+  /** When the job was last read, unless it may have changed since. */
+  let checkedAt: number | null = null;
+  let isQueued = false;
+  /** When the queue last changed, and whether that is why the next read happens. */
+  let movedAt = performance.now();
+  let hasMoved = false;
+  return {
+    async read() {
+      const at = performance.now();
+      const onlyPlace = hasMoved && isQueued && checkedAt !== null && at - checkedAt < checkMs;
+      // Waiting also changes the order, without any news.
+      const since = Math.max(movedAt, at - checkMs);
+      hasMoved = false;
+      if (onlyPlace) return placeOf(job.id, since);
+      [checkedAt, isQueued] = [at, false];
+      const state = await selectJobState(session, job, since);
+      isQueued = state?.kind === 'queued';
+      return state;
+    },
+    isDone: (state) => state.kind === 'done',
+    amend({ id, progress }, state) {
+      if (id !== job.id || progress === undefined) return undefined;
+      checkedAt = null;
+      // The last read may have seen a later note than this one.
+      const isLate = state.kind === 'running' && state.schedules > progress.schedules;
+      return isLate ? state : { kind: 'running', ...progress };
+    },
+    concern(piece, state) {
+      if (piece === null || piece.id === job.id) {
+        [checkedAt, movedAt] = [null, performance.now()];
+        return 'now';
+      }
+      // A job that is sent or finished may change a queued job's place. One that starts still counts as ahead.
+      const movesQueue = piece.progress === undefined && judgingKinds.some((kind) => kind === piece.kind);
+      if (!movesQueue || (state !== null && state.kind !== 'queued')) return 'no';
+      [hasMoved, movedAt] = [true, performance.now()];
+      return 'soon';
+    },
+    soonMs: (state) => placeDelayMs(state?.kind === 'queued' ? state.ahead : 0),
+  };
+}

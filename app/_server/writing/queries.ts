@@ -1,0 +1,221 @@
+/** Queries about writings and their reviews, for pages. They treat forbidden work as if it did not exist. */
+import { z } from 'zod';
+import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
+import { marksSchema, type Marks, type Rubric } from '#content/prose/rubric.ts';
+import { needsInstructor } from '#content/standing/cohort-count.ts';
+import { remarkLengthMax } from '#contract/teaching/review-limits.ts';
+import { grouped } from '#contract/text/counted.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { decodeWriting, type WritingKind, type WritingText } from '#domain/writing/texts.ts';
+import type { Actor } from '../session/actor.ts';
+import { listHidings } from '../visibility/hiding.ts';
+import type { Hiding } from '../attempt/policy.ts';
+import { seesWorkOf } from '../cohort/sharing.ts';
+import { database } from '../database.ts';
+import { managesIncident, selectOptionalOwnKey } from '../incident/select-own.ts';
+import { readsWork } from '../visibility/own-incident.ts';
+import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
+import { rubricOf } from '#domain/writing/rubric-of.ts';
+import { standpointOf } from './standpoint.ts';
+import { selfAcceptance, writingState, type ReviewRecord, type WritingState } from './state.ts';
+import { nameOrErased } from '#domain/erasure/erased-name.ts';
+
+/** Keyed by rubric line. The key `''` holds a remark on the whole text. */
+export const remarksSchema = z
+  .array(
+    z.object({
+      line: z.string().max(100),
+      text: z.string().max(remarkLengthMax, `A remark must be ${grouped(remarkLengthMax)} characters or fewer.`),
+    }),
+  )
+  .max(50);
+export type Remarks = z.infer<typeof remarksSchema>;
+
+export type WritingRow = {
+  id: string;
+  kind: WritingKind;
+  kata: string;
+  incident: string | null;
+  attemptId: string | null;
+  words: number;
+  createdAt: Date;
+  state: WritingState;
+};
+
+export type ReviewDetail = ReviewRecord & { marks: Marks; remarks: Remarks };
+
+export type WritingDetail = WritingRow & {
+  own: boolean;
+  writer: string;
+  text: WritingText;
+  /** The attempt's used time and its limit, in ms; null for a leisure text. */
+  used: { ms: number; limitMs: number | null; mode: string } | null;
+  reviews: ReviewDetail[];
+  /** Null while the actor may not see it. */
+  rubric: Rubric | null;
+  may: { review: boolean; selfAssess: boolean };
+  /** Its writer accepted it, but it belongs to a cohort, which counts it only if an instructor accepts it too. */
+  acceptedByWriterOnly: boolean;
+  /** Its writer has assessed this text or another on the same subject, and so has seen the key. Never of an own incident. */
+  writerSawKey: boolean;
+  /** The later version that answers this one's return. */
+  followedBy: string | null;
+};
+
+const idSchema = z.uuid();
+export const withReviews = {
+  reviews: { include: { reviewer: { select: { name: true } } }, orderBy: { id: 'asc' } },
+} satisfies Prisma.WritingInclude;
+
+type Reviewed = {
+  reviews: {
+    id: string;
+    outcome: 'accepted' | 'returned';
+    selfAssessed: boolean;
+    reasons: string;
+    createdAt: Date;
+    marks: unknown;
+    remarks: unknown;
+    reviewer: { name: string } | null;
+  }[];
+};
+
+/** A row's reviews, oldest first, in the shape that pages use. */
+export const detailsOf = ({ reviews }: Reviewed): ReviewDetail[] =>
+  reviews.map(({ id, outcome, selfAssessed, reasons, createdAt, marks, remarks, reviewer }) => ({
+    id,
+    outcome,
+    selfAssessed,
+    reasons,
+    at: createdAt,
+    by: nameOrErased(reviewer),
+    marks: marksSchema.parse(marks),
+    remarks: remarksSchema.parse(remarks),
+  }));
+
+/** Null if the writing does not exist or this actor may not see it. */
+export async function selectOptionalWriting(actor: Actor, id: string): Promise<WritingDetail | null> {
+  if (!idSchema.safeParse(id).success) return null;
+  const row = await database().writing.findUnique({
+    where: { id },
+    include: { ...withReviews, account: { select: { name: true } }, attempt: true },
+  });
+  if (row === null) return null;
+  const standpoint = { ...(await standpointOf(actor, row)), shared: await readsWork(actor, row) };
+  if (maySeeWriting(actor, row, standpoint).kind === 'denied') return null;
+  if (row.accountId === actor.id && isHidden(row, await listHidings(actor))) return null;
+  const reviews = detailsOf(row);
+  const state = writingState(row.complete, reviews);
+  const judged = { accountId: row.accountId, state };
+  const allowedTo = (decision: { kind: string }): boolean => decision.kind === 'allowed';
+  const follower = await database().writing.findFirst({
+    where: {
+      accountId: row.accountId,
+      kind: row.kind,
+      kata: row.kata,
+      incident: row.incident,
+      attemptId: row.attemptId,
+      createdAt: { gt: row.createdAt },
+    },
+    orderBy: { createdAt: 'desc' },
+    select: { id: true },
+  });
+  const { attempt, accountId, kind, kata, incident } = row;
+  const selfAssessments = await database().review.count({
+    where: { selfAssessed: true, writing: { accountId, kind, kata, incident } },
+  });
+  return {
+    id,
+    kind: row.kind,
+    kata: row.kata,
+    incident: row.incident,
+    attemptId: row.attemptId,
+    words: row.words,
+    createdAt: row.createdAt,
+    state,
+    own: row.accountId === actor.id,
+    writer: row.account.name,
+    text: decodeWriting(row.kind, row.text),
+    used: attempt && {
+      ms: row.createdAt.getTime() - attempt.startedAt.getTime(),
+      limitMs: attempt.limitSeconds === null ? null : attempt.limitSeconds * 1000,
+      mode: attempt.mode,
+    },
+    reviews,
+    rubric: allowedTo(maySeeKey(actor, judged, standpoint)) ? await selectRubric(actor, row, state) : null,
+    may: {
+      review: allowedTo(mayReview(actor, judged, standpoint)) && follower === null,
+      selfAssess: allowedTo(maySelfAssess(actor, judged, standpoint)),
+    },
+    acceptedByWriterOnly:
+      standpoint.writerInCohort &&
+      needsInstructor(row.kind) &&
+      attempt?.mode !== 'practice' &&
+      selfAcceptance(reviews) !== undefined &&
+      !(state.kind === 'accepted' && !state.review.selfAssessed),
+    writerSawKey: selfAssessments > 0 && !isOwnIncident(incident),
+    followedBy: follower?.id ?? null,
+  };
+}
+
+/**
+ * Adds the key to an own incident, unless the actor is outside its cohort. Only an instructor's acceptance gives it to
+ * a learner, who could otherwise leave, accept their own text and rejoin.
+ */
+async function selectRubric(
+  actor: Actor,
+  writing: Pick<WritingRow, 'kind' | 'kata' | 'incident'>,
+  state: WritingState,
+): Promise<Rubric> {
+  const earned = state.kind === 'accepted' && !state.review.selfAssessed;
+  const instructorsKey = await selectOptionalOwnKey(actor, writing.incident, { earned });
+  return { ...rubricOf(writing), ...(instructorsKey !== null && { instructorsKey }) };
+}
+
+/**
+ * This actor's writings, or those of an `owner` who shares their work with the actor. Newest first, optionally filtered
+ * by kind, kata or attempt.
+ */
+export async function listWritings(
+  actor: Actor,
+  {
+    owner = actor.id,
+    kind,
+    kata,
+    attemptId,
+  }: { owner?: string; kind?: WritingKind; kata?: string; attemptId?: string } = {},
+): Promise<WritingRow[]> {
+  const shared = await seesWorkOf(actor, owner);
+  if (maySeeWriting(actor, { accountId: owner }, { instructs: false, shared }).kind === 'denied') return [];
+  const rows = await database().writing.findMany({
+    where: { accountId: owner, kind, kata, attemptId },
+    orderBy: [{ createdAt: 'desc' }, { id: 'desc' }],
+    omit: { text: true },
+    include: withReviews,
+  });
+  const hidings = await listHidings(actor);
+  // A row holds its reviewer's reasons, which may retell an own incident.
+  const readable = await Promise.all(
+    rows.map(
+      async ({ incident }) => owner === actor.id || !isOwnIncident(incident) || managesIncident(actor, incident),
+    ),
+  );
+  const seen = rows.filter((row, index) => readable[index] && !isHidden(row, hidings));
+  return seen.map(({ id, kind, kata, incident, attemptId, words, createdAt, complete, ...row }) => ({
+    id,
+    kind,
+    kata,
+    incident,
+    attemptId,
+    words,
+    createdAt,
+    state: writingState(complete, detailsOf(row)),
+  }));
+}
+
+/**
+ * An open from-memory attempt hides the actor's writings about its kata, and their keys. Writings from that attempt
+ * stay visible.
+ */
+const isHidden = (writing: { kata: string; attemptId: string | null }, hidings: readonly Hiding[]): boolean =>
+  hidings.some(({ kata, attempt }) => kata === writing.kata && attempt !== writing.attemptId);

@@ -1,0 +1,99 @@
+/** Reads, writes and deletes leisure drafts. Each text has one row, which goes once the text is submitted. */
+import { z } from 'zod';
+import { leisureName, type Draft, type LeisureText } from '#contract/attempt/draft.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { decodeDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
+import type { Actor } from '../session/actor.ts';
+import { listHidings } from '../visibility/hiding.ts';
+import { maySeeKataTexts, type Hiding } from '../attempt/policy.ts';
+import { database } from '../database.ts';
+import { allowed, type Decision } from '#domain/decision.ts';
+import { selectJudgementState } from './judgement.ts';
+import { selectProseState, type LeisureState } from './next-version.ts';
+
+type Transaction = Prisma.TransactionClient;
+
+const keyOf = (accountId: string, text: LeisureText) => ({ accountId, text: leisureName(text) });
+
+/** Whether this actor may still write `text`, whichever kind it is. */
+export function selectLeisureState(transaction: Transaction, actor: Actor, text: LeisureText): Promise<LeisureState> {
+  switch (text.kind) {
+    case 'explanation':
+    case 'again':
+      return selectProseState(transaction, actor.id, text);
+    case 'review':
+    case 'review-again':
+    case 'assessment':
+      return selectJudgementState(transaction, actor, text);
+  }
+}
+
+/** A from-memory attempt hides the leisure texts about its kata. */
+export const maySeeLeisure = (
+  hidings: readonly Hiding[],
+  { kata }: Extract<LeisureState, { kind: 'open' }>,
+): Decision => (kata === null ? allowed : maySeeKataTexts(hidings, kata));
+
+/** The stored draft, without any policy check; null if there is none. It has neither language nor source. */
+export async function findLeisureRow(
+  transaction: Transaction,
+  accountId: string,
+  text: LeisureText,
+): Promise<StoredDraft | null> {
+  const row = await transaction.leisureDraft.findUnique({ where: { accountId_text: keyOf(accountId, text) } });
+  return row && { ...row, language: null, source: new Uint8Array() };
+}
+
+/** Replaces the stored draft: a leisure text keeps no history. Throws if `draft` has no prose. */
+export async function putLeisureRow(
+  transaction: Transaction,
+  accountId: string,
+  text: LeisureText,
+  draft: StoredDraft,
+): Promise<void> {
+  const { revision, tab, prose, savedAt } = draft;
+  if (prose === null) throw new TypeError('A leisure draft must hold prose.');
+  const key = keyOf(accountId, text);
+  const row = { ...key, revision, tab, prose, savedAt };
+  await transaction.leisureDraft.upsert({ where: { accountId_text: key }, create: row, update: row });
+}
+
+export type LeisureDraftNow =
+  | { kind: 'saved'; draft: Draft }
+  /** The text was submitted, or the thing that it answers no longer needs an answer. */
+  | { kind: 'ended' }
+  /** Nothing is saved, or nothing that this actor may see now. */
+  | { kind: 'nothing' };
+
+/** This actor's current draft of a text, for an editor whose page may be out of date. */
+export async function selectLeisureDraft(actor: Actor, text: LeisureText): Promise<LeisureDraftNow> {
+  const state = await selectLeisureState(database(), actor, text);
+  if (state.kind === 'ended') return { kind: 'ended' };
+  if (state.kind === 'unknown' || maySeeLeisure(await listHidings(actor), state).kind === 'denied')
+    return { kind: 'nothing' };
+  const row = await findLeisureRow(database(), actor.id, text);
+  return row === null ? { kind: 'nothing' } : { kind: 'saved', draft: decodeDraft(row) };
+}
+
+/** This actor's draft of a text; null if there is none that they may see now. */
+export async function selectOptionalLeisureDraft(actor: Actor, text: LeisureText): Promise<Draft | null> {
+  const found = await selectLeisureDraft(actor, text);
+  return found.kind === 'saved' ? found.draft : null;
+}
+
+/** The revision being submitted, so that a newer draft is not deleted unseen. 0 if the writer knows of none. */
+export const revisionField = z.number().int().min(0).default(0);
+
+/** The highest revision of a text's draft; 0 if there is none. */
+export async function leisureRevision(transaction: Transaction, accountId: string, text: LeisureText): Promise<number> {
+  const row = await transaction.leisureDraft.findUnique({
+    where: { accountId_text: keyOf(accountId, text) },
+    select: { revision: true },
+  });
+  return row?.revision ?? 0;
+}
+
+/** Call it in the transaction that submits the text: from then on, the writing or review holds it. */
+export async function dropLeisureDraft(transaction: Transaction, accountId: string, text: LeisureText): Promise<void> {
+  await transaction.leisureDraft.deleteMany({ where: keyOf(accountId, text) });
+}

@@ -1,0 +1,85 @@
+/** Submits prose outside an attempt: an explanation, or a revision of returned work. */
+import { z } from 'zod';
+import { findExplanationTask } from '#content/prose/explanations.ts';
+import { tell } from '#domain/queue.ts';
+import type { Actor } from '../session/actor.ts';
+import { handInRefusal } from '../limit/quota.ts';
+import { now } from '#domain/clock.ts';
+import { database } from '../database.ts';
+import { handInWriting, type WritingHandedIn } from '#domain/writing/hand-in.ts';
+import { answerJson } from '../request/json-action.ts';
+import { refused, changedElsewhere, missing } from '../refusal.ts';
+import { dropLeisureDraft, leisureRevision, revisionField } from './standalone-drafts.ts';
+import { explanationOf, nextText, selectLatest, type About } from './next-version.ts';
+import { mayHandInAgain } from './policy.ts';
+
+const explanationSchema = z.object({ kata: z.string().max(100), sentence: z.string(), revision: revisionField });
+
+/** Submits the actor's explanation of a kata, either the first or a new one after a return. `given` may be anything. */
+export const handInExplanation = (actor: Actor | null, given: unknown): Promise<WritingHandedIn> =>
+  answerJson(
+    {
+      schema: explanationSchema,
+      invalid: 'Invalid explanation.',
+      find: { subject: (_actor, { kata }) => findExplanationTask(kata), orSay: missing.kata },
+      limit: 'writings',
+      act: (actor, { kata, sentence, revision }) =>
+        handInLater(actor, explanationOf(actor.id, kata), { sentence }, revision, 'first-or-after-return'),
+    },
+    actor,
+    given,
+  );
+
+const againSchema = z.object({ writing: z.uuid(), prose: z.unknown(), revision: revisionField });
+
+/** Submits a new version of returned work. It keeps the original's kind, subject and attempt. */
+export const handInRevision = (actor: Actor | null, given: unknown): Promise<WritingHandedIn> =>
+  answerJson(
+    {
+      schema: againSchema,
+      invalid: missing.writing,
+      find: { subject: (actor, { writing }) => selectOptionalAbout(actor, writing), orSay: missing.writing },
+      limit: 'writings',
+      act: (actor, { prose, revision }, about) => handInLater(actor, about, prose, revision, 'after-return'),
+    },
+    actor,
+    given,
+  );
+
+const selectOptionalAbout = (actor: Actor, id: string): Promise<About | null> =>
+  database().writing.findFirst({
+    where: { id, accountId: actor.id },
+    select: { accountId: true, kind: true, kata: true, incident: true, attemptId: true },
+  });
+
+async function handInLater(
+  actor: Actor,
+  about: About,
+  prose: unknown,
+  revision: number,
+  when: 'first-or-after-return' | 'after-return',
+): Promise<WritingHandedIn> {
+  const refusal = await handInRefusal(database(), actor.id, now());
+  if (refusal !== null) return refused(refusal);
+  return database().$transaction(async (transaction) => {
+    // The lock serialises two tabs that submit at once, so the second finds the first one's text awaiting review.
+    await transaction.$queryRaw`select id from "Account" where id = ${actor.id}::uuid for update`;
+    const latest = await selectLatest(transaction, about);
+    if (
+      when === 'after-return' &&
+      latest?.state.kind !== 'returned' &&
+      latest?.state.kind !== 'waiting' &&
+      latest?.state.kind !== 'accepted'
+    )
+      return refused('You can only resubmit work that was returned.');
+    const decision = mayHandInAgain(latest?.state ?? null);
+    if (decision.kind === 'denied') return refused(decision.message);
+    const text = nextText(about, latest);
+    if ((await leisureRevision(transaction, actor.id, text)) > revision) return changedElsewhere;
+    const handedIn = await handInWriting(transaction, { ...about, by: 'learner', prose, at: now() });
+    if (handedIn.kind !== 'accepted') return handedIn;
+    await dropLeisureDraft(transaction, actor.id, text);
+    await tell(transaction, { kind: 'writing', id: handedIn.id });
+    return handedIn;
+  });
+}

@@ -1,0 +1,52 @@
+/** Why a plan cannot be saved. Pure: the form shows a fault at once, and the server refuses with the same words. */
+import type { Kata } from '../kata-definition/kata.ts';
+import { languageRecords, type Language } from '#contract/language/languages.ts';
+import type { KataDates, KataTerms, Plan } from './plan.ts';
+
+export type PlannedKata = Pick<Kata, 'slug' | 'title' | 'languages' | 'variantOf'>;
+
+export const pointsMax = 1000;
+
+/** NaN unless the text is a whole number within the limit. */
+export const readPoints = (text: string): number =>
+  /^(\d{1,4}|1,000)$/.test(text.trim()) && Number(text.replace(',', '')) <= pointsMax
+    ? Number(text.replace(',', ''))
+    : NaN;
+
+export interface Fault {
+  /** The name of the field to correct. */
+  field: string;
+  /** Null if it concerns the whole course. */
+  kata: string | null;
+  message: string;
+}
+
+/** In the order of the form. */
+export function faultsOf(plan: Omit<Plan, 'zone'>, katas: readonly PlannedKata[]): Fault[] {
+  const faults = katas.flatMap((kata) => faultsOfKata(kata, plan.katas[kata.slug]!, plan.languages));
+  if (plan.languages.length === 0)
+    faults.unshift({ field: 'languages', kata: null, message: 'No language earns points. Tick at least one.' });
+  if (!Object.values(plan.katas).some(({ isSet }) => isSet))
+    faults.push({ field: 'katas', kata: null, message: 'No kata is set. Tick at least one.' });
+  return faults;
+}
+
+/** Dates in this format sort correctly as strings. */
+const isOutOfOrder = ({ opens, due }: KataDates): boolean => opens !== null && due !== null && due <= opens;
+
+function faultsOfKata(kata: PlannedKata, terms: KataTerms, earning: readonly Language[]): Fault[] {
+  const { slug, title, languages } = kata;
+  const faults: Fault[] = [];
+  const add = (field: string, message: string) => faults.push({ field: `${field}:${slug}`, kata: slug, message });
+  if (terms.isSet && languages.length > 0 && earning.length > 0 && !languages.some((one) => earning.includes(one))) {
+    const names = new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(
+      languages.map((one) => languageRecords[one].name),
+    );
+    add('set', `${title} needs ${names}. Tick such a language, or untick the kata.`);
+  }
+  if (Number.isNaN(terms.points)) add('points', `${title}: enter points as a whole number from 0 to 1,000.`);
+  if (terms.locked && terms.opens === null)
+    add('opens-day', `${title} is locked, but has no opening date. Enter one, or untick the lock.`);
+  if (isOutOfOrder(terms)) add('due-day', `${title} is due before it opens. Change one of the two dates.`);
+  return faults;
+}

@@ -1,0 +1,153 @@
+/** Student IDs and sections, and the link from a learner to their row, through which a gradebook reads them. */
+import { expect, it } from 'vitest';
+import { makeCohort } from '#server/cohort/cohorts.ts';
+import { joinCohort } from '#server/cohort/members.ts';
+import { database } from '#server/database.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { joinInvited } from '#server/roster/accept.ts';
+import { correctInvitation } from '#server/roster/correct-invitation.ts';
+import { importRoster } from '#server/roster/import-roster.ts';
+import { replaceLink, selectOptionalInvitation } from '#server/roster/invitation.ts';
+import { selectOptionalLinks } from '#server/roster/links-file.ts';
+import { matchLearner } from '#server/roster/match-learner.ts';
+import { listPeople } from '#server/roster/queries.ts';
+import type { RosterRow } from './row.ts';
+
+withServerDatabase();
+
+const ada = { name: 'Ada Lovelace', email: 'ada@example.test' };
+
+async function someCohort() {
+  const operator = await someActor(true);
+  const made = await makeCohort(operator, 'Distributed systems');
+  const cohortId = made.kind === 'done' ? made.id : '';
+  const { joinCode } = await database().cohort.findUniqueOrThrow({ where: { id: cohortId } });
+  const invite = (rows: Omit<RosterRow, 'row'>[], dropped: string[] = []) =>
+    importRoster(operator.id, { cohortId, rows: rows.map((row, at) => ({ row: at + 1, ...row })), gone: [], dropped });
+  const people = async () => (await listPeople(cohortId)).filter(({ place }) => place !== 'instructor');
+  const rowOf = async (name: string) =>
+    (await selectOptionalInvitation((await people()).find((person) => person.name === name)!.invitation!))!;
+  const joined = async () => {
+    const learner = await someActor();
+    await joinCohort(learner, joinCode);
+    return learner;
+  };
+  const idsOf = async ({ id }: { id: string }) =>
+    (await database().invitation.findMany({ where: { cohortId, accountId: id } })).map(({ studentId }) => studentId);
+  return { operator, cohortId, joinCode, invite, people, rowOf, joined, idsOf };
+}
+
+it('keeps the id and section, updates them, and does not erase them for a list without them', async () => {
+  const { invite, people, operator, cohortId } = await someCohort();
+  await invite([{ ...ada, studentId: ' 0041 ', section: 'A' }]);
+  expect(await invite([{ ...ada, studentId: '', section: '=B' }])).toMatchObject({ updated: 1 });
+  expect(await invite([ada])).toMatchObject({ updated: 0 });
+  expect(await people()).toMatchObject([{ studentId: '0041', section: '=B' }]);
+  const links = await selectOptionalLinks(operator, cohortId, new Headers({ host: 'dojo.test' }));
+  expect(links).toMatch(/name,email,link,student_id,section\r?\nAda Lovelace,ada@example.test,http\S+,0041,"?'=B/);
+});
+
+it.each([
+  [{ studentId: '1'.repeat(65) }, 'The student ID must be 64 characters or fewer.'],
+  [{ studentId: '2.03E+11' }, 'A spreadsheet has rounded this student ID.'],
+  [{ studentId: '0041' }, 'Same student ID as row 1.'],
+  [{ section: 'A'.repeat(201) }, 'The section must be 200 characters or fewer.'],
+  [{ section: 'A\u0000\ud800' }, 'The section has an unreadable character.'],
+])('refuses a row with %j', async (details, message) => {
+  const { invite } = await someCohort();
+  const answer = await invite([
+    { ...ada, studentId: '0041' },
+    { name: 'Grace', email: 'grace@example.test', ...details },
+  ]);
+  expect(answer).toEqual({ kind: 'refused', message: `No one was invited. Row 2: ${message}` });
+});
+
+it('gives a learner their row, whether they join before or after the import', async () => {
+  const { invite, joined, joinCode, idsOf } = await someCohort();
+  const [early, late] = [await joined(), await someActor()];
+  await invite([
+    { name: 'Early', email: early.email, studentId: '1' },
+    { name: 'Late', email: late.email, studentId: '2' },
+  ]);
+  await joinCohort(late, joinCode);
+  expect([await idsOf(early), await idsOf(late)]).toEqual([['1'], ['2']]);
+});
+
+it('gives no row to someone who only has the name on it, until an instructor matches them', async () => {
+  const { invite, joinCode, idsOf, operator, rowOf, people } = await someCohort();
+  const learner = await someActor();
+  const { name } = await database().account.findUniqueOrThrow({ where: { id: learner.id } });
+  const rows = [
+    { name, email: 'listed@example.test', studentId: '1' },
+    { ...ada, studentId: '2' },
+  ];
+  await invite(rows);
+  const row = await rowOf(name);
+  await joinCohort(learner, joinCode);
+  expect(await idsOf(learner)).toEqual([]);
+  for (const stranger of [operator, await someActor()])
+    expect(await matchLearner(operator.id, row, stranger.id)).toMatchObject({ kind: 'refused' });
+  expect(await matchLearner(operator.id, row, learner.id)).toMatchObject({ kind: 'done' });
+  expect(await matchLearner(operator.id, await rowOf(ada.name), learner.id)).toMatchObject({ kind: 'refused' });
+  expect(await invite(rows)).toMatchObject({ added: 0, updated: 0 });
+  expect(await idsOf(learner)).toEqual(['1']);
+  expect(await people()).toContainEqual(expect.objectContaining({ email: 'listed@example.test', place: 'learner' }));
+});
+
+it('gives a learner who used a classmate’s link their own row at the next import', async () => {
+  const { invite, people, operator, rowOf, idsOf } = await someCohort();
+  const learner = await someActor();
+  await invite([{ ...ada, studentId: '1' }]);
+  await joinInvited((await people())[0]!.code!, learner);
+  const rows = [
+    { ...ada, studentId: '1' },
+    { name: 'Grace', email: learner.email, studentId: '2' },
+  ];
+  await replaceLink(operator.id, await rowOf(ada.name));
+  await invite(rows);
+  expect(await idsOf(learner)).toEqual(['2']);
+});
+
+it('knows a learner by their id if the registrar changes their email, and tells namesakes apart by it', async () => {
+  const { invite, joined, idsOf, people } = await someCohort();
+  const learner = await joined();
+  await invite([
+    { name: 'Grace Murray', email: learner.email, studentId: '1' },
+    { ...ada, studentId: '2' },
+  ]);
+  const again = [
+    { name: 'Grace Hopper', email: 'hopper@example.test', studentId: '1' },
+    { ...ada, email: 'another.ada@example.test', studentId: '3' },
+  ];
+  expect(await invite(again)).toMatchObject({ added: 1, updated: 1 });
+  expect(await idsOf(learner)).toEqual(['1']);
+  expect(await people()).toHaveLength(3);
+});
+
+it('marks people as no longer listed if a list says that they dropped, and keeps their place', async () => {
+  const { invite, joined, people, operator } = await someCohort();
+  const [member, grace] = [await joined(), { name: 'Grace', email: 'grace@example.test' }];
+  await invite([ada, grace]);
+  // Grace dropped one section and is enrolled in another.
+  const dropped = [ada.email, member.email, grace.email, operator.email, 'stranger@example.test'];
+  expect(await invite([grace], dropped)).toMatchObject({ added: 0, unlisted: 2 });
+  const unlisted = (await people()).filter(({ listed }) => !listed).map(({ email, place }) => [email, place]);
+  expect(Object.fromEntries(unlisted)).toEqual({ [ada.email]: 'invited', [member.email]: 'learner' });
+  expect(await invite([grace], dropped)).toMatchObject({ unlisted: 0 });
+});
+
+it('lets an instructor correct or erase the details of a learner who has joined, but not their email', async () => {
+  const { invite, joined, people, operator, rowOf } = await someCohort();
+  const grace = { name: 'Grace', email: (await joined()).email };
+  await invite([
+    { ...ada, studentId: '1' },
+    { ...grace, studentId: '2', section: 'A' },
+  ]);
+  const correct = async (typed: object) => correctInvitation(operator.id, await rowOf('Grace'), { ...grace, ...typed });
+  expect(await correct({ studentId: '1' })).toMatchObject({ message: 'Ada Lovelace already has this student ID.' });
+  expect(await correct({ email: 'other@example.test' })).toMatchObject({ message: 'Grace has already joined.' });
+  await correct({ studentId: '3' });
+  expect((await people())[1]).toMatchObject({ studentId: '3', section: 'A' });
+  await correct({ section: '' });
+  expect((await people())[1]).toMatchObject({ studentId: '3', section: null });
+});
