@@ -118,7 +118,7 @@ function add({ passed, failed }: Count, held: boolean): void {
 /** Runs them all unless `files` names some. */
 async function unitTests(files: readonly string[] = []): Promise<void> {
   const report = join(reports, 'unit.json');
-  const reporters = ['minimal', 'json', './ops/unit-progress.ts'].map((name) => `--reporter=${name}`);
+  const reporters = ['minimal', 'json', './ops/checks/unit-progress.ts'].map((name) => `--reporter=${name}`);
   const options = [...reporters, `--outputFile.json=${report}`];
   const run = tool('unit tests and the content contract', 'vitest', 'run', ...files, ...options);
   const held = await holds(() => runStep({ ...run, tellsProgress: true }, log));
