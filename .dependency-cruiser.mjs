@@ -10,7 +10,7 @@ const prisma = '^prisma/';
 const sim = '^grader/sim/';
 const check = '^grader/check/';
 const kit = '^grader/kit/';
-const guest = '^grader/guest/';
+const facadeKit = '^grader/facade/';
 const sandbox = '^grader/sandbox/';
 const browser = '^grader/browser/';
 const judge = '^grader/[^/]+$';
@@ -91,14 +91,14 @@ export default {
     may(sim, contract),
     may(check, contract),
     may(kit, contract, sim, check),
-    may(guest, contract),
-    may(facade, contract, guest, `${kata}[^/]+[.]d[.]ts$`),
+    may(facadeKit, contract),
+    may(facade, contract, facadeKit, `${kata}[^/]+[.]d[.]ts$`),
     may(sandbox, contract),
     packages(sandbox, 'isolated-vm', 'esbuild', 'es-module-lexer', 'acorn', 'acorn-walk', 'zod'),
     may(browser, contract, sandbox),
     packages(browser, 'acorn', 'acorn-walk', 'sucrase'),
     may(judge, contract, sandbox),
-    may(exec, contract, guest, sandbox, judge),
+    may(exec, contract, facadeKit, sandbox, judge),
     core(sandbox, judge, exec),
 
     may(world, contract, sim, check, kit, '^content/words/', `${kata}[^/]+[.]d[.]ts$`),

@@ -126,7 +126,7 @@ async function prepare(request: JobRequest, { pool, engineOf, staticsOf, seedKey
   const statics = staticFile === undefined ? undefined : await staticsOf(staticFile);
   const others = [statics?.hash, version].filter((hash) => hash !== undefined);
   const suite = others.length > 0 ? mergedHash(script.hash, ...others) : script.hash;
-  const invariants = description.invariants.length + (statics?.rules.length ?? 0);
+  const invariants = description.rules.length + (statics?.rules.length ?? 0);
   const seed = request.seed ?? seedOf(suite, request.source, await seedKey?.());
   return { script, description, statics, invariants, suite, seed };
 }

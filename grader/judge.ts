@@ -90,7 +90,7 @@ export function createJudge(options: JudgeOptions): Judge {
   const checkerOf = memoise(async (file) => createStaticChecker(file, undefined, lanes), checkers);
   const staticsOf: JobContext['staticsOf'] = async (file) => {
     const checker = await checkerOf(file);
-    return { checker, rules: await checker.invariants(), hash: await hashModule(file) };
+    return { checker, rules: await checker.rules(), hash: await hashModule(file) };
   };
   const context: JobContext = {
     pool,

@@ -1,11 +1,11 @@
 /** Ends a job that failed on every try. The learner sees that it was our failure, and the operator gets an alert. */
 import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
-import type { JudgingJob } from '#contract/job/queue.ts';
+import type { Job } from '#contract/job/queue.ts';
 import { nameOf } from './judge-job.ts';
-import type { Records } from './records.ts';
+import type { JobStore } from './job-store.ts';
 
-/** Records an internal error as the outcome, unless the job already has one. */
-export async function bury(job: JudgingJob, records: Records, alert: (line: string) => void): Promise<void> {
+/** JobStore an internal error as the outcome, unless the job already has one. */
+export async function bury(job: Job, records: JobStore, alert: (line: string) => void): Promise<void> {
   const task = await records.take(job);
   if (task === null) return;
   const about = { id: job.id, kata: task.kata };

@@ -8,7 +8,7 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
-import { judgingQueue } from '#contract/job/queue.ts';
+import { jobQueue } from '#contract/job/queue.ts';
 import { expire } from './expire.ts';
 import {
   queue,
@@ -47,7 +47,7 @@ describe('at its deadline an attempt', () => {
       state: 'queued',
     });
     expect(text(submission!)).toBe('all of it');
-    expect((await (await queue()).getJobById(judgingQueue, submission!.id))?.data).toEqual({
+    expect((await (await queue()).getJobById(jobQueue, submission!.id))?.data).toEqual({
       kind: 'submission',
       id: submission!.id,
     });

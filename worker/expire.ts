@@ -2,7 +2,7 @@
 import { handInRest } from '#domain/attempt/hand-in-rest.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { closesAt, settleMs } from '#contract/attempt/attempt.ts';
-import type { DeadlineJob } from '#contract/job/queue.ts';
+import type { Deadline } from '#contract/job/queue.ts';
 import { sendDeadline, type Sender, sendJob, tell } from '#domain/queue.ts';
 
 export type Expiry =
@@ -25,7 +25,7 @@ export interface Expiring {
  * Ends the attempt as of its deadline, however late this runs. It is one transaction under the attempt's row lock, so a
  * concurrent submission or grant is either seen here or sees that the attempt has ended. Idempotent.
  */
-export async function expire({ attempt: id }: DeadlineJob, { database, boss, now, log }: Expiring): Promise<Expiry> {
+export async function expire({ attempt: id }: Deadline, { database, boss, now, log }: Expiring): Promise<Expiry> {
   return database.$transaction(
     async (transaction): Promise<Expiry> => {
       await transaction.$queryRaw`select id from "Attempt" where id = ${id}::uuid for update`;

@@ -2,9 +2,9 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
-import { judgingQueue } from '#contract/job/queue.ts';
+import { jobQueue } from '#contract/job/queue.ts';
 import { startSlots, type SlotContext } from './job-slots.ts';
-import { createRecords } from './records.ts';
+import { createJobStore } from './job-store.ts';
 import { boss, database, flood, learner, owners, send, take, withTestQueue, workerId } from './testing/queue.ts';
 
 withTestQueue();
@@ -67,7 +67,7 @@ describe('the slots of a worker', () => {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
     onTestFinished(() => void vi.useRealTimers());
     const id = await send(await learner('x'));
-    const records = createRecords(database, workerId);
+    const records = createJobStore(database, workerId);
     const finished = Promise.withResolvers<void>();
     const statements = await statementsOf(async () => {
       const slots = slotsOf(4, async (job) => {
@@ -80,7 +80,7 @@ describe('the slots of a worker', () => {
       await slots.stop(60_000);
     });
     expect(statements).toHaveLength(3);
-    expect(await boss.getJobById(judgingQueue, id)).toMatchObject({ state: 'completed' });
+    expect(await boss.getJobById(jobQueue, id)).toMatchObject({ state: 'completed' });
   });
 
   it('hand back unfinished jobs when the worker stops', async () => {

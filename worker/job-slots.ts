@@ -7,8 +7,8 @@
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { PgBoss } from 'pg-boss';
-import { judgingQueue } from '#contract/job/queue.ts';
-import type { JobInput } from './records.ts';
+import { jobQueue } from '#contract/job/queue.ts';
+import type { JobInput } from './job-store.ts';
 import { takeTurn, type Taking, type Turn, type Whose } from './take-turn.ts';
 
 export interface SlotContext extends Taking {
@@ -66,15 +66,15 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
   const idleCount = (): number => (mayWait.anybody || isTaking ? 0 : Math.max(0, slots - inHand.size));
 
   async function seeThrough(job: Turn): Promise<void> {
-    const beating = setInterval(() => void boss.touch(judgingQueue, job).catch(() => undefined), beatMs).unref();
+    const beating = setInterval(() => void boss.touch(jobQueue, job).catch(() => undefined), beatMs).unref();
     try {
-      await (job.input === null ? boss.complete(judgingQueue, job) : context.judge(job.input));
+      await (job.input === null ? boss.complete(jobQueue, job) : context.judge(job.input));
     } catch (error) {
       // Stopping killed the job's sandbox, and another worker may have the job by now.
       if (handedBack) return;
       log(`worker: job ${job.id} failed and will be retried: ${String(error)}`);
       await pause(pauseAfterFailureMs);
-      await boss.fail(judgingQueue, job, { message: String(error) });
+      await boss.fail(jobQueue, job, { message: String(error) });
       lookNow();
     } finally {
       clearInterval(beating);
@@ -138,7 +138,7 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
  */
 const putBack = ({ id, retryCount }: Turn, { database }: Taking): Promise<number> => database.$executeRaw`
   update pgboss.job set state = 'created', started_on = null, heartbeat_on = null
-  where name = ${judgingQueue} and id = ${id}::uuid and state = 'active' and retry_count = ${retryCount}`;
+  where name = ${jobQueue} and id = ${id}::uuid and state = 'active' and retry_count = ${retryCount}`;
 
 /** Waits for `ms`, unless `early` resolves first. */
 function unless(early: Promise<unknown>, ms: number): Promise<void> {

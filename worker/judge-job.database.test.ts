@@ -7,13 +7,13 @@ import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
-import { deadJudgingQueue, judgingQueue, type JudgingJob } from '#contract/job/queue.ts';
+import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { bury } from './bury.ts';
 import { judgeJob } from './judge-job.ts';
 import { createHeartbeat } from './heartbeat.ts';
 import { createPresence, type Presence } from './presence.ts';
-import { createRecords, type Records } from './records.ts';
+import { createJobStore, type JobStore } from './job-store.ts';
 import { takeOver } from './take-over.ts';
 
 let url: string;
@@ -42,7 +42,7 @@ withTestDatabase({
 
 interface Worker {
   id: string;
-  records: Records;
+  records: JobStore;
   presence: Presence;
 }
 
@@ -52,10 +52,10 @@ async function someWorker(): Promise<Worker> {
   const presence = createPresence(url, id, () => {});
   presences.push(presence);
   await presence.begin();
-  return { id, records: createRecords(database, id), presence };
+  return { id, records: createJobStore(database, id), presence };
 }
 
-async function submitted(): Promise<JudgingJob> {
+async function submitted(): Promise<Job> {
   const { id } = await database.submission.create({
     data: {
       accountId,
@@ -65,13 +65,13 @@ async function submitted(): Promise<JudgingJob> {
       source: new TextEncoder().encode('\ufeffx\u0000'),
     },
   });
-  await boss.send(judgingQueue, { kind: 'submission', id }, { id });
+  await boss.send(jobQueue, { kind: 'submission', id }, { id });
   return { kind: 'submission', id };
 }
 
-const row = ({ id }: JudgingJob) => database.submission.findUniqueOrThrow({ where: { id } });
-const stateOfJob = async ({ id }: JudgingJob) => (await boss.getJobById(judgingQueue, id))?.state;
-const fetchJob = async (): Promise<string | undefined> => (await boss.fetch(judgingQueue))[0]?.id;
+const row = ({ id }: Job) => database.submission.findUniqueOrThrow({ where: { id } });
+const stateOfJob = async ({ id }: Job) => (await boss.getJobById(jobQueue, id))?.state;
+const fetchJob = async (): Promise<string | undefined> => (await boss.fetch(jobQueue))[0]?.id;
 
 const verdict = (over: Partial<Verdict> = {}): Verdict =>
   ({
@@ -87,8 +87,8 @@ const judgeThat = (grade: () => Promise<Verdict>) => ({ grade, run: () => Promis
 beforeEach(async () => {
   await database.submission.deleteMany();
   await database.run.deleteMany();
-  await boss.deleteAllJobs(judgingQueue);
-  await boss.deleteAllJobs(deadJudgingQueue);
+  await boss.deleteAllJobs(jobQueue);
+  await boss.deleteAllJobs(deadJobQueue);
 });
 
 describe('an outcome', () => {
@@ -165,7 +165,7 @@ describe('the part that is judged', () => {
     const data = { accountId, kata, language: 'typescript', source: new Uint8Array(), createdAt: minutesAgo(10) };
     const submission = await database.submission.create({ data: { ...data, attemptId } });
     const run = await database.run.create({ data });
-    const records = createRecords(database, randomUUID());
+    const records = createJobStore(database, randomUUID());
     expect((await records.take({ kind: 'submission', id: submission.id }))!.part).toBe(ofSubmission);
     expect((await records.take({ kind: 'run', id: run.id }))!.part).toBe(ofRun);
   });
@@ -207,7 +207,7 @@ describe('the job of a worker that died', () => {
     await dead.presence.end();
     const counts = await Promise.all([one, two].map(({ records, presence }) => takeOver(boss, records, presence)));
     expect(counts.sort()).toEqual([0, 1]);
-    expect((await boss.getJobById(judgingQueue, job.id))?.retryCount).toBe(0);
+    expect((await boss.getJobById(jobQueue, job.id))?.retryCount).toBe(0);
     expect(await fetchJob()).toBe(job.id);
     expect(await fetchJob()).toBeUndefined();
   });
@@ -224,7 +224,7 @@ describe('the job of a worker that died', () => {
     }
     expect(await fetchJob()).toBeUndefined();
     expect(await stateOfJob(job)).toBe('failed');
-    expect((await boss.fetch(deadJudgingQueue))[0]?.data).toEqual(job);
+    expect((await boss.fetch(deadJobQueue))[0]?.data).toEqual(job);
   });
 
   it('is left to a worker that lives', async () => {

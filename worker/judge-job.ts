@@ -2,7 +2,7 @@
 import pRetry from 'p-retry';
 import { languageSchema } from '#contract/language/languages.ts';
 import type { GradeRequest } from '#contract/judge/request.ts';
-import type { JudgingJob } from '#contract/job/queue.ts';
+import type { Job } from '#contract/job/queue.ts';
 import { replayOrderSchema } from '#contract/verdict/replay.ts';
 import { runOutcomeSchema } from '#contract/verdict/run-report.ts';
 import { wellFormedJson } from '#contract/text/sanitise.ts';
@@ -11,11 +11,11 @@ import { billed, type Judge } from '#grader/judge.ts';
 import { backoff } from './backoff.ts';
 import { playAgain } from './play-again.ts';
 import { createProgressNotes } from './progress-notes.ts';
-import type { Finished, JobInput, Records } from './records.ts';
+import type { Finished, JobInput, JobStore } from './job-store.ts';
 
 export interface JobRunner {
   judge: Pick<Judge, 'grade' | 'run'>;
-  records: Records;
+  records: JobStore;
   workerId: string;
   /** Logs problems. */
   log: (line: string) => void;
@@ -54,14 +54,14 @@ export async function judgeJob(job: JobInput, runner: JobRunner): Promise<void> 
   }
 }
 
-export const nameOf = ({ kind, id }: JudgingJob): string => `${kind} ${id}`;
+export const nameOf = ({ kind, id }: Job): string => `${kind} ${id}`;
 
 /** Validates the judge's answer again: a job whose row jsonb refuses, or no page can read, would never finish. */
 async function outcomeOf(
   job: JobInput,
   request: GradeRequest,
   judge: JobRunner['judge'],
-  records: Records,
+  records: JobStore,
 ): Promise<Finished> {
   if (job.kind === 'run') {
     const order = replayOrderSchema.optional().parse(job.order);

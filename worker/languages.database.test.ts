@@ -5,7 +5,7 @@ import { database } from '#server/database.ts';
 import { readQueue } from '#server/installation/queue-figures.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import type { Language } from '#contract/language/languages.ts';
-import type { JudgingJob } from '#contract/job/queue.ts';
+import type { Job } from '#contract/job/queue.ts';
 import { someoneWaits } from '#ops/commands/regrade/judge-again.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { sendJob } from '#domain/queue.ts';
@@ -20,7 +20,7 @@ async function learner() {
   const { id: accountId } = await someActor();
   const { id: attemptId } = await someAttempt(database(), accountId);
   let sent = Date.now() - 600_000;
-  return async (language: Language, kind: JudgingJob['kind'] = 'submission'): Promise<string> => {
+  return async (language: Language, kind: Job['kind'] = 'submission'): Promise<string> => {
     const createdAt = new Date((sent += 1));
     const data = { accountId, kata: 'logical-clocks', language, source: new Uint8Array(), createdAt };
     const { id } = await (kind === 'run'

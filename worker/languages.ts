@@ -1,6 +1,6 @@
 /** A worker has an optional language if the operator chose it and its toolchain is built. Both can change as it runs. */
 import { commandLine } from '#contract/command/command-line.ts';
-import { languageRecords, optionalLanguages, type Language } from '#contract/language/languages.ts';
+import { languageTraits, optionalLanguages, type Language } from '#contract/language/languages.ts';
 
 export interface LanguageWatch {
   chosen(): readonly Language[];
@@ -15,7 +15,7 @@ type State = 'not-added' | 'not-built' | 'ready';
 export function watchLanguages({ chosen, isBuilt, tell, warn }: LanguageWatch): () => Language[] {
   const states = new Map<Language, State>();
   const report = (language: Language, state: State): void => {
-    const { name } = languageRecords[language];
+    const { name } = languageTraits[language];
     const mend = commandLine('operator', `add-language ${language}`);
     if (state === 'not-built') warn(`worker: cannot judge ${name}, because its toolchain is not built; run ${mend}`);
     else tell(state === 'ready' ? `worker: judging ${name}` : `worker: no longer judging ${name}`);

@@ -5,12 +5,12 @@ import { createPrisma } from '#prisma/client.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
-import { deadJudgingQueue, judgingQueue, type JudgingJob } from '#contract/job/queue.ts';
+import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
 import { passedWith } from '#contract/testing/verdicts.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { judgeJob } from './judge-job.ts';
 import { sendLost } from './lost-jobs.ts';
-import { createRecords } from './records.ts';
+import { createJobStore } from './job-store.ts';
 import { takeTurn } from './take-turn.ts';
 
 let database: PrismaClient;
@@ -36,26 +36,26 @@ withTestDatabase({
 beforeEach(async () => {
   await database.submission.deleteMany();
   await database.run.deleteMany();
-  await boss.deleteAllJobs(judgingQueue);
-  await boss.deleteAllJobs(deadJudgingQueue);
+  await boss.deleteAllJobs(jobQueue);
+  await boss.deleteAllJobs(deadJobQueue);
 });
 
 const createdAt = new Date('2026-03-01T10:00:00Z');
 const minuteLater = new Date('2026-03-01T10:01:00.001Z');
 
 /** Creates a queued row, which has no job unless `sent`. */
-async function waiting(kind: JudgingJob['kind'] = 'submission', { sent = false } = {}): Promise<JudgingJob> {
+async function waiting(kind: Job['kind'] = 'submission', { sent = false } = {}): Promise<Job> {
   const data = { accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array(), createdAt };
   const { id } = await (kind === 'submission'
     ? database.submission.create({ data: { ...data, attemptId } })
     : database.run.create({ data }));
   const job = { kind, id };
-  if (sent) await boss.send(judgingQueue, job, { id });
+  if (sent) await boss.send(jobQueue, job, { id });
   return job;
 }
 
 const look = (at = minuteLater): Promise<number> => sendLost({ database, boss, now: () => at });
-const fetch = async (): Promise<unknown> => (await boss.fetch(judgingQueue))[0]?.data;
+const fetch = async (): Promise<unknown> => (await boss.fetch(jobQueue))[0]?.data;
 
 it('a row that waits for a minute without a job is sent again', async () => {
   const submission = await waiting();
@@ -68,12 +68,12 @@ it('a row that waits for a minute without a job is sent again', async () => {
 it('a row whose job is waiting, active or due for a retry is left alone', async () => {
   const jobs = [];
   for (let count = 0; count < 3; count += 1) jobs.push(await waiting('submission', { sent: true }));
-  const [first] = await boss.fetch(judgingQueue);
-  const [second] = await boss.fetch(judgingQueue);
-  await boss.fail(judgingQueue, second!.id);
+  const [first] = await boss.fetch(jobQueue);
+  const [second] = await boss.fetch(jobQueue);
+  await boss.fail(jobQueue, second!.id);
   expect(await look()).toBe(0);
-  expect((await boss.getJobById(judgingQueue, first!.id))?.state).toBe('active');
-  expect((await boss.getJobById(judgingQueue, second!.id))?.state).toBe('retry');
+  expect((await boss.getJobById(jobQueue, first!.id))?.state).toBe('active');
+  expect((await boss.getJobById(jobQueue, second!.id))?.state).toBe('retry');
 });
 
 it('is sent once, however many workers look at the same moment', async () => {
@@ -86,21 +86,21 @@ it('is sent once, however many workers look at the same moment', async () => {
 
 it('a job that ended while its submission still waits is replaced', async () => {
   const completed = await waiting('submission', { sent: true });
-  await boss.fetch(judgingQueue);
-  await boss.complete(judgingQueue, completed.id);
+  await boss.fetch(jobQueue);
+  await boss.complete(jobQueue, completed.id);
   const cancelled = await waiting('submission', { sent: true });
-  await boss.cancel(judgingQueue, cancelled.id);
+  await boss.cancel(jobQueue, cancelled.id);
   expect(await look()).toBe(2);
   expect([await fetch(), await fetch()]).toEqual(expect.arrayContaining([completed, cancelled]));
 });
 
 it('a job that failed for good is left to its dead letter, and replaced if that is gone too', async () => {
   const job = await waiting();
-  await boss.send(judgingQueue, job, { id: job.id, retryLimit: 0 });
-  await boss.fetch(judgingQueue);
-  await boss.fail(judgingQueue, job.id);
+  await boss.send(jobQueue, job, { id: job.id, retryLimit: 0 });
+  await boss.fetch(jobQueue);
+  await boss.fail(jobQueue, job.id);
   expect(await look()).toBe(0);
-  await boss.deleteAllJobs(deadJudgingQueue);
+  await boss.deleteAllJobs(deadJobQueue);
   expect(await look()).toBe(1);
   expect(await fetch()).toEqual(job);
 });
@@ -116,9 +116,9 @@ it('a replay stays a replay after a failed try and the loss of its job', async (
   const code = { kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() };
   const { id } = await database.run.create({ data: { accountId, ...code, report: order, createdAt: new Date(0) } });
   const workerId = randomUUID();
-  const records = createRecords(database, workerId);
+  const records = createJobStore(database, workerId);
   const tryWith = async (grade: (request: object) => Promise<Verdict>): Promise<void> => {
-    await boss.deleteAllJobs(judgingQueue);
+    await boss.deleteAllJobs(jobQueue);
     await sendLost({ database, boss, now: () => new Date(3_600_000) });
     const turn = await takeTurn('anybody', { database, workerId });
     const judge = { grade, run: () => Promise.reject(new Error('not asked for')) };

@@ -1,7 +1,7 @@
 /** The judging queue's safety net: it resends any waiting submission or run that has lost its job. */
 import { fromPrisma, type PgBoss } from 'pg-boss';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import { deadJudgingQueue, judgingQueue, type JudgingJob } from '#contract/job/queue.ts';
+import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
 
 export interface Searching {
   database: PrismaClient;
@@ -20,7 +20,7 @@ export async function sendLost({ database, boss, now }: Searching): Promise<numb
   const before = new Date(now().getTime() - youngestMs);
   // A finished job does not count, because its row is still waiting. A pending dead letter will end the row by itself
   // (bury.ts).
-  const lost = await database.$queryRaw<JudgingJob[]>`
+  const lost = await database.$queryRaw<Job[]>`
     with waiting as (
       select 'submission' as kind, id, "createdAt" from "Submission" where state = 'queued' and "createdAt" < ${before}
       union all
@@ -28,9 +28,9 @@ export async function sendLost({ database, boss, now }: Searching): Promise<numb
     )
     select kind, id from waiting
     where not exists (
-      select from pgboss.job where name = ${judgingQueue} and job.id = waiting.id and state <= 'active'
+      select from pgboss.job where name = ${jobQueue} and job.id = waiting.id and state <= 'active'
     ) and not exists (
-      select from pgboss.job where name = ${deadJudgingQueue} and data->>'id' = waiting.id::text and state <= 'active'
+      select from pgboss.job where name = ${deadJobQueue} and data->>'id' = waiting.id::text and state <= 'active'
     )
     order by "createdAt" limit 1000`;
   let count = 0;
@@ -39,10 +39,10 @@ export async function sendLost({ database, boss, now }: Searching): Promise<numb
 }
 
 /** Returns false if another worker was faster. */
-const sendAgain = (job: JudgingJob, database: PrismaClient, boss: Searching['boss']): Promise<boolean> =>
+const sendAgain = (job: Job, database: PrismaClient, boss: Searching['boss']): Promise<boolean> =>
   database.$transaction(async (transaction) => {
     // pg-boss keeps a finished job for a while, and refuses another with the same id.
     await transaction.$executeRaw`
-      delete from pgboss.job where name = ${judgingQueue} and id = ${job.id}::uuid and state > 'active'`;
-    return (await boss.send(judgingQueue, job, { id: job.id, db: fromPrisma(transaction) })) !== null;
+      delete from pgboss.job where name = ${jobQueue} and id = ${job.id}::uuid and state > 'active'`;
+    return (await boss.send(jobQueue, job, { id: job.id, db: fromPrisma(transaction) })) !== null;
   });

@@ -19,7 +19,7 @@ import { readAddedLanguages } from '#contract/command/added-languages.ts';
 import { inspectionWaits } from '#contract/language/inspecting.ts';
 import { describeError } from '#contract/log/log-text.ts';
 import { createLog } from '#contract/log/log.ts';
-import { judgingChannel, judgingKinds } from '#contract/job/queue.ts';
+import { jobChannel, jobKinds } from '#contract/job/queue.ts';
 import { createJudge } from '#grader/judge.ts';
 import { hasToolchain } from '#grader/has-toolchain.ts';
 import { backoff } from './backoff.ts';
@@ -33,7 +33,7 @@ import { judgeJob } from './judge-job.ts';
 import { watchLanguages } from './languages.ts';
 import { sendLost } from './lost-jobs.ts';
 import { createPresence } from './presence.ts';
-import { createRecords } from './records.ts';
+import { createJobStore } from './job-store.ts';
 import { readSeedKey } from '#domain/seed-key.ts';
 import { takeOver } from './take-over.ts';
 import { startWorking } from './work-loop.ts';
@@ -72,7 +72,7 @@ const alert = (line: string): void => logger.error(line);
 const log = createCalmLog((line) => logger.warn(line));
 
 const database = createPrisma(databaseUrl, 'worker');
-const records = createRecords(database, workerId);
+const records = createJobStore(database, workerId);
 const presence = createPresence(databaseUrl, workerId, log);
 const katas = suiteFiles();
 const choice = { dataDir: settings.DATA_DIR, addedLanguages: settings.ADDED_LANGUAGES || undefined };
@@ -114,7 +114,7 @@ async function findLost(): Promise<void> {
 }
 
 /** Whether a notification may mean that there is a job to take. Others are about attempts, writings and cohorts. */
-const isOfJob = (news: string): boolean => judgingKinds.some((kind) => news.includes(`"kind":"${kind}"`));
+const isOfJob = (news: string): boolean => jobKinds.some((kind) => news.includes(`"kind":"${kind}"`));
 
 const timers: NodeJS.Timeout[] = [];
 
@@ -164,7 +164,7 @@ async function start(): Promise<void> {
     else if (isOfJob(news)) lookNow();
   };
   const catchUp = (): void => [inspections.lookNow, lookNow].forEach((look) => look());
-  await patiently(() => boss.getDb().listen!(judgingChannel, hear, catchUp));
+  await patiently(() => boss.getDb().listen!(jobChannel, hear, catchUp));
   every(beatMs, () => heartbeat.beat());
   every(takeOverMs, async () => {
     if ((await takeOver(boss, records, presence)) > 0) lookNow();

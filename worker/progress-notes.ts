@@ -1,4 +1,4 @@
-/** Records progress at intervals, one note at a time, and never after the end. */
+/** JobStore progress at intervals, one note at a time, and never after the end. */
 export interface ProgressNotes {
   note(schedules: number, of: number): void;
   /** Resolves once no write is in progress. */

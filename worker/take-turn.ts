@@ -1,9 +1,9 @@
 /** Takes the job whose turn it is (contract/job/turns.ts) from the queue, in one statement. */
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import type { Language } from '#contract/language/languages.ts';
-import { judgingQueue } from '#contract/job/queue.ts';
+import { jobQueue } from '#contract/job/queue.ts';
 import { lackedWith, lineSql } from '#contract/job/turns.ts';
-import { inputOf, takingRow, type JobInput, type TakenRow } from './records.ts';
+import { inputOf, takingRow, type JobInput, type TakenRow } from './job-store.ts';
 
 export interface Taking {
   database: PrismaClient;
@@ -28,7 +28,7 @@ export interface Turn {
   more: boolean;
 }
 
-const queue = Prisma.raw(`'${judgingQueue}'`);
+const queue = Prisma.raw(`'${jobQueue}'`);
 const onlyNewcomers = Prisma.sql`and line.turn = 1 and not line."overBudget"`;
 const fetchedId = Prisma.sql`(select id from fetched)`;
 

@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { internalErrorReport } from '#contract/verdict/internal-error.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
-import { judgingQueue } from '#contract/job/queue.ts';
+import { jobQueue } from '#contract/job/queue.ts';
 import { budgetMs, givesWayMs } from '#contract/job/turns.ts';
 import { sendJob } from '#domain/queue.ts';
-import { createRecords } from './records.ts';
+import { createJobStore } from './job-store.ts';
 import {
   boss,
   database,
@@ -27,7 +27,7 @@ async function next(count: number, { kept = false } = {}): Promise<(string | und
   for (let turn = 0; turn < count; turn += 1) {
     const job = await take();
     names.push(job === null ? undefined : owners.get(job.id));
-    if (job !== null && !kept) await boss.complete(judgingQueue, job);
+    if (job !== null && !kept) await boss.complete(jobQueue, job);
   }
   return names;
 }
@@ -37,7 +37,7 @@ async function spend({ accountId }: Learner, cpuMs: number): Promise<void> {
     data: { accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() },
   });
   const report = internalErrorReport({ id: run.id, kata: run.kata });
-  await createRecords(database, randomUUID()).finish({ kind: 'run', id: run.id, report }, cpuMs);
+  await createJobStore(database, randomUUID()).finish({ kind: 'run', id: run.id, report }, cpuMs);
 }
 
 describe('a learner who sends a lot', () => {
@@ -76,7 +76,7 @@ describe('a learner who sends a lot', () => {
     await flood(x, 3);
     const job = await take();
     await send(y);
-    await boss.fail(judgingQueue, job!);
+    await boss.fail(jobQueue, job!);
     expect(await next(2)).toEqual(['y', 'x']);
   });
 });
@@ -102,7 +102,7 @@ it('everybody’s own jobs are judged in the order in which they came', async ()
 
 it('a job whose submission is gone is taken like any other, and so leaves the queue', async () => {
   const id = randomUUID();
-  await boss.send(judgingQueue, { kind: 'run', id }, { id });
+  await boss.send(jobQueue, { kind: 'run', id }, { id });
   expect(await take()).toMatchObject({ id, input: null });
 });
 
@@ -170,12 +170,12 @@ it('our statements leave a job just as pg-boss’s own do, whether sent, taken o
     return row!.text.replaceAll(id, 'its id').replaceAll(/"\d{4}-\d\d-\d\dT[^"]+"/g, 'a time');
   };
   expect(await rowOf(ours)).toBe(await rowOf(theirs));
-  const [fetched] = await boss.fetch(judgingQueue);
+  const [fetched] = await boss.fetch(jobQueue);
   await take();
   expect(await rowOf(ours)).toBe(await rowOf(theirs));
-  await boss.complete(judgingQueue, fetched!);
+  await boss.complete(jobQueue, fetched!);
   const report = internalErrorReport({ id: ours, kata: data.kata });
-  await createRecords(database, workerId).finish({ kind: 'run', id: ours, report });
+  await createJobStore(database, workerId).finish({ kind: 'run', id: ours, report });
   expect(await rowOf(ours)).toBe(await rowOf(theirs));
 });
 
@@ -184,7 +184,7 @@ it('each try of a job is counted, until it becomes a dead letter', async () => {
   const tries: number[] = [];
   for (let job = await take(); job !== null; job = await take()) {
     tries.push(job.retryCount);
-    await boss.fail(judgingQueue, job);
+    await boss.fail(jobQueue, job);
   }
   expect(tries).toEqual([0, 1, 2, 3]);
 });

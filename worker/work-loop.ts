@@ -1,30 +1,30 @@
 /** A worker's other duties: it ends attempts whose time is up, and buries jobs that failed on every try. */
 import type { PgBoss } from 'pg-boss';
 import {
-  deadJudgingQueue,
-  deadlineJobSchema,
+  deadJobQueue,
+  deadlineSchema,
   deadlineQueue,
-  judgingJobSchema,
-  type DeadlineJob,
-  type JudgingJob,
+  jobSchema,
+  type Deadline,
+  type Job,
 } from '#contract/job/queue.ts';
 
 export interface WorkLoop {
-  bury(job: JudgingJob): Promise<void>;
-  expire(job: DeadlineJob): Promise<unknown>;
+  bury(job: Job): Promise<void>;
+  expire(job: Deadline): Promise<unknown>;
 }
 
 /** Polling is the fallback for NOTIFY. An idle worker polls at this interval. */
 const polling = { pollingIntervalSeconds: 2, notifyPollingIntervalSeconds: 2 };
 
 export async function startWorking(boss: PgBoss, loop: WorkLoop): Promise<void> {
-  await boss.work(deadJudgingQueue, { ...polling, batchSize: 1 }, async ([job]) => {
-    const parsed = judgingJobSchema.safeParse(job?.data);
+  await boss.work(deadJobQueue, { ...polling, batchSize: 1 }, async ([job]) => {
+    const parsed = jobSchema.safeParse(job?.data);
     if (parsed.success) await loop.bury(parsed.data);
   });
   // Deadlines do not queue behind submissions, because a whole class may end in the same minute.
   const deadlines: string = await boss.work(deadlineQueue, { ...polling, batchSize: 1 }, async ([job]) => {
-    const parsed = deadlineJobSchema.safeParse(job?.data);
+    const parsed = deadlineSchema.safeParse(job?.data);
     try {
       if (parsed.success) await loop.expire(parsed.data);
     } finally {

@@ -1,6 +1,6 @@
 /** Why a plan cannot be saved. Pure: the form shows a fault at once, and the server refuses with the same words. */
 import type { Kata } from '../kata-definition/kata.ts';
-import { languageRecords, type Language } from '#contract/language/languages.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { KataDates, KataTerms, Plan } from './plan.ts';
 
 export type PlannedKata = Pick<Kata, 'slug' | 'title' | 'languages' | 'variantOf'>;
@@ -40,7 +40,7 @@ function faultsOfKata(kata: PlannedKata, terms: KataTerms, earning: readonly Lan
   const add = (field: string, message: string) => faults.push({ field: `${field}:${slug}`, kata: slug, message });
   if (terms.isSet && languages.length > 0 && earning.length > 0 && !languages.some((one) => earning.includes(one))) {
     const names = new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(
-      languages.map((one) => languageRecords[one].name),
+      languages.map((one) => languageTraits[one].name),
     );
     add('set', `${title} needs ${names}. Tick such a language, or untick the kata.`);
   }

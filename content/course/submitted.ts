@@ -9,7 +9,7 @@ import type { KataRequirement } from '../kata-definition/requirement.ts';
 import type { WorkItem, WritingItem } from '../standing/work.ts';
 import type { AttemptEvidence, Evidence } from '../standing/standing.ts';
 
-export type HandedIn =
+export type SubmitAnswer =
   /** `in-review`: a review could make it `met`. `returned`: the learner must revise a text first. In ms since 1970. */
   { kind: 'met' | 'in-review' | 'returned'; atMs: number } | { kind: 'open' };
 
@@ -18,7 +18,7 @@ type Records = readonly WorkItem[];
 /** These functions take `Infinity` to mean "not yet", so that `Math.min` and `Math.max` combine moments. */
 const never = Infinity;
 
-const handedIn = (atMs: number, kind: Exclude<HandedIn['kind'], 'open'> = 'met'): HandedIn =>
+const handedIn = (atMs: number, kind: Exclude<SubmitAnswer['kind'], 'open'> = 'met'): SubmitAnswer =>
   atMs < never ? { kind, atMs } : { kind: 'open' };
 
 /** How far the reviews have got with texts of which `need` must be accepted. */
@@ -30,7 +30,7 @@ function reviewed(evidence: readonly Evidence[], need: number) {
 }
 
 /** Mirrors `progressTowards` in standing/demands.ts, which says whether a demand is met but not since when. */
-export function workOf(records: Records, kata: string, demand: KataRequirement['demand']): HandedIn {
+export function workOf(records: Records, kata: string, demand: KataRequirement['demand']): SubmitAnswer {
   if (demand === 'two-analyses') return twoAnalyses(records, kata);
   const passes = attemptsOf(records, kata).filter(({ counting }) => counting.kind === 'counts');
   const wholeMs = Math.min(...passes.filter(isWhole).map(passedMs));
@@ -46,12 +46,12 @@ export function workOf(records: Records, kata: string, demand: KataRequirement['
   }
 }
 
-export function sentenceOf(records: Records, kata: string): HandedIn {
+export function sentenceOf(records: Records, kata: string): SubmitAnswer {
   const versions = textsOf(records, 'explanation').filter((text) => text.kata === kata);
   return handedIn(firstMs(versions), reviewed(explanationsOf(versions, [kata]), 1));
 }
 
-function twoAnalyses(records: Records, kata: string): HandedIn {
+function twoAnalyses(records: Records, kata: string): SubmitAnswer {
   const texts = textsOf(records, 'analysis');
   const evidence = analysesOf(records, kata);
   const inTime = evidence

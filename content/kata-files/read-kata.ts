@@ -1,7 +1,7 @@
 /** Reads a kata's texts from its folder, but never a suite, solution or mutant. Server only. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Language, fileNameIn, languageRecords } from '#contract/language/languages.ts';
+import { type Language, fileNameIn, languageTraits } from '#contract/language/languages.ts';
 import { translate } from '#contract/language/vocabulary.ts';
 import { findKata } from '../catalogue.ts';
 import { readVocabulary } from './read-vocabulary.ts';
@@ -31,7 +31,7 @@ export async function readKataTexts(slug: string): Promise<KataTexts> {
   const [prompt, hints, contracts, starters, signatures] = await Promise.all([
     read('prompt.md'),
     read('hints.md'),
-    inEveryLanguage((language) => languageRecords[language].contract),
+    inEveryLanguage((language) => languageTraits[language].contract),
     inEveryLanguage((language) => fileNameIn(language, 'starter')),
     inEveryLanguage((language) => fileNameIn(language, 'memory')),
   ]);

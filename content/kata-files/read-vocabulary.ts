@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { languageRecords, type Language } from '#contract/language/languages.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { Vocabulary, Wording } from '#contract/language/vocabulary.ts';
 
 const entries = z.record(z.string().min(1), z.string()).default({});
@@ -24,7 +24,7 @@ type Dialect = Language | 'protocol';
 
 /** `folder` is a kata's. The table is empty if the family has none, as JavaScript's has not. */
 export function readTable(folder: string, language: Dialect): Table {
-  const family = language === 'protocol' ? language : languageRecords[language].family;
+  const family = language === 'protocol' ? language : languageTraits[language].family;
   const file = join(/* turbopackIgnore: true */ folder, 'words', `${family}.json`);
   return tableSchema.parse(existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {});
 }

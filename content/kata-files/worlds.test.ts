@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import { expect, test } from 'vitest';
 import type { KataWorld } from '#contract/judge/judge-session.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { catalogue } from '../catalogue.ts';
 
@@ -39,7 +39,7 @@ test.each(worlds)('%s has the same settings and stages as its suite', async (ent
   async function behaviourOf(file: string) {
     const { default: world } = (await import(join(root, file))) as { default: Required<KataWorld> };
     const { exports, instead, promises, hearsRejections } = world;
-    const run = await inTime(world.running(inProcessGuest(starter, { inSteps: true }), { seed: 1 }), world);
+    const run = await inTime(world.running(inProcessProgram(starter, { inSteps: true }), { seed: 1 }), world);
     return { exports, instead, promises, hearsRejections, run };
   }
   expect(await behaviourOf(entry)).toEqual(await behaviourOf(entry.replace('/world/', '/suite/')));

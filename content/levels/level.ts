@@ -1,8 +1,8 @@
 /** A level of Break it, as its author writes it. It is nearly a solution, so only the server reads it. */
-import type { Puzzle } from '#contract/game/level.ts';
+import type { PlayableLevel } from '#contract/game/level.ts';
 import type { Steer } from '#grader/kit/steering.ts';
 
-export interface Level extends Pick<Puzzle, 'goal' | 'setup'> {
+export interface Level extends Pick<PlayableLevel, 'goal' | 'setup'> {
   /** Wins are stored under it, so it never changes. Pages name a level by its number, because the id tells the bug. */
   id: string;
   /** The goal, as an order: "Elect two leaders in one term". */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { offeredIn } from '#contract/game/steering.ts';
-import { puzzleSchema } from '#contract/game/level.ts';
+import { playableLevelSchema } from '#contract/game/level.ts';
 import { solutionsOf } from '../testing/solutions.ts';
 import { levelCounts } from './counts.ts';
 import { playLevel } from './play.ts';
@@ -63,7 +63,7 @@ describe.each(levelSets)('$name', (set) => {
     });
 
     test('the excerpt holds the bug, and the fix quotes the program', () => {
-      const { source, excerpt } = puzzleSchema.parse(puzzleOf(set, level));
+      const { source, excerpt } = playableLevelSchema.parse(puzzleOf(set, level));
       const { faulty, fix } = lessonOf(set, level);
       const lines = source.split('\n');
       for (const { right } of level.edits) expect(set.program.split(right)).toHaveLength(2);

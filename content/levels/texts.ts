@@ -1,12 +1,12 @@
 /** A level's program, and what a player reads before and after a win. */
 import { structuredPatch } from 'diff';
-import type { Lesson, Puzzle } from '#contract/game/level.ts';
+import type { Lesson, PlayableLevel } from '#contract/game/level.ts';
 import type { Level, LevelSet } from './level.ts';
 
 export const wrongProgram = ({ program }: LevelSet, { edits }: Level): string =>
   edits.reduce((source, { right, wrong }) => source.replace(right, () => wrong), program);
 
-export function puzzleOf(set: LevelSet, level: Level): Puzzle {
+export function puzzleOf(set: LevelSet, level: Level): PlayableLevel {
   const { goal, setup, excerpt, hints } = level;
   const source = wrongProgram(set, level);
   const from = source.split('\n').findIndex((line) => line.includes(excerpt.from)) + 1;

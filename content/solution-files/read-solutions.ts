@@ -6,7 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { join, parse } from 'node:path';
 import { z } from 'zod';
 import type { Kata } from '../kata-definition/kata.ts';
-import { type Language, languageOfFile, languageRecords } from '#contract/language/languages.ts';
+import { type Language, languageOfFile, languageTraits } from '#contract/language/languages.ts';
 
 /** A kata's solutions.json. Solutions that only test the suite's fairness are left out of it. */
 const listSchema = z.array(
@@ -63,4 +63,4 @@ export async function readSolutions({ slug }: Pick<Kata, 'slug'>): Promise<KataS
 
 /** A file's opening comment tells maintainers what it tests. Learners get `differs` instead. */
 const withoutHeading = (source: string, language: Language): string =>
-  source.replace(new RegExp(`^(${languageRecords[language].comments.line}.*\\r?\\n)+(\\r?\\n)*`), '');
+  source.replace(new RegExp(`^(${languageTraits[language].comments.line}.*\\r?\\n)+(\\r?\\n)*`), '');

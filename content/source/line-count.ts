@@ -8,7 +8,7 @@ import * as babel from 'prettier/plugins/babel';
 import * as estree from 'prettier/plugins/estree';
 import * as typescript from 'prettier/plugins/typescript';
 import { format } from 'prettier/standalone';
-import { type Language, type LanguageRecord, languageRecords } from '#contract/language/languages.ts';
+import { type Language, type LanguageTraits, languageTraits } from '#contract/language/languages.ts';
 
 export type LineCount =
   | { kind: 'counted'; lines: number }
@@ -17,7 +17,7 @@ export type LineCount =
   /** The formatter refuses the source. */
   | { kind: 'unformattable'; message: string };
 
-const parsers: Partial<Record<LanguageRecord['parser'], Parser>> = {
+const parsers: Partial<Record<LanguageTraits['parser'], Parser>> = {
   typescript: typescript.parsers.typescript,
   babel: babel.parsers.babel,
 };
@@ -26,7 +26,7 @@ const parsers: Partial<Record<LanguageRecord['parser'], Parser>> = {
 export const countedWidth = 120;
 
 const optionsFor = (language: Language): Options => ({
-  parser: languageRecords[language].parser,
+  parser: languageTraits[language].parser,
   plugins: [babel, estree as Plugin, typescript],
   embeddedLanguageFormatting: 'off',
 });
@@ -36,7 +36,7 @@ export const prettyPrint = (source: string, language: Language, style: Options):
   format(source, { ...optionsFor(language), ...style });
 
 const parse = async (text: string, language: Language): Promise<Module> =>
-  moduleOf(await parsers[languageRecords[language].parser]!.parse(text, optionsFor(language) as never));
+  moduleOf(await parsers[languageTraits[language].parser]!.parse(text, optionsFor(language) as never));
 
 /**
  * The offsets between which `countLines` counts; null if there is no such function. Rejects if the text does not parse.

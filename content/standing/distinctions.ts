@@ -1,5 +1,5 @@
 /** Distinctions go beyond the standard, under the same rule: only whole passes within a time limit count. Pure. */
-import { type Language, languageRecords } from '#contract/language/languages.ts';
+import { type Language, languageTraits } from '#contract/language/languages.ts';
 import { analysesOf, attemptsOf, passesThatCount } from './evidence.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { kataFamily, variantsOf } from '../kata-definition/variants.ts';
@@ -30,7 +30,7 @@ const inTime = (records: readonly WorkItem[], kata: string): SubmissionItem[] =>
 
 /** The families of languages in which the kata has a pass that counts. */
 const familiesPassed = (records: readonly WorkItem[], kata: string): Set<string> =>
-  new Set(inTime(records, kata).map(({ language }) => languageRecords[language].family));
+  new Set(inTime(records, kata).map(({ language }) => languageTraits[language].family));
 
 /** What one more pass could differ in. At least one of the two is on offer. */
 export interface SecondWay {
@@ -43,7 +43,7 @@ export interface SecondWay {
 export function secondWayFor(records: readonly WorkItem[], kata: Kata, katas: readonly Kata[]): SecondWay | null {
   if (!kata.required || waysPassed(records, kata, katas) !== 1) return null;
   const passed = familiesPassed(records, kata.slug);
-  const language = kata.languages.find((one) => !passed.has(languageRecords[one].family)) ?? null;
+  const language = kata.languages.find((one) => !passed.has(languageTraits[one].family)) ?? null;
   const variants = variantsOf(kata, katas).filter(({ status }) => status === 'open');
   return language === null && variants.length === 0 ? null : { language, variants };
 }
@@ -59,7 +59,7 @@ const canBeFluent = (katas: readonly Kata[]): boolean =>
   katas.every(
     (kata) =>
       !kata.required ||
-      new Set(kata.languages.map((language) => languageRecords[language].family)).size !== 1 ||
+      new Set(kata.languages.map((language) => languageTraits[language].family)).size !== 1 ||
       variantsOf(kata, katas).some(({ status }) => status === 'open'),
   );
 

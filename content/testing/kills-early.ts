@@ -4,7 +4,7 @@
  */
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
 import type { Suite } from '#contract/judge/judge-session.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import type { Mutant } from './mutants.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 
@@ -15,10 +15,10 @@ import { inTime } from '#grader/kit/testing/in-time.ts';
 export async function killsEarly(kata: JudgedKata, { source, invariant }: Mutant, seed: number): Promise<boolean> {
   const { default: suite } = (await import(kata.suiteFile)) as { default: Suite };
   // Only the judge runs static checks, and only its sandbox has a virtual clock.
-  if (!suite.invariants.includes(invariant) || /\bDate\b/.test(source)) return false;
+  if (!suite.rules.includes(invariant) || /\bDate\b/.test(source)) return false;
   // Without effort, a session shrinks nothing. Without a number of schedules it has no budget of events, and so plays
   // the remaining directed schedules even if another rule breaks first.
-  const session = suite.open(inProcessGuest(source, { inSteps: true }), { seed, schedules: Infinity, effort: 0 });
+  const session = suite.open(inProcessProgram(source, { inSteps: true }), { seed, schedules: Infinity, effort: 0 });
   for (let brokenBefore = 0; ;) {
     const { schedules, broken, finished } = session.exploring
       ? await inTime(session.exploring(1), suite)

@@ -3,7 +3,7 @@
  * judges only the twin and the first mutant.
  */
 import { describe, expect, test } from 'vitest';
-import { type Language, languageRecords } from '#contract/language/languages.ts';
+import { type Language, languageTraits } from '#contract/language/languages.ts';
 import { isFull } from '#contract/testing/depth.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
@@ -15,7 +15,7 @@ import { findTwins } from './twins.ts';
 
 export async function testGuestOf(kata: Kata, language: Language, expected: Expectations): Promise<void> {
   const { slug, fromMemory } = kata;
-  const { name, optional } = languageRecords[language];
+  const { name, optional } = languageTraits[language];
   const engine = engineOf(language);
   const solutions = solutionsOf(slug, engine);
   const mutants = await mutantsOf(slug, engine);

@@ -1,7 +1,7 @@
 /** Every solution in a kata's folder, including those that learners never see. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type EngineChoice, type Language, languageOfFile, languageRecords } from '#contract/language/languages.ts';
+import { type EngineChoice, type Language, languageOfFile, languageTraits } from '#contract/language/languages.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 
 export interface Program {
@@ -13,7 +13,7 @@ export interface Program {
 /** Only `javascript` programs can also run outside the sandbox, in a test's own process. */
 export type EngineKind = EngineChoice['kind'];
 
-export const engineOf = (language: Language): EngineKind => languageRecords[language].engine.kind;
+export const engineOf = (language: Language): EngineKind => languageTraits[language].engine.kind;
 
 /** Whether the language speaks the guest protocol. It then has names of its own, and its verdicts cost seconds. */
 export const isGuest = (language: Language): boolean => engineOf(language) !== 'javascript';

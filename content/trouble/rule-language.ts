@@ -1,5 +1,5 @@
 /** Chooses the language whose names a page uses for a rule, if the page sums up many learners' work. Pure. */
-import { type Language, languageRecords, languages } from '#contract/language/languages.ts';
+import { type Language, languageTraits, languages } from '#contract/language/languages.ts';
 import type { Try } from './stuck.ts';
 
 export interface TryInLanguage extends Try {
@@ -18,11 +18,11 @@ export function languageOfRule(rule: string, learners: readonly (readonly TryInL
 
 /** A family counts as its first language, and ties go to the first. */
 export function commonestLanguage(votes: readonly Language[]): Language {
-  const byFamily = Map.groupBy(votes, (language) => languageRecords[language].family);
-  const votesFor = (one: Language): number => byFamily.get(languageRecords[one].family)?.length ?? 0;
+  const byFamily = Map.groupBy(votes, (language) => languageTraits[language].family);
+  const votesFor = (one: Language): number => byFamily.get(languageTraits[one].family)?.length ?? 0;
   return languages.reduce((best, one) => (votesFor(one) > votesFor(best) ? one : best));
 }
 
 /** The languages that share this one's names, itself included. */
 export const familyOf = (language: Language): Language[] =>
-  languages.filter((other) => languageRecords[other].family === languageRecords[language].family);
+  languages.filter((other) => languageTraits[other].family === languageTraits[language].family);

@@ -54,10 +54,10 @@ export const draftSaveSchema = z.object({
 export type DraftSave = z.input<typeof draftSaveSchema>;
 
 /** A leisure draft holds only prose. */
-export const leisureSaveSchema = draftSaveSchema.pick({ tab: true, base: true }).extend({ prose: proseSchema });
+export const standaloneSaveSchema = draftSaveSchema.pick({ tab: true, base: true }).extend({ prose: proseSchema });
 
 /** A text written outside an attempt. Once submitted, it becomes a writing or a review. */
-export const leisureTextSchema = z.discriminatedUnion('kind', [
+export const standaloneTextSchema = z.discriminatedUnion('kind', [
   /** The first explanation of a kata. */
   z.object({ kind: z.literal('explanation'), kata: z.string().max(100) }),
   /** The new version of a writing that was returned, explanations included. */
@@ -69,15 +69,15 @@ export const leisureTextSchema = z.discriminatedUnion('kind', [
   /** The writer's own marks, if nobody else reviews the writing. */
   z.object({ kind: z.literal('assessment'), writing: z.uuid() }),
 ]);
-export type LeisureText = z.infer<typeof leisureTextSchema>;
+export type StandaloneText = z.infer<typeof standaloneTextSchema>;
 
 /**
  * A URL-safe name that is unique among its writer's texts: `explanation/raft-election`, or `again/` and the returned
  * writing's id.
  */
-export const leisureName = (text: LeisureText): string => `${text.kind}/${encodeURIComponent(subjectOf(text))}`;
+export const standaloneName = (text: StandaloneText): string => `${text.kind}/${encodeURIComponent(subjectOf(text))}`;
 
-function subjectOf(text: LeisureText): string {
+function subjectOf(text: StandaloneText): string {
   switch (text.kind) {
     case 'explanation':
       return text.kata;

@@ -3,7 +3,7 @@ import { z } from 'zod';
 
 const lineNumber = z.number().int().positive();
 
-export const puzzleSchema = z.object({
+export const playableLevelSchema = z.object({
   /** The id of the public check that must fail. */
   goal: z.string(),
   /** For the game's opening. */
@@ -15,7 +15,7 @@ export const puzzleSchema = z.object({
   /** From the idea to the moves. */
   hints: z.array(z.string()),
 });
-export type Puzzle = z.infer<typeof puzzleSchema>;
+export type PlayableLevel = z.infer<typeof playableLevelSchema>;
 
 const lessonSchema = z.object({
   /** Follows "The bug: ". */

@@ -3,14 +3,14 @@ import { z } from 'zod';
 import { announcementSchema } from '../teaching/announcements.ts';
 
 /** A job judges a submission, which is kept, or runs the visible scenario. */
-export const judgingKinds = ['submission', 'run'] as const;
+export const jobKinds = ['submission', 'run'] as const;
 
 /** A job names only its row, and the worker reads the source from the database. The queue's job id is the same `id`. */
-export const judgingJobSchema = z.object({ kind: z.enum(judgingKinds), id: z.uuid() });
-export type JudgingJob = z.infer<typeof judgingJobSchema>;
+export const jobSchema = z.object({ kind: z.enum(jobKinds), id: z.uuid() });
+export type Job = z.infer<typeof jobSchema>;
 
 /** The NOTIFY channel that sites and workers both hear. It names a job when that is queued or handed back. */
-export const judgingChannel = 'judging';
+export const jobChannel = 'judging';
 
 /** A second channel, for news that only open pages need, such as a new draft or a job's start, progress and end. */
 export const pagesChannel = 'pages';
@@ -21,7 +21,7 @@ export const pagesChannel = 'pages';
  * or carries an announcement. A conversation's names its submission. An inspection's means that it has its answer.
  */
 export const newsSchema = z.object({
-  kind: z.enum([...judgingKinds, 'attempt', 'writing', 'cohort', 'conversation', 'inspection']),
+  kind: z.enum([...jobKinds, 'attempt', 'writing', 'cohort', 'conversation', 'inspection']),
   id: z.uuid(),
   /** Present if a new draft is all that happened, so that no listener needs to read. */
   draft: z.object({ revision: z.int(), tab: z.uuid(), savedAt: z.number() }).optional(),
@@ -32,16 +32,16 @@ export const newsSchema = z.object({
 });
 export type PieceOfNews = z.infer<typeof newsSchema>;
 
-export const judgingQueue = 'judging';
+export const jobQueue = 'judging';
 /**
  * Receives jobs that no worker could finish. Their verdict becomes an internal error, which costs the learner nothing.
  */
-export const deadJudgingQueue = 'judging-dead';
+export const deadJobQueue = 'judging-dead';
 
 /** Holds a job per attempt that starts after its deadline, so that the attempt ends even if every browser is closed. */
 export const deadlineQueue = 'deadlines';
-export const deadlineJobSchema = z.object({ attempt: z.uuid() });
-export type DeadlineJob = z.infer<typeof deadlineJobSchema>;
+export const deadlineSchema = z.object({ attempt: z.uuid() });
+export type Deadline = z.infer<typeof deadlineSchema>;
 
 const hourSeconds = 3600;
 
@@ -61,7 +61,7 @@ const retentionSeconds = 2 ** 31 - 1;
  */
 export const queues = [
   {
-    name: deadJudgingQueue,
+    name: deadJobQueue,
     notify: true,
     retentionSeconds,
     retryLimit: 1000,
@@ -71,13 +71,13 @@ export const queues = [
     deleteAfterSeconds: 24 * hourSeconds,
   },
   {
-    name: judgingQueue,
+    name: jobQueue,
     /**
-     * pg-boss's own workers do not take these jobs. worker/job-slots.ts does, and it listens on `judgingChannel`.
+     * pg-boss's own workers do not take these jobs. worker/job-slots.ts does, and it listens on `jobChannel`.
      */
     notify: false,
     retentionSeconds,
-    deadLetter: deadJudgingQueue,
+    deadLetter: deadJobQueue,
     retryLimit: 3,
     retryDelay: 0,
     heartbeatSeconds: 10,

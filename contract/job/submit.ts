@@ -1,7 +1,7 @@
 /** What the workbench and the site say to each other about submissions and runs, apart from their event streams. */
 import { z } from 'zod';
 import { languageSchema } from '../language/languages.ts';
-import type { JudgingJob } from './queue.ts';
+import type { Job } from './queue.ts';
 import type { ShownOutcome } from '../verdict/shown-outcome.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 
@@ -9,14 +9,14 @@ import type { Verdict } from '../verdict/verdict.ts';
 export const jobAddresses = {
   submission: '/api/submissions',
   run: '/api/runs',
-} as const satisfies Record<JudgingJob['kind'], string>;
+} as const satisfies Record<Job['kind'], string>;
 
-export const handedInSchema = z.discriminatedUnion('kind', [
+export const submitAnswerSchema = z.discriminatedUnion('kind', [
   /** `attempt` is the attempt that received the work. */
   z.object({ kind: z.literal('accepted'), id: z.uuid(), attempt: z.uuid() }),
   z.object({ kind: z.literal('refused'), message: z.string() }),
 ]);
-export type HandedIn = z.infer<typeof handedInSchema>;
+export type SubmitAnswer = z.infer<typeof submitAnswerSchema>;
 
 /** Where the reader's own submissions to a kata are listed. */
 export const submissionsAddress = (kata: string): string => `/api/katas/${kata}/submissions`;

@@ -8,7 +8,7 @@
  */
 import { graceMs } from '../attempt/attempt.ts';
 import { optionalLanguages } from '../language/languages.ts';
-import { judgingQueue } from './queue.ts';
+import { jobQueue } from './queue.ts';
 
 /** CPU time per person and minute. Beyond it, their jobs wait until nobody else's do. No job is refused. */
 export const budgetMs = 20_000;
@@ -76,7 +76,7 @@ export const lineSql = (lacked: string): string => `
         from "Submission" where id = job.id limit 1) submission on true
       left join lateral (select "accountId", language, "createdAt" from "Run" where id = job.id limit 1) run on true
       -- Only a list of states matches pg-boss's index of unfinished jobs.
-      where job.name = '${judgingQueue}' and job.state in ('created', 'retry', 'active')
+      where job.name = '${jobQueue}' and job.state in ('created', 'retry', 'active')
     ) unfinished
     left join "JudgingShare" share on share."accountId" = account
   ) turns`;

@@ -1,7 +1,7 @@
 /**
  * The interface inside the isolate between the realm (grader/sandbox/realm: hardening, modules, console) and a kata's
- * suite (grader/kit). Types only, because both sides are bundled into the judge's script. The suite touches the guest
- * only through `Guest`.
+ * suite (grader/kit). Types only, because both sides are bundled into the judge's script. The suite touches the program
+ * only through `Program`.
  */
 import type { Replay } from '../verdict/replay.ts';
 import type { Counterexample, Remark, RuleResult, StageResult, Verdict, Violation } from '../verdict/verdict.ts';
@@ -16,7 +16,7 @@ export interface Position {
   column: number;
 }
 
-/** A description of what the guest threw, and where it was thrown if that is known. */
+/** A description of what the program threw, and where it was thrown if that is known. */
 export interface CrashSite extends Partial<Position> {
   error: string;
 }
@@ -33,7 +33,7 @@ export interface Staged {
   unfinished?: true;
 }
 
-/** The guest threw. Only a crash that a session reports has a whole tally, rules and perhaps a counterexample. */
+/** The program threw. Only a crash that a session reports has a whole tally, rules and perhaps a counterexample. */
 export interface Crash extends CrashSite, Partial<Tally>, Staged {
   kind: 'crashed';
   counterexample?: Counterexample;
@@ -41,27 +41,27 @@ export interface Crash extends CrashSite, Partial<Tally>, Staged {
 }
 
 /**
- * Which guest code did what. Keys are the judge's own records: a message sent, a state saved, an event. A value is the
- * guest function that ran, or an Error that the judge created inside the guest's call to its environment.
+ * Which program code did what. Keys are the judge's own records: a message sent, a state saved, an event. A value is the
+ * program function that ran, or an Error that the judge created inside the program's call to its environment.
  */
 export type Sights = Map<object, unknown>;
 
 /**
- * Prepares one of the judge's values for the guest: plain objects, arrays, and functions of up to two arguments. In a
- * warm isolate it returns a copy in the guest's realm, and otherwise the value itself, so pass only values that the
- * guest may keep and change.
+ * Prepares one of the judge's values for the program: plain objects, arrays, and functions of up to two arguments. In a
+ * warm isolate it returns a copy in the program's realm, and otherwise the value itself, so pass only values that the
+ * program may keep and change.
  */
 export type HandOver = <T>(value: T) => T;
 
-/** The parts of the guest's realm that the judge needs. In a warm isolate the two have separate realms. */
-export interface GuestRealm {
+/** The parts of the program's realm that the judge needs. In a warm isolate the two have separate realms. */
+export interface ProgramRealm {
   readonly handOver: HandOver;
-  /** For `Sights`: only an error of the guest's realm has the guest's frames in its stack. */
+  /** For `Sights`: only an error of the program's realm has the program's frames in its stack. */
   readonly Error: ErrorConstructor;
 }
 
-/** The guest's module. Its instances share no state, not even module variables. */
-export interface Guest extends GuestRealm {
+/** The program's module. Its instances share no state, not even module variables. */
+export interface Program extends ProgramRealm {
   /**
    * Whether the source can create a promise. Only then does the judge settle a handler's promises before it inspects
    * the node.
@@ -78,16 +78,16 @@ export interface Guest extends GuestRealm {
    */
   describe(thrown: unknown): CrashSite;
   /**
-   * Finds where a guest function begins, or where the guest called the judge code that created an Error. Undefined if
+   * Finds where a program function begins, or where the program called the judge code that created an Error. Undefined if
    * that is not certain. Only a function has `within`: its name in the generated module, which may be empty.
    */
   locate(seen: unknown): (Position & { within?: string }) | undefined;
   /**
-   * What a promise was rejected with since the last call, if the guest did not handle that. `thrown` serves only for
+   * What a promise was rejected with since the last call, if the program did not handle that. `thrown` serves only for
    * `locate`. Unless the suite sets `hearsRejections`, such a rejection ends the job instead.
    */
   escaped?(): { error: string; thrown: unknown } | undefined;
-  /** Starts or stops recording the guest's console output. The guest cannot detect this. */
+  /** Starts or stops recording the program's console output. The program cannot detect this. */
   listen(on: boolean): void;
   /** The output since the last call, cut to its beginning if it was long. Empty unless recording is on. */
   printed(): string;
@@ -97,12 +97,12 @@ export interface Guest extends GuestRealm {
   reseed(seed: number): void;
 }
 
-/** A violation whose line, column and `within` are those of the generated module: see `Guest.locate`. */
+/** A violation whose line, column and `within` are those of the generated module: see `Program.locate`. */
 export type LocatedViolation = Violation & { column?: number };
 /** A remark whose line and column are those of the generated module. */
 export type LocatedRemark = Remark & { column?: number };
 
-/** A session's findings. The judge built every part of it, never the guest. */
+/** A session's findings. The judge built every part of it, never the program. */
 export type SessionResult = Tally &
   Staged & {
     /** The suite's evidence for the static checks. */
@@ -119,31 +119,31 @@ export type RunResult = Staged &
 export interface Suite {
   /** The contract's exports by name. */
   exports: Record<string, ExportKind>;
-  /** Ids of the invariants, excluding bonuses. */
-  invariants: readonly string[];
+  /** Ids of the rules, excluding bonuses. */
+  rules: readonly string[];
   /** Names the contract's replacements for platform globals, keyed by purpose, such as 'to wait'. */
   instead?: Readonly<Record<string, string>>;
   /** The remark for a failed submission that uses promises although the contract has none. */
   promises?: string;
-  /** Whether the suite asks `Guest.escaped` after each of its steps. */
+  /** Whether the suite asks `Program.escaped` after each of its steps. */
   hearsRejections?: boolean;
   /**
    * Forgets everything about the last submission. Only a suite that has this judges in a warm isolate. It must pass
-   * every object that it gives the guest through `handOver`, and so cannot give it promises.
+   * every object that it gives the program through `handOver`, and so cannot give it promises.
    */
   reset?: (() => void) | undefined;
   /**
-   * Opens a session. No guest code runs until `explore`. `effort` multiplies the work spent on shrinking, for measuring
+   * Opens a session. No program code runs until `explore`. `effort` multiplies the work spent on shrinking, for measuring
    * how short counterexamples can get; the default is 1.
    *
    * With `replay`, the session plays that one schedule and shrinks nothing. If the suite cannot read the schedule, this
    * throws an Error whose message starts with `Cannot replay: `.
    */
-  open(guest: Guest, options: { seed: number; schedules: number; effort?: number; replay?: Replay }): JudgeSession;
+  open(program: Program, options: { seed: number; schedules: number; effort?: number; replay?: Replay }): JudgeSession;
   /** Executes the visible scenario once. Throws if the submission must be awaited. */
-  run(guest: Guest, options: { seed: number }): RunResult;
+  run(program: Program, options: { seed: number }): RunResult;
   /** As `run`, in steps. */
-  running?(guest: Guest, options: { seed: number }): Generator<void, RunResult>;
+  running?(program: Program, options: { seed: number }): Generator<void, RunResult>;
 }
 
 /**
@@ -156,7 +156,7 @@ export type KataWorld = Pick<Suite, 'exports' | 'instead' | 'promises' | 'hearsR
 export interface Explored {
   /** Total schedules explored. */
   schedules: number;
-  /** How many invariants they broke, excluding bonuses. */
+  /** How many rules they broke, excluding bonuses. */
   broken: number;
   /** Nothing is left to explore. */
   finished: boolean;

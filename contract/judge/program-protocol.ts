@@ -1,8 +1,8 @@
 /**
- * The guest protocol (docs/engines.md): how the judge talks to a program that is not JavaScript. A kata's facade knows
+ * The program protocol (docs/engines.md): how the judge talks to a program that is not JavaScript. A kata's facade knows
  * no language, an engine's transport knows no kata, and these types are all that they share.
  */
-import type { ExportKind, Guest, LocatedRemark } from './judge-session.ts';
+import type { ExportKind, Program, LocatedRemark } from './judge-session.ts';
 
 /** A symbol stands for a value that no frame can carry: see `foreignValue`. */
 export type Value = number | string | boolean | null | symbol | readonly Value[];
@@ -48,7 +48,7 @@ export interface Transport {
 /** The default export of a kata's `facade/index.ts`, made by `defineFacade`. */
 export interface Facade {
   /** `realm` supplies the console and the seeded randomness. `watchAll` asks for lines and output in every execution. */
-  guestOf(transport: Transport, realm: Guest, watchAll: boolean): Guest;
+  guestOf(transport: Transport, realm: Program, watchAll: boolean): Program;
 }
 
 const foreignMark = 'foreign value: ';

@@ -35,7 +35,7 @@ export interface StaticRule {
 
 export interface StaticChecks {
   /** Worst first. */
-  invariants: readonly StaticRule[];
+  rules: readonly StaticRule[];
   /** Loads the slow dependencies in advance. */
   warm(): Promise<void>;
   /**

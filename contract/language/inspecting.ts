@@ -9,7 +9,7 @@ export const inspectionsRoute = '/api/inspections';
 /** Per account. An editor paces itself to stay below it. */
 export const inspectionsPerMinute = 60;
 
-/** The payload on `judgingChannel` that tells workers of a waiting row. */
+/** The payload on `jobChannel` that tells workers of a waiting row. */
 export const inspectionWaits = 'inspection';
 
 /**

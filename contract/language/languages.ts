@@ -20,7 +20,7 @@ export type EngineChoice =
   | { kind: 'python' }
   | { kind: 'go' };
 
-export interface LanguageRecord {
+export interface LanguageTraits {
   name: string;
   /** File endings, in lower case. Starters, solutions and downloads use the first. */
   endings: readonly [string, ...string[]];
@@ -42,7 +42,7 @@ export interface LanguageRecord {
 
 const slashComments = { line: '//', block: ['/*', '*/'] } as const;
 
-export const languageRecords: Readonly<Record<Language, LanguageRecord>> = {
+export const languageTraits: Readonly<Record<Language, LanguageTraits>> = {
   typescript: {
     name: 'TypeScript',
     endings: ['.ts', '.mts'],
@@ -91,14 +91,14 @@ export const languageRecords: Readonly<Record<Language, LanguageRecord>> = {
 };
 
 /** Those that a site offers only once an operator has added them. */
-export const optionalLanguages: readonly Language[] = languages.filter((one) => languageRecords[one].optional);
+export const optionalLanguages: readonly Language[] = languages.filter((one) => languageTraits[one].optional);
 
 /** `fileNameIn('typescript', 'starter')` is `starter.ts`. */
-export const fileNameIn = (language: Language, stem: string): string => stem + languageRecords[language].endings[0];
+export const fileNameIn = (language: Language, stem: string): string => stem + languageTraits[language].endings[0];
 
 /** Goes by the file's ending, in any case. Undefined if no language has that ending. */
 export const findLanguageOfFile = (file: string): Language | undefined =>
-  languages.find((language) => languageRecords[language].endings.some((ending) => file.toLowerCase().endsWith(ending)));
+  languages.find((language) => languageTraits[language].endings.some((ending) => file.toLowerCase().endsWith(ending)));
 
 /** For our own files, such as solutions: an unknown ending is a bug, so this throws. */
 export function languageOfFile(file: string): Language {

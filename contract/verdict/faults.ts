@@ -3,7 +3,7 @@
  * the words ask this table.
  */
 
-export interface FaultRecord {
+export interface FaultTraits {
   /** Its target: one node, or one direction of a link. */
   on: 'node' | 'link';
   /** The kind that undoes it. Absent on a kind that is itself a repair. */
@@ -22,7 +22,7 @@ export const faults = {
   resume: { on: 'node', leaves: 'up', verb: 'resumes' },
   cut: { on: 'link', endsWith: 'heal', verb: 'is cut' },
   heal: { on: 'link', verb: 'heals' },
-} as const satisfies Record<string, FaultRecord>;
+} as const satisfies Record<string, FaultTraits>;
 
 export type FaultKind = keyof typeof faults;
 type KindOn<Target> = { [Kind in FaultKind]: (typeof faults)[Kind]['on'] extends Target ? Kind : never }[FaultKind];
@@ -30,7 +30,7 @@ export type NodeFaultKind = KindOn<'node'>;
 export type LinkFaultKind = KindOn<'link'>;
 
 /** Undefined if the event kind is not a fault. */
-export const findFault = (kind: string): FaultRecord | undefined =>
+export const findFault = (kind: string): FaultTraits | undefined =>
   Object.hasOwn(faults, kind) ? faults[kind as FaultKind] : undefined;
 
 export const isNodeFault = (kind: string): kind is NodeFaultKind => findFault(kind)?.on === 'node';
@@ -38,8 +38,8 @@ export const nodeFaultKinds: readonly NodeFaultKind[] = Object.keys(faults).filt
 export const isLinkFault = (kind: string): kind is LinkFaultKind => findFault(kind)?.on === 'link';
 
 /** The condition that an event of this kind ends: `down` for a restart, `paused` for a resume, otherwise undefined. */
-export const conditionEndedBy = (kind: string): FaultRecord['leaves'] =>
-  Object.values<FaultRecord>(faults).find(({ endsWith }) => endsWith === kind)?.leaves;
+export const conditionEndedBy = (kind: string): FaultTraits['leaves'] =>
+  Object.values<FaultTraits>(faults).find(({ endsWith }) => endsWith === kind)?.leaves;
 
 /** Whether an event of this kind takes its node down, so that it loses its memory. */
 export const takesDown = (kind: string): boolean => findFault(kind)?.leaves === 'down';

@@ -7,7 +7,7 @@ import { leftToHandIn, type LeftToHandIn } from '#content/attempt/left-to-submit
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { languageSchema } from '#contract/language/languages.ts';
-import type { JudgingJob } from '#contract/job/queue.ts';
+import type { Job } from '#contract/job/queue.ts';
 import { decodeText, encodeText } from '#contract/text/codec.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { handInWriting } from '../writing/hand-in.ts';
@@ -28,7 +28,7 @@ export interface Ending {
   /** The last moment that is in time. Later drafts and submissions are ignored. */
   upTo: Date;
   /** Puts the job into the queue as part of the transaction. */
-  enqueue(transaction: Transaction, job: JudgingJob): Promise<void>;
+  enqueue(transaction: Transaction, job: Job): Promise<void>;
 }
 
 export type HandedInRest =

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { fileNameIn, languageOfFile, languageRecords } from '#contract/language/languages.ts';
+import { fileNameIn, languageOfFile, languageTraits } from '#contract/language/languages.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { TestAccount } from './data/account.ts';
 import { newestOf } from './data/attempts.ts';
@@ -41,7 +41,7 @@ export async function expectNoJavaScript(shown: Locator, code = ''): Promise<voi
 export async function walkEveryMode(walk: Walk, page: Page, account: TestAccount, database: PrismaClient) {
   const { kata, minutes, told, signed } = walk;
   const language = languageOfFile(walk.solution);
-  const { name, endings, comments, contract } = languageRecords[language];
+  const { name, endings, comments, contract } = languageTraits[language];
   const read = (file: string) => readKataFile(kata, file);
   const solution = read(`solutions/${walk.solution}`);
   const starter = read(fileNameIn(language, 'starter'));

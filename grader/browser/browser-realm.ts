@@ -5,10 +5,10 @@
 import type { Purpose } from '#contract/judge/runner.ts';
 import { absentHolder } from '../sandbox/absent-globals.ts';
 import type { Ask } from '../sandbox/child/conversation.ts';
-import { guestFile } from '../sandbox/guest-module.ts';
+import { programFile } from '../sandbox/module-wrapper.ts';
 import { harden } from '../sandbox/realm/harden.ts';
 import { openRealm, type Playable } from '../sandbox/realm/main.ts';
-import type { GuestModule } from '../sandbox/realm/own-realm.ts';
+import type { ProgramModule } from '../sandbox/realm/own-realm.ts';
 import { alignBuiltIns, type BuiltIns } from './built-ins.ts';
 import { inSteps } from './stepping.ts';
 
@@ -16,7 +16,7 @@ import { inSteps } from './stepping.ts';
 declare const JUDGE_BUILT_INS: BuiltIns;
 
 export interface BrowserRealm {
-  ask: Ask<GuestModule>;
+  ask: Ask<ProgramModule>;
   /** The names of the contract's exports. */
   exports: string[];
   /** The names of built-ins that the judge has and this browser lacks. */
@@ -27,8 +27,8 @@ export interface BrowserRealm {
 const evaluate = Reflect.get(globalThis, 'eval') as (code: string) => unknown;
 
 /** Compiles a wrapped module. `with` redirects exactly the free uses of absent globals, as the judge's parser does. */
-export const compile = (code: string): GuestModule =>
-  evaluate(`with(${absentHolder})${code}\n//# sourceURL=${guestFile}`) as GuestModule;
+export const compile = (code: string): ProgramModule =>
+  evaluate(`with(${absentHolder})${code}\n//# sourceURL=${programFile}`) as ProgramModule;
 
 /** Takes over this worker for good. Throws if the browser cannot serve the purpose. */
 export function openBrowserRealm(worldScript: string, purpose: Purpose): BrowserRealm {
@@ -55,4 +55,4 @@ function removeInheritedGlobals(): void {
     for (const key of Reflect.ownKeys(holder)) Reflect.deleteProperty(holder, key);
 }
 
-const findsLines = (): boolean => String(compile('(() => new Error())')()['stack']).includes(`${guestFile}:1:`);
+const findsLines = (): boolean => String(compile('(() => new Error())')()['stack']).includes(`${programFile}:1:`);

@@ -1,6 +1,6 @@
 /// <reference lib="esnext.error" />
 /** Supplies what the realm and the worlds need of the judge's V8, if the browser lacks it. Import this first. */
-import { guestFile } from '../sandbox/guest-module.ts';
+import { programFile } from '../sandbox/module-wrapper.ts';
 
 function supply(holder: object, name: string, value: unknown): void {
   if (!(name in holder)) Object.defineProperty(holder, name, { value, writable: true, configurable: true });
@@ -14,7 +14,7 @@ supply(String.prototype, 'toWellFormed', function (this: string) {
 });
 if (!('unicodeSets' in RegExp.prototype)) Object.defineProperty(RegExp.prototype, 'unicodeSets', { get: () => false });
 
-const guestFrame = new RegExp(`^(async\\*)?(.*)@${guestFile}:(\\d+):(\\d+)$`, 'gm');
+const programFrame = new RegExp(`^(async\\*)?(.*)@${programFile}:(\\d+):(\\d+)$`, 'gm');
 
 /** Firefox never calls `Error.prepareStackTrace`, but all its stacks come from one getter, which can. */
 const stackOf = Object.getOwnPropertyDescriptor(Error.prototype, 'stack')?.get;
@@ -23,8 +23,8 @@ if (stackOf)
     configurable: false,
     get(this: Error): unknown {
       const stack = String(stackOf.call(this));
-      const sites = [...stack.matchAll(guestFrame)].map(([, waited, name, line, column]) => ({
-        getScriptNameOrSourceURL: () => guestFile,
+      const sites = [...stack.matchAll(programFrame)].map(([, waited, name, line, column]) => ({
+        getScriptNameOrSourceURL: () => programFile,
         getFunctionName: () => name,
         getLineNumber: () => Number(line),
         getColumnNumber: () => Number(column),

@@ -6,9 +6,9 @@ import { converse } from '../sandbox/child/conversation.ts';
 import { describeThrownOut } from '../sandbox/child/thrown-out.ts';
 import { endingOf } from '../sandbox/endings.ts';
 import type { SourcePositions } from '../sandbox/engine.ts';
-import { rewriting, wrapGuest, wrapperLines } from '../sandbox/guest-module.ts';
+import { rewriting, wrapModule, wrapperLines } from '../sandbox/module-wrapper.ts';
 import { defaultLimits as limits } from '../sandbox/limits.ts';
-import type { GuestModule } from '../sandbox/realm/own-realm.ts';
+import type { ProgramModule } from '../sandbox/realm/own-realm.ts';
 import { type BrowserRealm, compile } from './browser-realm.ts';
 import { translate } from './translate.ts';
 
@@ -29,7 +29,7 @@ function admit({ exports, lacking }: BrowserRealm, { language, source }: Asked<'
   const { body, locals, isCertain } = translate(source, language === 'typescript' ? 'ts' : 'js');
   const words = new Set(body.match(/\w+/g));
   return {
-    module: compile(wrapGuest(body, Object.fromEntries([...locals].filter(([name]) => exports.includes(name))))),
+    module: compile(wrapModule(body, Object.fromEntries([...locals].filter(([name]) => exports.includes(name))))),
     isCertain: isCertain && !lacking.some((name) => words.has(name)),
   };
 }
@@ -59,7 +59,7 @@ const outdated: Steered = {
 };
 
 /** A runner steers only one program. */
-let steeredModule: GuestModule | undefined;
+let steeredModule: ProgramModule | undefined;
 
 export async function steer(realm: BrowserRealm, request: Asked<'steer'>): Promise<Steered | null> {
   try {

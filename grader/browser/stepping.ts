@@ -1,8 +1,8 @@
-/** Does for a worker what sandbox/child/isolate.ts does for an isolate: runs the guest's microtasks between steps. */
+/** Does for a worker what sandbox/child/isolate.ts does for an isolate: runs the program's microtasks between steps. */
 import type { Ask } from '../sandbox/child/conversation.ts';
 import { describeThrownOut } from '../sandbox/child/thrown-out.ts';
 import { goOn, type RealmReply, rejected, waiting } from '../sandbox/realm-protocol.ts';
-import type { GuestModule } from '../sandbox/realm/own-realm.ts';
+import type { ProgramModule } from '../sandbox/realm/own-realm.ts';
 
 interface Escaped {
   thrown: unknown;
@@ -38,9 +38,9 @@ async function settle(): Promise<Escaped | undefined> {
   return first;
 }
 
-/** The result rejects with the guest's unhandled rejection, unless the world hears those. */
+/** The result rejects with the program's unhandled rejection, unless the world hears those. */
 export const inSteps =
-  (entry: (command: string, module?: GuestModule) => string): Ask<GuestModule> =>
+  (entry: (command: string, module?: ProgramModule) => string): Ask<ProgramModule> =>
   async (command, module) => {
     let text = entry(JSON.stringify(command), module);
     for (;;) {

@@ -1,6 +1,6 @@
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import { isPromising, wrapGuest } from '../sandbox/guest-module.ts';
+import { isPromising, wrapModule } from '../sandbox/module-wrapper.ts';
 import { translate } from './translate.ts';
 
 test.each([
@@ -13,7 +13,7 @@ test.each([
   '#!/usr/bin/env node\nexport const a = 1 // the end',
 ])('%j exports its value', (source) => {
   const { body, locals } = translate(source, 'ts');
-  expect(runInNewContext(`${wrapGuest(body, Object.fromEntries(locals))}().a`)).toBe(1);
+  expect(runInNewContext(`${wrapModule(body, Object.fromEntries(locals))}().a`)).toBe(1);
 });
 
 test('a word in a comment does not make a module promising', () => {

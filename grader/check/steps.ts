@@ -1,13 +1,13 @@
 /**
- * A computation that yields whenever the guest's microtasks must run. Code inside an isolate cannot run them, so the
- * caller outside calls `next` again once they have run. With a synchronous guest it never yields.
+ * A computation that yields whenever the program's microtasks must run. Code inside an isolate cannot run them, so the
+ * caller outside calls `next` again once they have run. With a synchronous program it never yields.
  */
 export type Steps<Result> = Generator<void, Result>;
 
 /** Runs steps synchronously. Throws if they yield. */
 export function atOnce<Result>(steps: Steps<Result>): Result {
   const step = steps.next();
-  if (!step.done) throw new Error('These steps must wait for the guest, but the caller is synchronous');
+  if (!step.done) throw new Error('These steps must wait for the program, but the caller is synchronous');
   return step.value;
 }
 

@@ -66,12 +66,12 @@ export async function gradeProgram(request: ProgramRequest, options: Options = {
   else
     ending = await statics.check(endingOf(sat.result, positionsIn(wording), defaultLimits), sat.result, seed, replay);
 
-  const { invariants } = enterRealm(script.code)({ kind: 'describe' }) as SuiteDescription;
+  const { rules } = enterRealm(script.code)({ kind: 'describe' }) as SuiteDescription;
   const provenance = {
     ...{ kata: kata.slug, ...(part !== undefined && { part }), suite, seed },
     ...{ schedules: 0, events: 0, traceHash: '', coverage: {} },
     elapsedMs: Math.round(performance.now() - startedAt),
-    invariants: invariants.length + statics.rules.length,
+    invariants: rules.length + statics.rules.length,
   };
   const verdict = asVerdict.ended(provenance, ending);
   return {

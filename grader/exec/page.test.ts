@@ -21,7 +21,7 @@ test('the page has a section for every kata that has a facade', () => {
 });
 
 test('the page lists the common frames, and those of the transport', () => {
-  const code = codeOf(join(import.meta.dirname, '../guest/life.ts'));
+  const code = codeOf(join(import.meta.dirname, '../facade/life.ts'));
   expect(new Set(framesUnder('Common frames', 'the judge').keys())).toEqual(
     new Set([...eventsIn(code), 'hello', 'end', 'answer']),
   );

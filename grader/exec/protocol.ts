@@ -1,4 +1,4 @@
-/** The guest protocol as JSON lines (docs/protocol.md): its version, its limits, and how a program can break it. */
+/** The program protocol as JSON lines (docs/protocol.md): its version, its limits, and how a program can break it. */
 
 export const protocolVersion = 1;
 

@@ -22,7 +22,7 @@ export async function loadStatics({ staticFile }: JudgedKata): Promise<Statics> 
   if (staticFile === undefined)
     return { rules: [], hash: undefined, jobFor: (asked) => asked, check: async (ending) => ending };
   const { default: checks } = (await import(pathToFileURL(staticFile).href)) as { default: StaticChecks };
-  const rules = checks.invariants;
+  const rules = checks.rules;
   const { checkable = [], unchecked = [] } = Object.groupBy(rules, (rule) =>
     rule.readsSource ? 'unchecked' : 'checkable',
   );

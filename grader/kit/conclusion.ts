@@ -1,5 +1,5 @@
 /** Turns what a session has found into its result: shrinks the counterexamples that it shows, and finds their lines. */
-import type { Guest, LocatedViolation, SessionResult, SessionStage, Tally } from '#contract/judge/judge-session.ts';
+import type { Program, LocatedViolation, SessionResult, SessionStage, Tally } from '#contract/judge/judge-session.ts';
 import type { Replay } from '#contract/verdict/replay.ts';
 import { notStartedId, notStartedSentence } from '#contract/verdict/stages.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
@@ -24,7 +24,7 @@ export interface Concluding {
   /** Events to spend in all: see `SuiteDefinition.eventsPerSchedule`. */
   eventsMax: number;
   subject: Subject;
-  guest: Guest;
+  program: Program;
   /** 32 bits. */
   seed: number;
   /** Multiplies the effort spent on short counterexamples, to measure how short they can get. Default: 1. */
@@ -91,8 +91,8 @@ function* shownViolations(options: Concluding, { tally, failures }: Found): Step
   return violations;
 }
 
-const shrinkingOf = ({ guest, subject, replay, eventsMax, effort = 1 }: Concluding): Shrinking => ({
-  guest,
+const shrinkingOf = ({ program, subject, replay, eventsMax, effort = 1 }: Concluding): Shrinking => ({
+  program,
   subject,
   triesMax: replay ? 0 : shrinkTries * effort,
   eventsMax: Math.min(shrinkEvents, eventsMax / 5) * effort,
@@ -106,10 +106,10 @@ function unfinished({ unfinishedAs, seed }: Concluding, message: string) {
   return { kind: 'explored' as const, violations: [standIn], sample, bonus: [], unfinished: true as const };
 }
 
-/** Gathers the evidence last, so that doing so changes nothing else. There is none if the guest throws. */
-function* evidenceOf({ evidence, guest, subject, seed }: Concluding): Steps<Pick<SessionResult, 'texts'>> {
+/** Gathers the evidence last, so that doing so changes nothing else. There is none if the program throws. */
+function* evidenceOf({ evidence, program, subject, seed }: Concluding): Steps<Pick<SessionResult, 'texts'>> {
   if (!evidence) return {};
-  guest.reseed(seed);
+  program.reseed(seed);
   try {
     return { texts: yield* evidence(subject) };
   } catch (error) {

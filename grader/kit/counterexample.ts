@@ -2,7 +2,7 @@
 import { type Failing, shrink } from '../check/shrink.ts';
 import type { Finding } from '../check/finding.ts';
 import type { Steps } from '../check/steps.ts';
-import type { Guest } from '#contract/judge/judge-session.ts';
+import type { Program } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Counterexample, Violation } from '#contract/verdict/verdict.ts';
 import { withoutIdleTimers } from './idle-timers.ts';
@@ -15,9 +15,9 @@ import type { Breach, Broken } from './breaches.ts';
 import { partOf } from './with-events.ts';
 import { withinBounds } from './within-bounds.ts';
 
-/** The failing guest, and the budget for shrinking. The budget counts executions and events, never time. */
+/** The failing program, and the budget for shrinking. The budget counts executions and events, never time. */
 export interface Shrinking {
-  guest: Guest;
+  program: Program;
   subject: Subject;
   /** Executions for one counterexample. */
   triesMax: number;
@@ -69,7 +69,7 @@ export function* violationOf(shrinking: Shrinking, invariant: string, broken: Br
     );
     if (best === undefined || simplerThan(found, best)) best = found;
   }
-  // The schedule and seed are the same, and instances share nothing, so it fails again unless the guest has an unknown
+  // The schedule and seed are the same, and instances share nothing, so it fails again unless the program has an unknown
   // source of randomness, such as the stack's depth. In that case, show the breach as it was found.
   const last = (best && (yield* again(shrinking, invariant, best))) ?? null;
   const { finding, trace, told, seed, play } = last ?? broken.first;
@@ -112,7 +112,7 @@ export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: 
   const closer = mayBeObserved(whole) ? yield* playedClosely(shrinking, smallest.schedule, seed) : null;
   const again = closer?.outcome.kind === 'crashed' ? closer.outcome.crash : undefined;
   const trace = withDetails(endOf(whole), again?.trace && endOf(again.trace));
-  // Behind the guest protocol, a call has a line only while it is observed.
+  // Behind the program protocol, a call has a line only while it is observed.
   const at = line === undefined && again?.message === error ? again : smallest.shows;
   const last = trace.events.length - 1;
   const schedule = smallest.schedule.asData();

@@ -6,7 +6,7 @@ const eventUnitsMax = 2_000;
 const unitsMax = 16_000;
 
 /**
- * Adds the details from `closer` if its events are otherwise identical. A guest that detects the observation can thus
+ * Adds the details from `closer` if its events are otherwise identical. A program that detects the observation can thus
  * change only its own output.
  */
 export function withDetails(trace: Trace, closer: Trace | undefined): Trace {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { harmFirst } from '#contract/verdict/verdict.ts';
 import { at, finding } from '../check/finding.ts';
-import { invariant } from './invariant.ts';
+import { defineRule } from './rule.ts';
 import { scenario } from './scenario.ts';
 import { defineSuite } from './suite.ts';
-import { inProcessGuest } from './testing/in-process-guest.ts';
+import { inProcessProgram } from './testing/in-process-program.ts';
 
 const rule = (id: string, breaks: (number: number) => boolean) =>
-  invariant<number>({
+  defineRule<number>({
     id,
     title: id,
     explanation: id,
@@ -17,10 +17,7 @@ const rule = (id: string, breaks: (number: number) => boolean) =>
 
 /** The first schedule breaks six rules. The harm comes last, and only seeded schedules can do it. */
 function judge(harms: (number: number) => boolean) {
-  const invariants = [
-    ...[...'abcdef'].map((id) => rule(id, () => true)),
-    { ...rule('harm', harms), harm: true as const },
-  ];
+  const rules = [...[...'abcdef'].map((id) => rule(id, () => true)), { ...rule('harm', harms), harm: true as const }];
   const numbers = scenario<number, number>({
     id: 'numbers',
     title: 'Some numbers',
@@ -28,13 +25,13 @@ function judge(harms: (number: number) => boolean) {
     share: 1,
     seeded: (random) => random.below(100),
     play: (number) => number,
-    invariants,
+    rules,
     smaller: (number) => (number > 0 ? [number - 1] : []),
     asData: (number) => [{ kind: 'number', number }],
     trace: () => ({ nodes: 1, events: [{ at: 0, node: 0, kind: 'local', state: {} }] }),
   });
-  const suite = defineSuite({ exports: {}, scenarios: [numbers], invariants, visible: () => null });
-  const session = suite.open(inProcessGuest(''), { seed: 1, schedules: 1_000 });
+  const suite = defineSuite({ exports: {}, scenarios: [numbers], rules, visible: () => null });
+  const session = suite.open(inProcessProgram(''), { seed: 1, schedules: 1_000 });
   session.explore(Infinity);
   const result = session.conclude();
   if (result.kind !== 'explored') throw new Error('crashed');

@@ -1,22 +1,22 @@
 /** Plays one schedule, normally or under observation. */
 import type { Steps } from '../check/steps.ts';
-import type { Guest, Sights } from '#contract/judge/judge-session.ts';
+import type { Program, Sights } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { type Log, tallyLog } from './log.ts';
 import type { Outcome, Play } from './scenario.ts';
 import type { Subject } from './subject.ts';
 
 interface Played {
-  guest: Guest;
+  program: Program;
   subject: Subject;
 }
 
 /**
- * Reseeds the guest's virtual randomness and dates, then plays the schedule, so that earlier schedules cannot affect
+ * Reseeds the program's virtual randomness and dates, then plays the schedule, so that earlier schedules cannot affect
  * it.
  */
-export function playOnce({ guest, subject }: Played, play: Play, seed: number, log: Log): Steps<Outcome> {
-  guest.reseed(play.guestSeed ?? seed);
+export function playOnce({ program, subject }: Played, play: Play, seed: number, log: Log): Steps<Outcome> {
+  program.reseed(play.programSeed ?? seed);
   return play.attempt(subject, log);
 }
 
@@ -31,15 +31,15 @@ export const mayBeObserved = ({ events }: Trace): boolean => events.length <= 5_
  * that a verdict shows.
  */
 export function* playedClosely(
-  { guest, subject }: Played,
+  { program, subject }: Played,
   play: Play,
   seed: number,
 ): Steps<{ outcome: Outcome; sights: Sights }> {
   const sights: Sights = new Map();
   subject.sights = sights;
-  guest.listen(true);
-  const outcome = yield* playOnce({ guest, subject }, play, seed, tallyLog());
-  guest.listen(false);
+  program.listen(true);
+  const outcome = yield* playOnce({ program, subject }, play, seed, tallyLog());
+  program.listen(false);
   subject.sights = null;
   return { outcome, sights };
 }

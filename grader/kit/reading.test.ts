@@ -73,7 +73,7 @@ describe('lists', () => {
   });
 });
 
-test('anything that the guest throws while it is read is its crash, never an error of ours', () => {
+test('anything that the program throws while it is read is its crash, never an error of ours', () => {
   const mined = Object.defineProperty({}, 'lamport', { get: bomb });
   expect(() => readParts(subject, 'it', mined, ['lamport'])).toThrow(Crash);
   expect(() => readList(subject, 'it', new Proxy([], { get: bomb }), 5)).toThrow(Crash);

@@ -1,5 +1,5 @@
 /**
- * Reads values from the guest. Any of them may be hostile: a getter, a proxy, an array with holes or with two billion
+ * Reads values from the program. Any of them may be hostile: a getter, a proxy, an array with holes or with two billion
  * entries. Each is read exactly once, into the judge's own primitives and arrays.
  */
 import { described } from '../sim/described.ts';

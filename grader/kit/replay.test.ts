@@ -3,17 +3,17 @@ import type { Replay } from '#contract/verdict/replay.ts';
 import { violationsShown } from '#contract/verdict/violations-shown.ts';
 import { at, finding } from '../check/finding.ts';
 import { withoutChunks } from '../check/shrink.ts';
-import { invariant } from './invariant.ts';
+import { defineRule } from './rule.ts';
 import { type Plan, scenario } from './scenario.ts';
 import { defineSuite } from './suite.ts';
-import { inProcessGuest } from './testing/in-process-guest.ts';
+import { inProcessProgram } from './testing/in-process-program.ts';
 import { expectToReplay, judged, verdictSeed } from './testing/replaying.ts';
 
 /** The wrong answers of an execution are true. */
 type Answers = boolean[];
 
 const rule = (id: string, reached = true) =>
-  invariant<Answers>({
+  defineRule<Answers>({
     id,
     title: id,
     explanation: id,
@@ -35,7 +35,7 @@ const plan = (name: string, factor: number): Plan<number[], Answers> => ({
     for (const number of numbers) log.event(number);
     return numbers.map((number) => subject.call(name, () => multiply(number)) !== factor * number);
   },
-  invariants: [right],
+  rules: [right],
   smaller: withoutChunks,
   asData: (numbers) => [{ kind: 'numbers', numbers }],
   fromData: ([entry]) => (entry?.kind === 'numbers' ? entry.integers('numbers', [0, 99], [1, 20]) : null),
@@ -49,25 +49,25 @@ const suiteOf = (...plans: Plan<number[], Answers>[]) =>
   defineSuite({
     exports: {},
     scenarios: plans.map(scenario),
-    invariants: plans[0]!.invariants.map(({ id }) => ({ id, bonus: id.startsWith('bonus') })),
+    rules: plans[0]!.rules.map(({ id }) => ({ id, bonus: id.startsWith('bonus') })),
     visible: () => ({ kind: 'crashed', error: '' }),
   });
 
 const doubling = plan('double', 2);
 const both = suiteOf(doubling, plan('triple', 3));
-const guest = (double: string, triple = '3 * n') =>
-  inProcessGuest(`export const double = (n) => ${double}, triple = (n) => ${triple};`);
-const mended = guest('2 * n');
+const program = (double: string, triple = '3 * n') =>
+  inProcessProgram(`export const double = (n) => ${double}, triple = (n) => ${triple};`);
+const mended = program('2 * n');
 const of = (...numbers: number[]): Replay => ({ seed: 5, schedule: [{ kind: 'numbers', numbers }] });
 
 test('the seeds tell which of two scenarios with the same data a counterexample came from', async () => {
-  await expectToReplay(both, guest('2 * n', 'n > 90 ? 0 : 3 * n'), mended);
-  await expectToReplay(both, guest('n > 90 ? 0 : 2 * n'), mended);
+  await expectToReplay(both, program('2 * n', 'n > 90 ? 0 : 3 * n'), mended);
+  await expectToReplay(both, program('n > 90 ? 0 : 2 * n'), mended);
 });
 
 test('a replay plays its one schedule and shrinks nothing', async () => {
   const replay = { ...of(0, 0, 7, 0), invariant: 'right' };
-  expect(await judged(suiteOf(doubling), guest('n'), replay)).toMatchObject({
+  expect(await judged(suiteOf(doubling), program('n'), replay)).toMatchObject({
     schedules: 1,
     events: 4,
     violations: [{ message: 'Wrong at tick 2.', counterexample: { seed: 5, schedule: replay.schedule } }],
@@ -75,16 +75,16 @@ test('a replay plays its one schedule and shrinks nothing', async () => {
 });
 
 test('the replayed rule is shown even if more rules are broken than a verdict has room for', async () => {
-  const invariants = Array.from({ length: violationsShown + 1 }, (_, index) => rule(`rule-${index}`));
-  const { id } = invariants.at(-1)!;
-  const result = await judged(suiteOf({ ...doubling, invariants }), guest('n'), { ...of(1), invariant: id });
+  const rules = Array.from({ length: violationsShown + 1 }, (_, index) => rule(`rule-${index}`));
+  const { id } = rules.at(-1)!;
+  const result = await judged(suiteOf({ ...doubling, rules }), program('n'), { ...of(1), invariant: id });
   const shown = result.kind === 'explored' ? result.violations.map((violation) => violation.invariant) : [];
   expect(shown).toHaveLength(violationsShown);
   expect(shown).toContain(id);
 });
 
 test('a replay that passes earns only the bonuses that it put to the test, and shows itself as the sample', async () => {
-  const suite = suiteOf({ ...doubling, invariants: [right, rule('bonus-tested'), rule('bonus-untested', false)] });
+  const suite = suiteOf({ ...doubling, rules: [right, rule('bonus-tested'), rule('bonus-untested', false)] });
   expect(await judged(suite, mended, of(1, 2, 3))).toMatchObject({
     bonus: ['bonus-tested'],
     sample: { events: { length: 3 } },

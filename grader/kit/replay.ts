@@ -29,7 +29,7 @@ export function rebuilt(session: Session, { seed, schedule, invariant }: Replay)
   if (!Number.isInteger(seed) || seed < 0 || seed > uint32[1])
     cannotReplay(`the counterexample’s seed is ${described(seed)}, not a 32-bit integer`);
   const scenarios = session.scenarios.filter(
-    ({ invariants }) => invariant === undefined || invariants.some(({ id }) => id === invariant),
+    ({ rules }) => invariant === undefined || rules.some(({ id }) => id === invariant),
   );
   if (scenarios.length === 0) cannotReplay(`this kata has no rule ${JSON.stringify(invariant?.slice(0, 80))}`);
   if (!Array.isArray(schedule) || schedule.length === 0) cannotReplay('the schedule is empty');

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { at, finding } from '../check/finding.ts';
 import { violationsShown } from '#contract/verdict/violations-shown.ts';
-import { invariant, type Invariant } from './invariant.ts';
+import { defineRule, type Rule } from './rule.ts';
 import { type Plan, scenario } from './scenario.ts';
 import { Crash } from './subject.ts';
 import { defineSuite } from './suite.ts';
-import { inProcessGuest } from './testing/in-process-guest.ts';
+import { inProcessProgram } from './testing/in-process-program.ts';
 
 const rule = (id: string, breaks: (number: number) => boolean, reached?: (number: number) => boolean) =>
-  invariant<number>({
+  defineRule<number>({
     id,
     title: `The rule ${id}`,
     explanation: id,
@@ -19,7 +19,7 @@ const rule = (id: string, breaks: (number: number) => boolean, reached?: (number
 const never = () => false;
 
 /** Each schedule is a number, which is also its observation: 1, 2 and 3 come first, then only 4. */
-function judge(invariants: Invariant<number>[], differs: Partial<Plan<number, number>> = {}) {
+function judge(rules: Rule<number>[], differs: Partial<Plan<number, number>> = {}) {
   const numbers = scenario<number, number>({
     id: 'numbers',
     title: 'Numbers',
@@ -27,15 +27,15 @@ function judge(invariants: Invariant<number>[], differs: Partial<Plan<number, nu
     share: 1,
     seeded: () => 4,
     play: (number, _, log) => (log.event(number), number),
-    invariants,
+    rules,
     smaller: () => [],
     asData: () => [],
     trace: (number) => ({ nodes: 1, events: [{ at: 0, node: 0, kind: 'local', state: { number } }] }),
     ...differs,
   });
   const visible = () => ({ kind: 'crashed', error: 'unused' }) as const;
-  const suite = defineSuite({ exports: {}, scenarios: [numbers], invariants, visible });
-  const session = suite.open(inProcessGuest(''), { seed: 1, schedules: 10 });
+  const suite = defineSuite({ exports: {}, scenarios: [numbers], rules, visible });
+  const session = suite.open(inProcessProgram(''), { seed: 1, schedules: 10 });
   session.explore(10);
   return session.conclude();
 }

@@ -3,7 +3,7 @@
  * hash.
  */
 import type { Steps } from '../check/steps.ts';
-import type { Guest } from '#contract/judge/judge-session.ts';
+import type { Program } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { tallyLog } from './log.ts';
 import { playOnce } from './playing.ts';
@@ -12,7 +12,7 @@ import type { Subject } from './subject.ts';
 
 interface Sampling {
   scenarios: readonly Scenario[];
-  guest: Guest;
+  program: Program;
   subject: Subject;
   seed: number;
 }

@@ -3,7 +3,7 @@ import { isSteps, type Steps } from '../check/steps.ts';
 import type { Random } from '../sim/random.ts';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import type { Invariant } from './invariant.ts';
+import type { Rule } from './rule.ts';
 import { Crash, type Subject } from './subject.ts';
 import type { Log } from './log.ts';
 import { type Entry, sameData } from './schedule-data.ts';
@@ -32,16 +32,16 @@ export interface Plan<Schedule, Observed> {
   /** This scenario's weight among the seeded schedules. 0 if it has only directed ones. */
   share: number;
   seeded(random: Random): Schedule;
-  /** The seed of the guest's `Math.random`, if this schedule needs particular draws. Default: the session picks one. */
-  guestSeed?(schedule: Schedule): number | undefined;
+  /** The seed of the program's `Math.random`, if this schedule needs particular draws. Default: the session picks one. */
+  programSeed?(schedule: Schedule): number | undefined;
   /**
-   * Plays one schedule. It must touch the guest only through the subject, and throw nothing but a `Crash`. For an
-   * asynchronous guest it is a generator that yields whenever the guest's microtasks must run.
+   * Plays one schedule. It must touch the program only through the subject, and throw nothing but a `Crash`. For an
+   * asynchronous program it is a generator that yields whenever the program's microtasks must run.
    */
   play(schedule: Schedule, subject: Subject, log: Log): Observed | Steps<Observed>;
-  invariants: readonly Invariant<Observed>[];
+  rules: readonly Rule<Observed>[];
   /**
-   * If the scenario observes only one guest function's answer, returns that function. It is blamed for every broken
+   * If the scenario observes only one program function's answer, returns that function. It is blamed for every broken
    * rule.
    */
   asked?(observed: Observed): unknown;
@@ -93,7 +93,7 @@ export interface Play {
   /** Identifies its scenario. */
   plan: { play: unknown };
   schedule: unknown;
-  guestSeed?: number | undefined;
+  programSeed?: number | undefined;
   attempt(subject: Subject, log: Log): Steps<Outcome>;
   smaller(shown: Shown<unknown>): Iterable<Play>;
   shorter(shown: Shown<unknown>): Iterable<Play>;
@@ -104,7 +104,7 @@ export interface Scenario {
   id: string;
   plan: Play['plan'];
   share: number;
-  invariants: readonly { id: string; title: string; harm?: true }[];
+  rules: readonly { id: string; title: string; harm?: true }[];
   directed: readonly Play[];
   typical: readonly Play[];
   seeded(random: Random): Play;
@@ -117,7 +117,7 @@ export function scenario<Schedule, Observed>(plan: Plan<Schedule, Observed>): Sc
   const bind = (schedule: Schedule): Play => ({
     plan,
     schedule,
-    guestSeed: plan.guestSeed?.(schedule),
+    programSeed: plan.programSeed?.(schedule),
     attempt: (subject, log) => attempt(plan, schedule, subject, log),
     *smaller(shown) {
       for (const smaller of plan.smaller(schedule, shown as Shown<Observed>)) yield bind(smaller);
@@ -131,7 +131,7 @@ export function scenario<Schedule, Observed>(plan: Plan<Schedule, Observed>): Sc
     id: plan.id,
     plan,
     share: plan.share,
-    invariants: plan.invariants,
+    rules: plan.rules,
     directed: plan.directed.map(bind),
     typical: plan.typical?.map(bind) ?? [],
     seeded: (random) => bind(plan.seeded(random)),
@@ -162,7 +162,7 @@ function* attempt<Schedule, Observed>(
     throw error;
   }
   const findings = new Map<string, Finding>();
-  for (const rule of plan.invariants) {
+  for (const rule of plan.rules) {
     const found = rule.check(observed);
     if (found) findings.set(rule.id, plan.asked ? { ...found, by: plan.asked(observed) as object } : found);
   }
@@ -171,7 +171,7 @@ function* attempt<Schedule, Observed>(
     findings,
     observed,
     reached: (among) =>
-      plan.invariants.filter((rule) => among.has(rule.id) && (rule.reached?.(observed) ?? true)).map(({ id }) => id),
+      plan.rules.filter((rule) => among.has(rule.id) && (rule.reached?.(observed) ?? true)).map(({ id }) => id),
     trace: () => plan.trace(observed),
     sample: () => (plan.sample ? plan.sample(observed) : plan.trace(observed)),
     told: (finding) => plan.told?.(observed, finding) ?? null,

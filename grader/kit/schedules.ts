@@ -2,7 +2,7 @@
 import { randomOf } from '../sim/random.ts';
 import type { Play, Scenario } from './scenario.ts';
 
-/** A schedule, and the seed of the guest's `Math.random` and `Date` in it. A counterexample keeps that seed. */
+/** A schedule, and the seed of the program's `Math.random` and `Date` in it. A counterexample keeps that seed. */
 export interface Scheduled {
   play: Play;
   seed: number;

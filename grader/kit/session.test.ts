@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { at, finding } from '../check/finding.ts';
 import { withoutChunks } from '../check/shrink.ts';
-import type { Guest } from '#contract/judge/judge-session.ts';
-import { invariant } from './invariant.ts';
+import type { Program } from '#contract/judge/judge-session.ts';
+import { defineRule } from './rule.ts';
 import { scenario } from './scenario.ts';
 import { defineSuite } from './suite.ts';
 
@@ -12,7 +12,7 @@ interface Seen {
 }
 
 const rule = (id: string, holds: (answer: unknown, number: number) => boolean) =>
-  invariant<Seen>({
+  defineRule<Seen>({
     id,
     title: id,
     explanation: id,
@@ -43,7 +43,7 @@ const suite = (bonus = false, worst = doubles, eventsPerSchedule = Infinity) =>
           log.reached('Numbers doubled', numbers.length);
           return { numbers, answers };
         },
-        invariants: [worst, isEven],
+        rules: [worst, isEven],
         smaller: withoutChunks,
         asData: (numbers) => [{ kind: 'numbers', numbers }],
         trace: ({ numbers }) => ({
@@ -53,11 +53,11 @@ const suite = (bonus = false, worst = doubles, eventsPerSchedule = Infinity) =>
       }),
     ],
     eventsPerSchedule,
-    invariants: [worst, { id: isEven.id, bonus }],
+    rules: [worst, { id: isEven.id, bonus }],
     visible: () => ({ kind: 'ran', trace: { nodes: 1, events: [] }, complaints: [] }),
   });
 
-const guestOf = (double: (number: number) => unknown): Guest => ({
+const programOf = (double: (number: number) => unknown): Program => ({
   handOver: (value) => value,
   Error,
   instantiate: () => ({ double }),
@@ -73,19 +73,19 @@ function judge(
   double: (number: number) => unknown,
   { seed = 1, schedules = 100, step = 1000, bonus = false, worst = doubles } = {},
 ) {
-  const session = suite(bonus, worst).open(guestOf(double), { seed, schedules });
+  const session = suite(bonus, worst).open(programOf(double), { seed, schedules });
   let explored = session.explore(step);
   while (!explored.finished) explored = session.explore(step);
   return session.conclude();
 }
 
-test('a guest that spends its events early still gets a thousand schedules', () => {
-  const guest = guestOf((number) => 2 * number);
-  const session = suite(false, doubles, 1).open(guest, { seed: 1, schedules: 3_000 });
+test('a program that spends its events early still gets a thousand schedules', () => {
+  const program = programOf((number) => 2 * number);
+  const session = suite(false, doubles, 1).open(program, { seed: 1, schedules: 3_000 });
   expect(session.explore(3_000)).toEqual({ schedules: 1_000, broken: 0, finished: true });
 });
 
-test('a guest that keeps every rule is explored to the end', () => {
+test('a program that keeps every rule is explored to the end', () => {
   expect(judge((number) => 2 * number)).toMatchObject({
     kind: 'explored',
     schedules: 100,
@@ -114,7 +114,7 @@ test('each broken rule is shown once, worst first, by its smallest schedule', ()
   expect(counterexample.trace.events).toHaveLength(1);
 });
 
-test('a guest that breaks a bonus first and then throws has not passed', () => {
+test('a program that breaks a bonus first and then throws has not passed', () => {
   const isNumber = rule('is-number', (answer) => typeof answer === 'number');
   const once = (number: number) => {
     if (number > 3) throw new Error('later');
@@ -126,13 +126,13 @@ test('a guest that breaks a bonus first and then throws has not passed', () => {
 
 test('a broken bonus is reported, does not end the search and is not among the rules', () => {
   const result = judge((number) => (number === 3 ? 7 : 2 * number), { bonus: true });
-  expect(suite(true).invariants).toEqual(['doubles']);
+  expect(suite(true).rules).toEqual(['doubles']);
   if (result.kind !== 'explored') throw new Error('crashed');
   expect(result.violations.map(({ bonus }) => bonus)).toEqual([false, true]);
   expect(judge((number) => 2 * number, { bonus: true })).toMatchObject({ bonus: ['is-even'], violations: [] });
 });
 
-describe('a guest that throws', () => {
+describe('a program that throws', () => {
   test('has crashed, with the position that its own error names', () => {
     const result = judge((number) => {
       if (number > 90) throw new Error(`no ${number > 90}`);
@@ -150,7 +150,7 @@ describe('a guest that throws', () => {
   });
 });
 
-test('a guest that no longer fails when asked again is shown as it was found', () => {
+test('a program that no longer fails when asked again is shown as it was found', () => {
   let calls = 0;
   const result = judge((number) => (++calls === 50 ? 1 : 2 * number));
   if (result.kind !== 'explored') throw new Error('crashed');
@@ -159,6 +159,6 @@ test('a guest that no longer fails when asked again is shown as it was found', (
 
 test('an invariant that is listed and never checked is an author’s mistake', () => {
   expect(() =>
-    defineSuite({ exports: {}, scenarios: [], invariants: [doubles], visible: () => ({ kind: 'crashed', error: '' }) }),
+    defineSuite({ exports: {}, scenarios: [], rules: [doubles], visible: () => ({ kind: 'crashed', error: '' }) }),
   ).toThrow('invariant doubles is listed but never checked');
 });

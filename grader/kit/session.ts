@@ -1,5 +1,5 @@
 /**
- * A session judges one submission, from its first schedule to its verdict. The result depends only on the suite, guest,
+ * A session judges one submission, from its first schedule to its verdict. The result depends only on the suite, program,
  * seed and number of schedules, never on how many are explored at a time.
  */
 import { atOnce, type Steps } from '../check/steps.ts';
@@ -36,7 +36,7 @@ const schedulesAfterFailure = 100;
 /** Failing schedules kept for each broken rule. */
 const breachesKept = 3;
 
-/** Opens a session, which runs no guest code until it explores. Throws if `replay` cannot be rebuilt. */
+/** Opens a session, which runs no program code until it explores. Throws if `replay` cannot be rebuilt. */
 export function openSession(options: SessionOptions): Required<JudgeSession> {
   const { rules, harms, effort = 1, replay } = options;
   const replayed = replay && rebuilt(options, replay);
@@ -50,7 +50,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   const failures = new Map<string, Broken>();
   let crashed: Found['crashed'];
   let first: Trace = { nodes: 1, events: [] };
-  /** Known once the guest has been asked which stages it has started. */
+  /** Known once the program has been asked which stages it has started. */
   let course: { staging: StageSheet; scheduleAt: (index: number) => Scheduled | null } | undefined;
   /** The index of the next schedule. It runs ahead of `explored` if a stage is not played. */
   let next = 0;

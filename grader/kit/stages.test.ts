@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import type { SessionResult } from '#contract/judge/judge-session.ts';
 import { at, finding } from '../check/finding.ts';
-import { invariant } from './invariant.ts';
+import { defineRule } from './rule.ts';
 import { scenario } from './scenario.ts';
 import type { Stage } from './stages.ts';
 import type { Subject } from './subject.ts';
 import { defineSuite, type SuiteDefinition } from './suite.ts';
-import { inProcessGuest } from './testing/in-process-guest.ts';
+import { inProcessProgram } from './testing/in-process-program.ts';
 
 const trace = { nodes: 1, events: [{ at: 0, node: 0, kind: 'local' as const, state: {} }] };
 
 /** One rule, which serves both stages. */
-const isRight = invariant<boolean>({
+const isRight = defineRule<boolean>({
   id: 'is-right',
   title: 'Is right',
   explanation: 'Is right',
@@ -34,7 +34,7 @@ function stageOf(name: string, factor: number): Stage {
       log.reached(name);
       return ask(subject, name, number) === factor * number;
     },
-    invariants: [isRight],
+    rules: [isRight],
     smaller: () => [],
     asData: (number) => [{ kind: name, number }],
     trace: () => trace,
@@ -49,7 +49,7 @@ const suiteOf = (more: Partial<SuiteDefinition> = {}) =>
   defineSuite({
     exports: { twice: 'function', thrice: 'function' },
     scenarios: [...twice.scenarios!, ...thrice.scenarios!],
-    invariants: [isRight],
+    rules: [isRight],
     stages: [twice, thrice],
     visible: (subject, _, started) =>
       started('twice') ? { kind: 'ran', trace, complaints: [String(ask(subject, 'twice', 4))] } : null,
@@ -57,11 +57,11 @@ const suiteOf = (more: Partial<SuiteDefinition> = {}) =>
   });
 
 const unwritten = `return 'not written yet'`;
-const guestOf = (first: string, second: string) =>
-  inProcessGuest(`export function twice(n) { ${first} }\nexport function thrice(n) { ${second} }`);
+const programOf = (first: string, second: string) =>
+  inProcessProgram(`export function twice(n) { ${first} }\nexport function thrice(n) { ${second} }`);
 
 function judge(first: string, second: string, more?: Partial<SuiteDefinition>): SessionResult {
-  const session = suiteOf(more).open(guestOf(first, second), { seed: 1, schedules: 100 });
+  const session = suiteOf(more).open(programOf(first, second), { seed: 1, schedules: 100 });
   session.explore(Infinity);
   return session.conclude();
 }
@@ -108,7 +108,7 @@ describe('a stage that is not started', () => {
     const more = { stages: [{ ...twice, started: () => ({ missing: '`half`' }) }, thrice] };
     const unfinished = { error: '`half` is not started.', stages: [{ id: 'twice', title: '`half`' }, {}] };
     expect(judge(unwritten, 'return 3 * n', more)).toMatchObject(unfinished);
-    expect(suiteOf(more).run(guestOf(unwritten, 'return 3 * n'), { seed: 1 })).toMatchObject(unfinished);
+    expect(suiteOf(more).run(programOf(unwritten, 'return 3 * n'), { seed: 1 })).toMatchObject(unfinished);
   });
 
   test('keeps a stage that needs it from being played', () => {
@@ -123,14 +123,14 @@ test('a crash leaves the later stages not reached, even if it happened when the 
 });
 
 test('a run says which stages are started, and is unfinished only if it has nothing to show', () => {
-  const run = (first: string, second: string) => suiteOf().run(guestOf(first, second), { seed: 1 });
+  const run = (first: string, second: string) => suiteOf().run(programOf(first, second), { seed: 1 });
   expect(run('return 2 * n', unwritten)).toMatchObject({ kind: 'ran', complaints: ['8'] });
   expect(outcomes(run('return 2 * n', unwritten))).toEqual(['started', 'not-started']);
   expect(run(unwritten, 'return 0')).toMatchObject({ kind: 'crashed', unfinished: true });
   expect(run('throw new Error("no")', unwritten)).not.toHaveProperty('unfinished');
 });
 
-test('the static checks get the suite’s evidence even while a stage is not started, unless the guest throws', () => {
+test('the static checks get the suite’s evidence even while a stage is not started, unless the program throws', () => {
   function* evidence(subject: Subject) {
     yield* [];
     return { six: String(ask(subject, 'twice', 3)) };

@@ -1,5 +1,5 @@
 /** Which of a kata's stages a learner has started. Both Run and the judge ask. */
-import type { Guest } from '#contract/judge/judge-session.ts';
+import type { Program } from '#contract/judge/judge-session.ts';
 import { isSteps, type Steps } from '../check/steps.ts';
 import { Crash, type Subject } from './subject.ts';
 
@@ -20,16 +20,16 @@ export interface WorldStage {
 
 /**
  * The titles of the stages that are not started, by id. Asking records nothing, and every later execution reseeds the
- * guest.
+ * program.
  */
 export function* unstartedOf(
   stages: readonly WorldStage[],
-  { guest, subject, seed }: { guest: Guest; subject: Subject; seed: number },
+  { program, subject, seed }: { program: Program; subject: Subject; seed: number },
 ): Steps<ReadonlyMap<string, string>> {
   const unstarted = new Map<string, string>();
   for (const stage of stages) {
     if (!stage.started) continue;
-    guest.reseed(seed);
+    program.reseed(seed);
     try {
       const asked = stage.started(subject);
       const answer = isSteps(asked) ? yield* asked : asked;

@@ -1,5 +1,5 @@
 /** What a kata implements so that a person can steer its executions. */
-import type { Guest } from '#contract/judge/judge-session.ts';
+import type { Program } from '#contract/judge/judge-session.ts';
 import type { Game, Opening, Steered } from '#contract/game/steering.ts';
 import type { Steps } from '../check/steps.ts';
 import { type Subject, subjectOf } from './subject.ts';
@@ -11,10 +11,10 @@ import { type Subject, subjectOf } from './subject.ts';
 export type Steer = (subject: Subject, game: Game) => Steps<Steered>;
 
 /** Plays a game from its start. Nothing can follow a step in which the code threw, so it opens before such a step. */
-export function* steered(steer: Steer, guest: Guest, { opening, moves }: Game): Steps<Steered> {
+export function* steered(steer: Steer, program: Program, { opening, moves }: Game): Steps<Steered> {
   const from = (start: Opening): Steps<Steered> => {
-    guest.reseed(start.kind === 'counterexample' ? start.counterexample.seed : 0);
-    return steer(subjectOf(guest), { opening: start, moves });
+    program.reseed(start.kind === 'counterexample' ? start.counterexample.seed : 0);
+    return steer(subjectOf(program), { opening: start, moves });
   };
   const result = yield* from(opening);
   if (opening.kind === 'level' || opening.step === 0 || !threwAtOnce(result)) return result;

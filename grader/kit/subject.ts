@@ -1,11 +1,11 @@
 /**
- * The only way for a suite to run guest code inside the isolate. Guest code runs only within `touch`. Everything it
+ * The only way for a suite to run program code inside the isolate. Program code runs only within `touch`. Everything it
  * throws, even from a getter that the judge reads, becomes a `Crash`: an outcome, never an error of ours.
  */
-import type { Guest, GuestRealm, Sights } from '#contract/judge/judge-session.ts';
+import type { Program, ProgramRealm, Sights } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 
-/** The submission ended the execution. Line and column refer to the generated module, as in `Guest.describe`. */
+/** The submission ended the execution. Line and column refer to the generated module, as in `Program.describe`. */
 export class Crash extends Error {
   readonly line: number | undefined;
   readonly column: number | undefined;
@@ -24,31 +24,31 @@ export class Crash extends Error {
 }
 
 /** The learner's module, as a scenario sees it. */
-export interface Subject extends GuestRealm {
+export interface Subject extends ProgramRealm {
   /** One more instance of the module, sharing no state with the others. Its exports are hostile until read. */
   load(): Readonly<Record<string, unknown>>;
-  /** Runs guest code: a call or a property read. The action must do nothing else. */
+  /** Runs program code: a call or a property read. The action must do nothing else. */
   touch<T>(action: () => T): T;
-  /** Converts a value that the guest threw. For hot paths, which use their own `try` instead of `touch`. */
+  /** Converts a value that the program threw. For hot paths, which use their own `try` instead of `touch`. */
   crash(thrown: unknown): Crash;
   /** Like `touch`, but also crashes if the call returns a promise. `name` is as the learner knows it: `receive()`. */
   call(name: string, action: () => unknown): unknown;
   /** A crash for something that the contract calls an error. `by` is the code that did it, as in `Sights`. */
   misuse(message: string, by: unknown): Crash;
-  /** Whether the guest may leave work in promises, so that the suite must wait after each handler. */
+  /** Whether the program may leave work in promises, so that the suite must wait after each handler. */
   readonly promising: boolean;
-  /** Collects which guest code did what. Null except in the one execution that looks for the line of a violation. */
+  /** Collects which program code did what. Null except in the one execution that looks for the line of a violation. */
   sights: Sights | null;
-  /** See `Guest.escaped`. */
-  escaped: NonNullable<Guest['escaped']>;
-  /** The guest's output since the last call. Always '' unless `sights` is set. */
+  /** See `Program.escaped`. */
+  escaped: NonNullable<Program['escaped']>;
+  /** The program's output since the last call. Always '' unless `sights` is set. */
   printed(): string;
 }
 
-/** Wraps a guest for one session or run, so that everything it throws becomes a `Crash`. */
-export function subjectOf(guest: Guest): Subject {
+/** Wraps a program for one session or run, so that everything it throws becomes a `Crash`. */
+export function subjectOf(program: Program): Subject {
   const crash = (thrown: unknown): Crash => {
-    const { error, line, column } = guest.describe(thrown);
+    const { error, line, column } = program.describe(thrown);
     return new Crash(error, line, column);
   };
   const touch = <T>(action: () => T): T => {
@@ -59,9 +59,9 @@ export function subjectOf(guest: Guest): Subject {
     }
   };
   return {
-    load: () => touch(() => guest.instantiate()),
-    handOver: guest.handOver,
-    Error: guest.Error,
+    load: () => touch(() => program.instantiate()),
+    handOver: program.handOver,
+    Error: program.Error,
     touch,
     crash,
     call(name, action) {
@@ -74,18 +74,18 @@ export function subjectOf(guest: Guest): Subject {
       return answer;
     },
     misuse(message, by) {
-      const at = guest.locate(by);
+      const at = program.locate(by);
       return new Crash(message, at?.line, at?.column);
     },
-    promising: guest.promising,
+    promising: program.promising,
     sights: null,
-    escaped: () => guest.escaped?.(),
-    printed: () => guest.printed(),
+    escaped: () => program.escaped?.(),
+    printed: () => program.printed(),
   };
 }
 
 /**
- * Wraps a guest object so that each method call records which function ran. Looks the method up once per call, as a
+ * Wraps a program object so that each method call records which function ran. Looks the method up once per call, as a
  * plain call does.
  */
 export function seen<Name extends string>(

@@ -1,4 +1,4 @@
-import type { Guest, JudgeSession, Suite } from '#contract/judge/judge-session.ts';
+import type { Program, JudgeSession, Suite } from '#contract/judge/judge-session.ts';
 import type { Steps } from '../check/steps.ts';
 import { openSession } from './session.ts';
 import type { Scenario } from './scenario.ts';
@@ -20,7 +20,7 @@ export interface SuiteDefinition extends WorldDefinition {
    */
   eventsPerSchedule?: number;
   /** Worst first, and causes before their consequences. A verdict lists violations in this order. */
-  invariants: readonly { id: string; bonus?: boolean }[];
+  rules: readonly { id: string; bonus?: boolean }[];
   /** The world's stages, each with what judges it. */
   stages?: readonly Stage[];
   /** The kind of a verdict whose only fault is a stage that is not started. Default: `crashed`. */
@@ -31,31 +31,29 @@ export interface SuiteDefinition extends WorldDefinition {
 
 /** A suite built by the kit. It has every optional part of the contract, except perhaps `reset`. */
 export interface KitSuite extends Required<Omit<Suite, 'reset'>>, Pick<Suite, 'reset'> {
-  open(guest: Guest, options: Parameters<Suite['open']>[1]): Required<JudgeSession>;
+  open(program: Program, options: Parameters<Suite['open']>[1]): Required<JudgeSession>;
 }
 
 /**
  * Builds a suite. Throws if the listed and the checked rules differ, so that the author finds out when the suite loads.
  */
 export function defineSuite(definition: SuiteDefinition): KitSuite {
-  const ids = definition.invariants.map((rule) => rule.id);
-  const checked = new Map(
-    definition.scenarios.flatMap((scenario) => scenario.invariants).map((rule) => [rule.id, rule]),
-  );
+  const ids = definition.rules.map((rule) => rule.id);
+  const checked = new Map(definition.scenarios.flatMap((scenario) => scenario.rules).map((rule) => [rule.id, rule]));
   for (const id of checked.keys()) if (!ids.includes(id)) throw new Error(`invariant ${id} is checked but not listed`);
   for (const id of ids) if (!checked.has(id)) throw new Error(`invariant ${id} is listed but never checked`);
   const { stages = [], unfinishedAs = 'crashed' } = definition;
   checkStages(stages, definition.scenarios);
 
-  const bonus = new Set(definition.invariants.flatMap((rule) => (rule.bonus ? [rule.id] : [])));
+  const bonus = new Set(definition.rules.flatMap((rule) => (rule.bonus ? [rule.id] : [])));
   const rules = ids.map((id) => ({ id, title: checked.get(id)!.title, bonus: bonus.has(id) }));
   const harms = new Set(ids.filter((id) => checked.get(id)!.harm && !bonus.has(id)));
   const { exports, instead, promises, hearsRejections, run, running } = defineWorld(definition);
   return {
     ...{ exports, instead, promises, hearsRejections, run, running },
-    invariants: ids.filter((id) => !bonus.has(id)),
+    rules: ids.filter((id) => !bonus.has(id)),
     reset: definition.reset,
-    open: (guest, options) =>
+    open: (program, options) =>
       openSession({
         scenarios: definition.scenarios,
         rules,
@@ -64,8 +62,8 @@ export function defineSuite(definition: SuiteDefinition): KitSuite {
         unfinishedAs,
         evidence: definition.evidence,
         eventsMax: (definition.eventsPerSchedule ?? Infinity) * Math.max(1_000, options.schedules),
-        subject: subjectOf(guest),
-        guest,
+        subject: subjectOf(program),
+        program,
         ...options,
       }),
   };

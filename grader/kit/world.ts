@@ -1,5 +1,5 @@
 /** Run, for the judge and for browsers. Browsers download all that this imports, so it knows nothing of sessions. */
-import type { ExportKind, Guest, KataWorld, RunResult } from '#contract/judge/judge-session.ts';
+import type { ExportKind, Program, KataWorld, RunResult } from '#contract/judge/judge-session.ts';
 import { notStartedSentence } from '#contract/verdict/stages.ts';
 import { atOnce, isSteps, type Steps } from '../check/steps.ts';
 import { unstartedOf, type WorldStage } from './started.ts';
@@ -17,7 +17,7 @@ export interface WorldDefinition {
   stages?: readonly WorldStage[];
   /**
    * Plays the visible scenario, and checks no rule. It may throw a `Crash`, and returns steps for an asynchronous
-   * guest. `started` takes a stage's id. Returns null if there is nothing to show until a stage is started.
+   * program. `started` takes a stage's id. Returns null if there is nothing to show until a stage is started.
    */
   visible(
     subject: Subject,
@@ -29,27 +29,27 @@ export interface WorldDefinition {
 /** A world built by the kit. It keeps its definition, so that a suite can spread it into its own. */
 export type KitWorld = WorldDefinition & Required<KataWorld>;
 
-/** Builds a world. No guest code runs until `run` or `running`. */
+/** Builds a world. No program code runs until `run` or `running`. */
 export const defineWorld = (definition: WorldDefinition): KitWorld => ({
   ...definition,
   instead: definition.instead ?? {},
   promises: definition.promises ?? '',
   hearsRejections: definition.hearsRejections ?? false,
-  run: (guest, options) => atOnce(running(definition, guest, options)),
-  running: (guest, options) => running(definition, guest, options),
+  run: (program, options) => atOnce(running(definition, program, options)),
+  running: (program, options) => running(definition, program, options),
 });
 
-function* running(definition: WorldDefinition, guest: Guest, { seed }: { seed: number }): Steps<RunResult> {
-  const subject = subjectOf(guest);
-  const unstarted = yield* unstartedOf(definition.stages ?? [], { guest, subject, seed });
+function* running(definition: WorldDefinition, program: Program, { seed }: { seed: number }): Steps<RunResult> {
+  const subject = subjectOf(program);
+  const unstarted = yield* unstartedOf(definition.stages ?? [], { program, subject, seed });
   const stages = definition.stages?.map(({ id, title }) => ({
     id,
     title: unstarted.get(id) ?? title,
     outcome: unstarted.has(id) ? ('not-started' as const) : ('started' as const),
   }));
   const staged = stages && { stages };
-  guest.discardOutput?.();
-  guest.reseed(seed);
+  program.discardOutput?.();
+  program.reseed(seed);
   try {
     const showing = definition.visible(subject, seed, (stage) => !unstarted.has(stage));
     const shown = isSteps(showing) ? yield* showing : showing;

@@ -46,7 +46,7 @@ export const bundleExpression = memoise((specifier) =>
 );
 
 /** Bundles one of the sandbox's own programs for child/start.cjs, once per process. */
-export const bundleProgram = memoise(async (file) => {
+export const bundleChild = memoise(async (file) => {
   const banner = { js: '"use strict";' };
   return (await bundleForNode(file, { format: 'cjs', define: { 'import.meta.url': 'ownUrl' }, banner })).contents;
 });

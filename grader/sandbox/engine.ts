@@ -1,11 +1,11 @@
-/** What the judge needs of a language: it admits a source, and says how a sandbox process makes a guest of it. */
+/** What the judge needs of a language: it admits a source, and says how a sandbox process makes a program of it. */
 import type { z } from 'zod';
 import type { Inspection } from '#contract/language/inspection.ts';
 import type { ExportKind } from '#contract/judge/judge-session.ts';
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { rejectedSchema } from '#contract/verdict/verdict.ts';
-import type { Program } from './program.ts';
+import type { AdmittedProgram } from './program.ts';
 
 export interface Engine {
   /** How many times the CPU time of one execution a whole job may take. Default: `patience`. */
@@ -45,5 +45,5 @@ export interface SourcePositions {
 export type Rejection = z.infer<typeof rejectedSchema>;
 /** `formatted` is for static checks, if only the engine has the language's formatter. */
 export type Admission =
-  | { kind: 'admitted'; program: Program; positions: SourcePositions; formatted?: string | undefined }
+  | { kind: 'admitted'; program: AdmittedProgram; positions: SourcePositions; formatted?: string | undefined }
   | Rejection;

@@ -1,6 +1,6 @@
 /** The engines, and which one takes a language. */
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
-import { type EngineChoice, type Language, languageRecords } from '#contract/language/languages.ts';
+import { type EngineChoice, type Language, languageTraits } from '#contract/language/languages.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import type { Engine, Rejection } from './engine.ts';
 import { createGoEngine } from './go/engine.ts';
@@ -21,7 +21,7 @@ export function createEngines(
     python: withSizeLimit(createPythonEngine(katas)),
     go: withSizeLimit(createGoEngine(limits, lanes)),
   };
-  return (language) => engines[languageRecords[language].engine.kind];
+  return (language) => engines[languageTraits[language].engine.kind];
 }
 
 const withSizeLimit = ({ inspect, ...engine }: Engine): Engine => ({

@@ -53,7 +53,7 @@ export interface Broken {
   notes: string[];
 }
 
-/** A guest function that never returns, and the position at which it begins. */
+/** A program function that never returns, and the position at which it begins. */
 export interface Endless extends Position {
   /** Empty for an anonymous function. */
   name: string;

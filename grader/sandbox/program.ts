@@ -2,11 +2,11 @@
 import type { Transport } from '#contract/judge/program-protocol.ts';
 import type { Limits } from './limits.ts';
 
-export type Program =
+export type AdmittedProgram =
   /** A wrapped JavaScript module, which shares the judge's realm. */
   | { kind: 'module'; code: string }
   /**
-   * A source that WebAssembly runs, behind the guest protocol. `transport` is an expression whose value is an
+   * A source that WebAssembly runs, behind the program protocol. `transport` is an expression whose value is an
    * `OpenTransport`. `module` and `image` are files that the process reads once.
    */
   | { kind: 'hosted'; transport: string; module: string; image: string; source: string }

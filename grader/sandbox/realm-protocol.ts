@@ -6,7 +6,7 @@ import type { Replay } from '#contract/verdict/replay.ts';
 import type { Game, Steered } from '#contract/game/steering.ts';
 import type { Outcome } from './outcome.ts';
 
-/** Sent instead of a reply if the guest's microtasks must run first. They run as the call returns. */
+/** Sent instead of a reply if the program's microtasks must run first. They run as the call returns. */
 export const waiting = '';
 /** The command that follows `waiting`. */
 export const goOn = '';
@@ -19,7 +19,7 @@ export const rejected = '!';
 export type RealmCommand =
   | { kind: 'describe' }
   /**
-   * Comes with the guest's module: evaluates it once and checks its exports. The realm keeps `consoleUnits` UTF-16
+   * Comes with the program's module: evaluates it once and checks its exports. The realm keeps `consoleUnits` UTF-16
    * units of console output, and names `memoryMib` as the limit if an allocation fails.
    */
   | { kind: 'open'; seed: number; consoleUnits: number; memoryMib: number }
@@ -34,7 +34,7 @@ export type RealmCommand =
 export interface SuiteDescription {
   kind: 'described';
   exports: Record<string, ExportKind>;
-  invariants: string[];
+  rules: string[];
   /** Whether the suite may judge in a warm isolate. */
   reusable: boolean;
 }

@@ -1,5 +1,5 @@
 /** Explains a rejection that comes from choosing the wrong language. */
-import { type Language, languageRecords } from '#contract/language/languages.ts';
+import { type Language, languageTraits } from '#contract/language/languages.ts';
 
 /** A line that only one family of languages has. TypeScript stands for its family, as it also parses JavaScript. */
 const signatures: readonly (readonly [Language, RegExp])[] = [
@@ -12,11 +12,11 @@ const signatures: readonly (readonly [Language, RegExp])[] = [
 export function wrongLanguage(source: string, chosen: Language): string | undefined {
   const [likely, ...others] = signatures.filter(([, line]) => line.test(source)).map(([language]) => language);
   if (likely === undefined || others.length > 0) return undefined;
-  return languageRecords[likely].family === languageRecords[chosen].family ? undefined : looksLike(likely, chosen);
+  return languageTraits[likely].family === languageTraits[chosen].family ? undefined : looksLike(likely, chosen);
 }
 
 export function looksLike(likely: Language, chosen: Language): string {
-  const { name, endings } = languageRecords[likely];
-  const mismatch = `This looks like ${name}, but it was submitted as ${languageRecords[chosen].name}.`;
+  const { name, endings } = languageTraits[likely];
+  const mismatch = `This looks like ${name}, but it was submitted as ${languageTraits[chosen].name}.`;
   return `${mismatch} Choose ${name} in the editor and paste it there, or name the file ${endings[0]}.`;
 }

@@ -13,7 +13,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { PgBoss } from 'pg-boss';
-import { judgingQueue } from '#contract/job/queue.ts';
+import { jobQueue } from '#contract/job/queue.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { runCommand } from '#contract/command/failure.ts';
@@ -48,7 +48,7 @@ async function submit({ database, boss }: Queue, texts: readonly string[]): Prom
     const { id } = await database.submission.create({
       data: { accountId, attemptId, kata, language: 'typescript', source },
     });
-    await boss.send(judgingQueue, { kind: 'submission', id }, { id });
+    await boss.send(jobQueue, { kind: 'submission', id }, { id });
     await tell(database, { kind: 'submission', id });
     ids.push(id);
   }
@@ -72,7 +72,7 @@ async function measureFlooded(queue: Queue): Promise<number> {
   // Running jobs end by themselves.
   const ofFlood = { id: { in: flood } };
   await queue.database.submission.updateMany({ where: { ...ofFlood, state: 'queued' }, data: { state: 'done' } });
-  await queue.boss.deleteQueuedJobs(judgingQueue);
+  await queue.boss.deleteQueuedJobs(jobQueue);
   while ((await queue.database.submission.count({ where: { ...ofFlood, state: 'running' } })) > 0) await pause(100);
   return ms;
 }

@@ -6,7 +6,7 @@ import { createPrisma } from '#prisma/client.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
-import { judgingQueue, type JudgingJob } from '#contract/job/queue.ts';
+import { jobQueue, type Job } from '#contract/job/queue.ts';
 import { takeTurn, type Whose } from '../take-turn.ts';
 
 export let database: PrismaClient;
@@ -27,7 +27,7 @@ export function withTestQueue(): void {
   });
 
   beforeEach(async () => {
-    await boss.deleteAllJobs(judgingQueue);
+    await boss.deleteAllJobs(jobQueue);
   });
 }
 
@@ -45,15 +45,12 @@ export async function learner(name: string): Promise<Learner> {
   return { name, accountId, attemptId: (await someAttempt(database, accountId)).id };
 }
 
-export async function send(
-  { name, accountId, attemptId }: Learner,
-  kind: JudgingJob['kind'] = 'submission',
-): Promise<string> {
+export async function send({ name, accountId, attemptId }: Learner, kind: Job['kind'] = 'submission'): Promise<string> {
   const data = { accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() };
   const { id } = await (kind === 'submission'
     ? database.submission.create({ data: { ...data, attemptId } })
     : database.run.create({ data }));
-  await boss.send(judgingQueue, { kind, id }, { id });
+  await boss.send(jobQueue, { kind, id }, { id });
   owners.set(id, name);
   return id;
 }

@@ -1,12 +1,12 @@
 /** Which languages the site offers. An optional one needs an operator to add it to a worker. */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { languageRecords, type Language } from '#contract/language/languages.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { Actor } from '../session/actor.ts';
 
 type Offered = Pick<Actor, 'addedLanguages'>;
 
 export const isOffered = ({ addedLanguages = [] }: Offered, language: Language): boolean =>
-  !languageRecords[language].optional || addedLanguages.includes(language);
+  !languageTraits[language].optional || addedLanguages.includes(language);
 
 /** The kata with only the languages on offer. Use it to suggest a language, and never to read earlier work. */
 export const asOffered = (actor: Offered, kata: Kata): Kata => ({
@@ -15,4 +15,4 @@ export const asOffered = (actor: Offered, kata: Kata): Kata => ({
 });
 
 export const notOfferedWords = (language: Language): string =>
-  `${languageRecords[language].name} isn’t available on this site right now.`;
+  `${languageTraits[language].name} isn’t available on this site right now.`;

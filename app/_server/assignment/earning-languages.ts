@@ -1,7 +1,7 @@
 /** Which of a kata's languages earn a learner's points. Pure. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { languageRecords, type Language } from '#contract/language/languages.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { setting, type OwnCourse } from './own-course.ts';
 
 const earnsIn = ({ languages }: OwnCourse, language: Language): boolean => languages?.includes(language) ?? true;
@@ -11,7 +11,7 @@ export function earningWords(course: OwnCourse, { languages }: Kata): string | n
   const earning = languages.filter((one) => earnsIn(course, one));
   if (earning.length === languages.length) return null;
   // The site may no longer offer the course's only language.
-  const names = (earning.length > 0 ? earning : course.languages!).map((one) => languageRecords[one].name);
+  const names = (earning.length > 0 ? earning : course.languages!).map((one) => languageTraits[one].name);
   return new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(names);
 }
 
@@ -28,7 +28,7 @@ export function languageWarnings(courses: readonly OwnCourse[], kata: Kata): Par
     const course = setting(courses, kata.slug).find((one) => !earnsIn(one, language));
     if (course === undefined) return [];
     const where = courses.length > 1 ? `\u2068${visibleText(course.cohort)}\u2069` : 'your course';
-    const { name } = languageRecords[language];
+    const { name } = languageTraits[language];
     const advice = kata.languages.some((one) => earnsIn(course, one))
       ? `Use ${earningWords(course, kata)}.`
       : `Only ${earningWords(course, kata)} does, and it isn’t available right now. Tell your instructor.`;

@@ -1,6 +1,6 @@
 /** The site's own pg-boss, which only ever sends deadlines. */
 import { PgBoss, type PrismaTransactionLike } from 'pg-boss';
-import type { DeadlineJob } from '#contract/job/queue.ts';
+import type { Deadline } from '#contract/job/queue.ts';
 import { poolOptions } from '#prisma/connection.ts';
 import { sendDeadline } from '#domain/queue.ts';
 import { databaseUrl } from '../database.ts';
@@ -35,7 +35,7 @@ async function open(): Promise<PgBoss> {
 export { sendJob as enqueue } from '#domain/queue.ts';
 
 /** Has a worker check the attempt once `at` has passed, as part of `transaction`. */
-export const enqueueDeadline = async (transaction: PrismaTransactionLike, job: DeadlineJob, at: Date): Promise<void> =>
+export const enqueueDeadline = async (transaction: PrismaTransactionLike, job: Deadline, at: Date): Promise<void> =>
   sendDeadline(await queue(), transaction, job, at);
 
 /** Closes the queue's connection, before the process or the database ends. */

@@ -1,6 +1,6 @@
 /** The parameters of the two routes under /api/drafts, and the drafts that they name. */
 import { z } from 'zod';
-import { leisureTextSchema, type LeisureText } from '#contract/attempt/draft.ts';
+import { standaloneTextSchema, type StandaloneText } from '#contract/attempt/draft.ts';
 import { missing } from '../refusal.ts';
 import { isUuid } from '../uuid.ts';
 import type { DraftTarget } from './save.ts';
@@ -18,8 +18,8 @@ export type DraftAddress = { attempt: string } | LeisureAddress;
 const kataSchema = z.object({ kata: z.string().max(100) });
 
 /** Null if the address is malformed. Each kind keeps only the one field that it needs. */
-export const leisureTextOf = ({ kind, of }: LeisureAddress): LeisureText | null =>
-  leisureTextSchema.safeParse({ kind, kata: of, writing: of.toLowerCase(), review: of.toLowerCase() }).data ?? null;
+export const leisureTextOf = ({ kind, of }: LeisureAddress): StandaloneText | null =>
+  standaloneTextSchema.safeParse({ kind, kata: of, writing: of.toLowerCase(), review: of.toLowerCase() }).data ?? null;
 
 /** The draft that a save is meant for. Checks only the address's form: the store finds out whether the draft exists. */
 export function targetOf(address: DraftAddress, body: unknown): DraftTarget | Refused {

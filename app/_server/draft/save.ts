@@ -3,7 +3,7 @@
  * counts once. quick-save.ts takes the usual case first.
  */
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
-import { draftLimitBytes, draftTooLarge, type LeisureText } from '#contract/attempt/draft.ts';
+import { draftLimitBytes, draftTooLarge, type StandaloneText } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { decodeDraft, sizeOf, type NewDraft } from '#domain/attempt/stored-draft.ts';
 import { now } from '#domain/clock.ts';
@@ -17,7 +17,7 @@ import { leisureStore } from './standalone-store.ts';
 import { holdsSame, largestPart, newDraftOf } from './new-draft.ts';
 import { refused, saved, type DraftStore, type Refused, type SaveOutcome } from './store.ts';
 
-export type DraftTarget = AttemptTarget | { leisure: LeisureText };
+export type DraftTarget = AttemptTarget | { leisure: StandaloneText };
 
 const storeOf = (target: DraftTarget): DraftStore =>
   'leisure' in target ? leisureStore(target.leisure) : attemptStore(target);

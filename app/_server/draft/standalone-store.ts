@@ -1,14 +1,14 @@
 /** Stores a leisure draft as one row per text, under a lock on the account's row. */
-import { leisureSaveSchema, type LeisureText } from '#contract/attempt/draft.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { findLeisureRow, maySeeLeisure, putLeisureRow, selectLeisureState } from '../writing/standalone-drafts.ts';
 import { refused, type DraftStore } from './store.ts';
+import { standaloneSaveSchema, type StandaloneText } from '#contract/attempt/draft.ts';
 
 /** Pages from earlier versions also send a language and an empty source. The schema ignores both. */
-const schema = leisureSaveSchema.transform((save) => ({ ...save, language: null, source: '', unsavedMs: 0 }));
+const schema = standaloneSaveSchema.transform((save) => ({ ...save, language: null, source: '', unsavedMs: 0 }));
 
 /** Accepts saves only while the actor may still submit `text` and no from-memory attempt hides it. */
-export const leisureStore = (text: LeisureText): DraftStore => ({
+export const leisureStore = (text: StandaloneText): DraftStore => ({
   schema,
   async prepare(actor) {
     const hidings = await listHidings(actor);

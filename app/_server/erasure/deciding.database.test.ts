@@ -9,7 +9,7 @@ import { eventually } from '#prisma/testing/eventually.ts';
 import { allRows, query } from '#prisma/testing/tables.ts';
 import { eraseAccount } from '#domain/erasure/erase.ts';
 import { readLedger } from '#domain/erasure/ledger.ts';
-import { createRecords } from '#worker/records.ts';
+import { createRecords } from '#worker/job-store.ts';
 import { removeAndEndSessions } from '../session/end-sessions.ts';
 import { database } from '../database.ts';
 import { kata, started, startedAt, submitted } from '../testing/attempt.ts';

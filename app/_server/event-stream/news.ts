@@ -2,7 +2,7 @@
  * Delivers news of changes made by workers and other site processes. Each process has one LISTEN connection, and fans
  * the news out in memory.
  */
-import { judgingChannel, newsSchema, pagesChannel, type PieceOfNews } from '#contract/job/queue.ts';
+import { jobChannel, newsSchema, pagesChannel, type PieceOfNews } from '#contract/job/queue.ts';
 import { Connection } from '#prisma/connection.ts';
 
 /** Null means that news may have been missed, so the listener must read everything again. */
@@ -57,7 +57,7 @@ export function createNews(databaseUrl: string, log: (line: string) => void = co
     });
     try {
       await connecting.connect();
-      await connecting.query(`listen ${judgingChannel}; listen ${pagesChannel}`);
+      await connecting.query(`listen ${jobChannel}; listen ${pagesChannel}`);
       retryMs = 250;
       tell(null);
     } catch (error) {

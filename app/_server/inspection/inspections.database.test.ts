@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, afterEach, beforeEach, expect, test } from 'vitest';
 import type { Inspection } from '#contract/language/inspection.ts';
 import { inspectionsPerMinute, inspectionWaits } from '#contract/language/inspecting.ts';
-import { judgingChannel } from '#contract/job/queue.ts';
+import { jobChannel } from '#contract/job/queue.ts';
 import type { RunRequest } from '#contract/judge/request.ts';
 import { putOnBill } from '#grader/sandbox/processes/processor-time.ts';
 import { Connection } from '#prisma/connection.ts';
@@ -48,7 +48,7 @@ async function working(
   const news = new Connection({ connectionString: databaseUrl() }, 'worker');
   news.on('notification', ({ payload }) => void (payload === inspectionWaits && inspections.lookNow()));
   await news.connect();
-  await news.query(`listen ${judgingChannel}`);
+  await news.query(`listen ${jobChannel}`);
   stops.push(() => Promise.all([inspections.stop(), news.end()]));
   return { asked, lookNow: inspections.lookNow };
 }

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
-import { languageRecords, languageSchema } from '#contract/language/languages.ts';
+import { languageTraits, languageSchema } from '#contract/language/languages.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { byteLength } from '#contract/text/codec.ts';
 import type { Session } from '../session/session-token.ts';
@@ -58,7 +58,7 @@ async function outcomeOf(session: Session, request: Request, patience: Patience)
   if (asked === undefined) return refusal('Send a kata, a language and a source.');
   const kata = findKata(asked.kata);
   if (kata?.status !== 'open') return refusal(missing.kata);
-  const { name, optional } = languageRecords[asked.language];
+  const { name, optional } = languageTraits[asked.language];
   if (!kata.languages.includes(asked.language)) return refusal(`“${kata.title}” doesn’t support this language.`);
   // Only a language with a toolchain needs a worker for this.
   if (!optional) return refusal(`The editor checks ${name} in your browser.`);

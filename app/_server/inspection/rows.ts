@@ -1,7 +1,7 @@
 /** The site's statements on a learner's `Inspection` row. worker/inspections.ts has the worker's. */
 import { inspectionWaits } from '#contract/language/inspecting.ts';
 import type { Language } from '#contract/language/languages.ts';
-import { judgingChannel } from '#contract/job/queue.ts';
+import { jobChannel } from '#contract/job/queue.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import { lackedByAll } from '#contract/job/turns.ts';
 import { Prisma } from '#prisma/generated/client.ts';
@@ -51,7 +51,7 @@ export async function queueInspection({ id, session, kata, language, source }: A
         "fromMemory" = excluded."fromMemory", source = excluded.source, "busyUntil" = excluded."busyUntil",
         state = 'queued', answer = null
       where own."busyUntil" <= now()
-      returning pg_notify(${judgingChannel}, ${inspectionWaits})::text
+      returning pg_notify(${jobChannel}, ${inspectionWaits})::text
     )
     select "signedIn", served, hidden, exists (select from written) as written,
       (select (extract(epoch from "busyUntil" - now()) * 1000)::int from "Inspection"

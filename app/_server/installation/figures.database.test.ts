@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { judgingQueue } from '#contract/job/queue.ts';
+import { jobQueue } from '#contract/job/queue.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
@@ -60,7 +60,7 @@ it('counts verdicts and internal errors, and says where the judge’s time went'
   await database().run.create({ data: { ...work, accountId, state: 'done', report: { kind: 'internal-error' } } });
   await database().$executeRaw`
     insert into pgboss.job (id, name, state, retry_count, created_on, started_on, completed_on)
-    values (${id}::uuid, ${judgingQueue}, 'completed', 1, now() - interval '7 s', now() - interval '5 s', now())`;
+    values (${id}::uuid, ${jobQueue}, 'completed', 1, now() - interval '7 s', now() - interval '5 s', now())`;
   const { verdicts, recent } = await read();
   expect(verdicts).toMatchObject({ byKind: { exhausted: 1, 'internal-error': 1, passed: 0 }, internalErrors: 1 });
   expect(verdicts.perMinute.filter((count) => count > 0)).toEqual([1]);

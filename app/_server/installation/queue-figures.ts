@@ -1,6 +1,6 @@
 /** The judge's queue and its recent work. Ages use the database's clock, which all machines share. */
 import type { Language } from '#contract/language/languages.ts';
-import { judgingQueue } from '#contract/job/queue.ts';
+import { jobQueue } from '#contract/job/queue.ts';
 import { budgetMs, lackedByAll } from '#contract/job/turns.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
@@ -94,7 +94,7 @@ export async function readRecentJobs(): Promise<RecentJobs> {
       from pgboss.job
       left join "Submission" submission on submission.id = job.id
       left join "Run" run on run.id = job.id
-      where job.name = ${judgingQueue} and job.completed_on > now() - make_interval(mins => ${recentMinutes})
+      where job.name = ${jobQueue} and job.completed_on > now() - make_interval(mins => ${recentMinutes})
         and coalesce(submission.id, run.id) is not null
     )
     select kata, count(*)::int as jobs, coalesce(sum(took), 0) as seconds,

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { levelSets } from '#content/levels/sets.ts';
-import { puzzleSchema, winSchema } from '#contract/game/level.ts';
+import { playableLevelSchema, winSchema } from '#contract/game/level.ts';
 import { movesMax, steeredSchema, offeredIn, type Position } from '#contract/game/steering.ts';
 import { waysToWin } from '#ops/commands/demo/wins.ts';
 import { withClock } from '#domain/clock.ts';
@@ -73,7 +73,7 @@ describe('a level', () => {
   it('comes without its id and lesson, and stays out of caches', async () => {
     const response = await answerPuzzle(await player(), first);
     expect(response.headers.get('cache-control')).toBe('no-store');
-    expect(puzzleSchema.strict().parse(await response.json()).hints).toEqual(level.hints);
+    expect(playableLevelSchema.strict().parse(await response.json()).hints).toEqual(level.hints);
   });
 });
 

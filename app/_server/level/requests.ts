@@ -20,7 +20,7 @@ export type LevelAddress = Record<'kata' | 'level', string>;
 
 type Opened = AskedLevel & { accountId: string };
 
-/** Answers with the level's `Puzzle`. */
+/** Answers with the level's `PlayableLevel`. */
 export const answerPuzzle = (actor: Actor | null, address: LevelAddress): Promise<Response> =>
   ifOpen(actor, address, ({ set, level }) => json(200, puzzleOf(set, level)));
 

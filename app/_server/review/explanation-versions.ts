@@ -1,5 +1,5 @@
 /** Reads a page of explanations with their other versions, in a fixed number of statements. */
-import { leisureName } from '#contract/attempt/draft.ts';
+import { standaloneName } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../session/actor.ts';
 import { reviewAfter } from '../writing/judgement.ts';
@@ -24,7 +24,7 @@ export async function readExplanations(from: Prisma.TransactionClient, actor: Ac
     const versions = rows.filter(({ accountId, kata }) => accountId === row.accountId && kata === row.kata);
     const reviews = detailsOf(row);
     const lastOwnReview = row.reviews.findLast(({ reviewerId }) => reviewerId === actor.id);
-    const unsent = leisureName(reviewAfter(id, lastOwnReview ?? null));
+    const unsent = standaloneName(reviewAfter(id, lastOwnReview ?? null));
     const newest = versions.at(-1)!.id;
     return {
       ...row,

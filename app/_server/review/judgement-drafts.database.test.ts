@@ -1,7 +1,7 @@
 /** Unsent reviews and self-assessments. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { leisureName, type LeisureText, type Prose } from '#contract/attempt/draft.ts';
+import { standaloneName, type StandaloneText, type Prose } from '#contract/attempt/draft.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '../session/actor.ts';
 import { removeAndEndSessions } from '../session/end-sessions.ts';
@@ -52,11 +52,12 @@ async function teaching(): Promise<Teaching> {
   return { cohort: made.id, instructor, colleague, learner, writing: await explained(learner) };
 }
 
-const save = (actor: Actor, text: LeisureText, prose: Prose, base = 0, tab: string = randomUUID()) =>
+const save = (actor: Actor, text: StandaloneText, prose: Prose, base = 0, tab: string = randomUUID()) =>
   saveDraft(actor, { leisure: text }, { tab, base, prose });
-const kept = async (actor: Actor, text: LeisureText) => (await selectOptionalLeisureDraft(actor, text))?.prose ?? null;
-const reviewOf = (writing: string): LeisureText => ({ kind: 'review', writing });
-const assessmentOf = (writing: string): LeisureText => ({ kind: 'assessment', writing });
+const kept = async (actor: Actor, text: StandaloneText) =>
+  (await selectOptionalLeisureDraft(actor, text))?.prose ?? null;
+const reviewOf = (writing: string): StandaloneText => ({ kind: 'review', writing });
+const assessmentOf = (writing: string): StandaloneText => ({ kind: 'assessment', writing });
 const rows = (actor: Actor) => database().leisureDraft.count({ where: { accountId: actor.id } });
 const review = (writing: string, more: object = {}) => ({
   ...{ writing, outcome: 'accepted', marks: allMet, remarks: [], reasons: '', seen: null },
@@ -246,7 +247,7 @@ describe('a self-assessment that is being made', () => {
 
 it('over HTTP a review has its address, which is nobody else’s', async () => {
   const { instructor, learner, writing } = await teaching();
-  const [kind, of] = leisureName(reviewOf(writing)).split('/') as [string, string];
+  const [kind, of] = standaloneName(reviewOf(writing)).split('/') as [string, string];
   const put = async (actor: Actor | null, address: { kind: string; of: string }) => {
     const headers = { 'content-type': 'application/json', 'sec-fetch-site': 'same-origin' };
     const body = JSON.stringify({ tab: randomUUID(), base: 0, prose: begun });
@@ -268,5 +269,5 @@ it('over HTTP a review has its address, which is nobody else’s', async () => {
     { kind: 'review-again', of },
     { kind: 'reviews', of },
   ])
-    expect(await put(instructor, address), leisureName(reviewOf(writing))).toBe(404);
+    expect(await put(instructor, address), standaloneName(reviewOf(writing))).toBe(404);
 });

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
-import type { JudgingJob } from '#contract/job/queue.ts';
+import type { Job } from '#contract/job/queue.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
-import { createRecords } from '#worker/records.ts';
+import { createRecords } from '#worker/job-store.ts';
 import { takeTurn } from '#worker/take-turn.ts';
 import type { Actor } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
@@ -24,7 +24,7 @@ const take = () => takeTurn('anybody', { database: database(), workerId });
 const finish = (id: string) =>
   createRecords(database(), workerId).finish({ kind: 'submission', id, verdict: internalErrorVerdict({ id, kata }) });
 
-async function ask(actor: Actor, id: string, kind: JudgingJob['kind'] = 'submission'): Promise<Response> {
+async function ask(actor: Actor, id: string, kind: Job['kind'] = 'submission'): Promise<Response> {
   const { sessionVersion: version } = await database().account.findUniqueOrThrow({ where: { id: actor.id } });
   const session: Session = { id: randomUUID(), accountId: actor.id, version, endsAt: startedAt };
   return jobEvents(session, kind, id, new Request('http://127.0.0.1/'));

@@ -1,10 +1,10 @@
 /** The event stream of a job: a submission or a run. */
-import { judgingKinds, type JudgingJob } from '#contract/job/queue.ts';
 import type { Session } from '../session/session-token.ts';
 import { placeOf } from './line.ts';
 import { selectJobState, type JobState } from './watched-job.ts';
 import { isUuid } from '../uuid.ts';
 import { answerNothing, answerWithStream, type Streamed } from '../event-stream/answer-with-stream.ts';
+import { jobKinds, type Job } from '#contract/job/queue.ts';
 
 /** Waiting pages all learn their places on the second, so that they share one read of the queue. */
 const tickMs = 1000;
@@ -20,7 +20,7 @@ const placeDelayMs = (ahead: number): number => Math.max(1, Math.ceil(ahead / 4)
  */
 export async function jobEvents(
   session: Session | null,
-  kind: JudgingJob['kind'],
+  kind: Job['kind'],
   id: string,
   request: Request,
 ): Promise<Response> {
@@ -29,7 +29,7 @@ export async function jobEvents(
 }
 
 /** Places and progress reach the page without a read of its job. A result always passes every check first. */
-function watching(session: Session, job: JudgingJob): Streamed<JobState> {
+function watching(session: Session, job: Job): Streamed<JobState> {
   /** When the job was last read, unless it may have changed since. */
   let checkedAt: number | null = null;
   let isQueued = false;
@@ -63,7 +63,7 @@ function watching(session: Session, job: JudgingJob): Streamed<JobState> {
         return 'now';
       }
       // A job that is sent or finished may change a queued job's place. One that starts still counts as ahead.
-      const movesQueue = piece.progress === undefined && judgingKinds.some((kind) => kind === piece.kind);
+      const movesQueue = piece.progress === undefined && jobKinds.some((kind) => kind === piece.kind);
       if (!movesQueue || (state !== null && state.kind !== 'queued')) return 'no';
       [hasMoved, movedAt] = [true, performance.now()];
       return 'soon';

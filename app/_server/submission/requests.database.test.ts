@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
-import { handedInSchema, submissionListSchema } from '#contract/job/submit.ts';
-import type { JudgingJob } from '#contract/job/queue.ts';
+import { submitAnswerSchema, submissionListSchema } from '#contract/job/submit.ts';
+import type { Job } from '#contract/job/queue.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { withClock } from '#domain/clock.ts';
@@ -24,11 +24,11 @@ async function sessionOf({ id: accountId }: Actor): Promise<Session> {
   return { id: randomUUID(), accountId, version: sessionVersion, endsAt: startedAt };
 }
 
-async function post(session: Session | null, kind: JudgingJob['kind'], body: unknown = solution, headers = {}) {
+async function post(session: Session | null, kind: Job['kind'], body: unknown = solution, headers = {}) {
   const sent = { method: 'POST', body: typeof body === 'string' ? body : JSON.stringify(body) };
   const request = new Request('http://127.0.0.1/', { ...sent, headers: { ...fromOurPage, ...headers } });
   const response = await answerHandIn(session, kind, request);
-  return { status: response.status, ...handedInSchema.parse(await response.json()) };
+  return { status: response.status, ...submitAnswerSchema.parse(await response.json()) };
 }
 
 const jobCount = async ({ id: accountId }: Actor): Promise<number> =>

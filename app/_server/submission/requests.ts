@@ -1,7 +1,7 @@
 /** The workbench's routes: they accept a submission or a run, and list a learner's submissions. */
 import { findKata } from '#content/catalogue.ts';
-import { listedMax, type HandedIn } from '#contract/job/submit.ts';
-import type { JudgingJob } from '#contract/job/queue.ts';
+import { listedMax, type SubmitAnswer } from '#contract/job/submit.ts';
+import type { Job } from '#contract/job/queue.ts';
 import { now } from '#domain/clock.ts';
 import { actorOf } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
@@ -12,20 +12,16 @@ import { isSameOrigin } from '../request/same-origin.ts';
 import { handInFrom } from './submit.ts';
 import { listSubmissions } from './queries.ts';
 
-function statusOf(answer: HandedIn): number {
+function statusOf(answer: SubmitAnswer): number {
   if (answer.kind === 'accepted') return 202;
   return answer === signedOut ? 401 : 422;
 }
 
 /**
- * Answers POST /api/submissions and /api/runs. Never rejects: every answer is a `HandedIn`, and our own failures are
+ * Answers POST /api/submissions and /api/runs. Never rejects: every answer is a `SubmitAnswer`, and our own failures are
  * 503.
  */
-export async function answerHandIn(
-  session: Session | null,
-  kind: JudgingJob['kind'],
-  request: Request,
-): Promise<Response> {
+export async function answerHandIn(session: Session | null, kind: Job['kind'], request: Request): Promise<Response> {
   // Read before the first await: the deadline applies to the moment the request arrived.
   const arrivedAt = now();
   if (!isSameOrigin(request)) return json(403, refused('Code can only be sent from this site.'));

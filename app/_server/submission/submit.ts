@@ -2,9 +2,9 @@
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import type { HandedIn } from '#contract/job/submit.ts';
-import { languageRecords, languageSchema } from '#contract/language/languages.ts';
-import type { JudgingJob } from '#contract/job/queue.ts';
+import type { SubmitAnswer } from '#contract/job/submit.ts';
+import { languageTraits, languageSchema } from '#contract/language/languages.ts';
+import type { Job } from '#contract/job/queue.ts';
 import { unsavedMsSchema } from '#contract/attempt/draft.ts';
 import { replayChoiceSchema } from '#contract/verdict/replay.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
@@ -48,11 +48,11 @@ type Solution = z.output<typeof handInSchema>;
  * moment the request arrived.
  */
 export function handIn(
-  kind: JudgingJob['kind'],
+  kind: Job['kind'],
   actor: Actor | null,
   given: unknown,
   createdAt: Date = now(),
-): Promise<HandedIn> {
+): Promise<SubmitAnswer> {
   return answerJson(
     {
       schema: handInSchema,
@@ -70,10 +70,10 @@ export function handIn(
 /** `handIn` for the owner of a session, which may have ended. */
 export async function handInFrom(
   session: Session,
-  kind: JudgingJob['kind'],
+  kind: Job['kind'],
   given: unknown,
   createdAt: Date,
-): Promise<HandedIn> {
+): Promise<SubmitAnswer> {
   const accepted = kind === 'run' ? await quickRun(session, given, createdAt) : null;
   return accepted ?? handIn(kind, await actorOf(session), given, createdAt);
 }
@@ -82,7 +82,7 @@ export async function handInFrom(
  * The usual run, in one statement that also checks the session and the limit. It refuses nothing: after null,
  * `handIn` decides.
  */
-async function quickRun(session: Session, given: unknown, createdAt: Date): Promise<HandedIn | null> {
+async function quickRun(session: Session, given: unknown, createdAt: Date): Promise<SubmitAnswer | null> {
   const { accountId } = session;
   const input = handInSchema.safeParse(given).data;
   if (input === undefined || input.replay) return null;
@@ -91,7 +91,7 @@ async function quickRun(session: Session, given: unknown, createdAt: Date): Prom
   const { language, source } = input;
   const run = { kind: 'run', accountId, kata: kata.slug, language, source, createdAt } as const;
   const counting = countingTry(runsLimit, accountId, Prisma.sql`attempt`);
-  const may = languageRecords[language].optional
+  const may = languageTraits[language].optional
     ? Prisma.sql`${sessionHolds(session)} and exists (select from "AddedLanguage" where language = ${language})`
     : sessionHolds(session);
   return writeJob(database(), run, openAttemptFor(run, input.attempt, may), counting);
@@ -114,8 +114,8 @@ const isNearDeadline = ({ deadlineAt }: Attempt, at: Date): boolean =>
 async function createJob(
   actor: Actor,
   { language, source, attempt: believed, unsavedMs, replay }: Solution,
-  { kind, kata, createdAt }: { kind: JudgingJob['kind']; kata: Kata; createdAt: Date },
-): Promise<HandedIn> {
+  { kind, kata, createdAt }: { kind: Job['kind']; kata: Kata; createdAt: Date },
+): Promise<SubmitAnswer> {
   const order = kind === 'run' && replay ? await selectOptionalReplayOrder(actor, kata.slug, replay) : undefined;
   if (order === null) return refused('That counterexample isn’t available. Submit your code to get a new one.');
   const work: Work = { accountId: actor.id, kata: kata.slug, language, source, createdAt };
@@ -138,7 +138,7 @@ async function createJob(
 
   const refusal = await handInRefusal(database(), actor.id, createdAt);
   if (refusal !== null) return refused(refusal);
-  const write = async (transaction: Prisma.TransactionClient): Promise<HandedIn> => {
+  const write = async (transaction: Prisma.TransactionClient): Promise<SubmitAnswer> => {
     const opened = await attemptForWork(transaction, actor.id, kata, createdAt);
     if (opened.kind === 'refused') return refused(`${opened.message} Your code is still in the editor.`);
     const { attempt } = opened;

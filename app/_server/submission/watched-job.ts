@@ -1,6 +1,6 @@
 /** A job as its event stream reads it. For its owner, one statement checks the session and what is hidden. */
 import type { RunState, SubmissionState } from '#contract/job/progress.ts';
-import type { JudgingJob } from '#contract/job/queue.ts';
+import type { Job } from '#contract/job/queue.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { actorOf, sessionHolds } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
@@ -34,7 +34,7 @@ const tables = {
  */
 export async function selectJobState(
   session: Session,
-  { kind, id }: JudgingJob,
+  { kind, id }: Job,
   placeSince: number,
 ): Promise<JobState | null> {
   const [row] = await database().$queryRaw<Row[]>`

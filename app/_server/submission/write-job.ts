@@ -1,6 +1,6 @@
 /** Writes a submission or a run together with its job, in one statement, so that neither exists without the other. */
 import { randomUUID } from 'node:crypto';
-import type { HandedIn } from '#contract/job/submit.ts';
+import type { SubmitAnswer } from '#contract/job/submit.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { ReplayOrder } from '#contract/verdict/replay.ts';
 import { encodeText } from '#contract/text/codec.ts';
@@ -40,7 +40,7 @@ export async function writeJob(
   job: NewJob,
   attempt: Prisma.Sql,
   counting: Prisma.Sql = Prisma.sql`select`,
-): Promise<Extract<HandedIn, { kind: 'accepted' }> | null> {
+): Promise<Extract<SubmitAnswer, { kind: 'accepted' }> | null> {
   const id = timeOrderedId();
   const [row] = await database.$queryRaw<{ id: string }[]>`
     with attempt as (${attempt}), counted as (${counting}),

@@ -1,5 +1,5 @@
 /** The data for a kata's explanation page: earlier submissions, and the text that may be written now. */
-import type { Draft, LeisureText } from '#contract/attempt/draft.ts';
+import type { Draft, StandaloneText } from '#contract/attempt/draft.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { maySeeKataTexts } from '../attempt/policy.ts';
@@ -11,7 +11,7 @@ import { listWritings, selectOptionalWriting, type WritingDetail } from './queri
 export type ExplanationPage = {
   /** Newest first. */
   writings: WritingDetail[];
-  now: { kind: 'open'; text: LeisureText; draft: Draft | null } | { kind: 'closed'; message: string };
+  now: { kind: 'open'; text: StandaloneText; draft: Draft | null } | { kind: 'closed'; message: string };
 };
 
 /** Nobody needs to see more earlier versions than this. */

@@ -1,5 +1,5 @@
 /** An unsent review or self-assessment: which text it is, who writes it, and whether it can still be edited. */
-import { leisureName, type LeisureText } from '#contract/attempt/draft.ts';
+import { standaloneName, type StandaloneText } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../session/actor.ts';
 import { selectLatest, type LeisureState, type ProseText } from './next-version.ts';
@@ -10,7 +10,7 @@ import { writingState } from './state.ts';
 
 type Transaction = Prisma.TransactionClient;
 
-export type Judgement = Exclude<LeisureText, ProseText>;
+export type Judgement = Exclude<StandaloneText, ProseText>;
 
 /**
  * The review of this writing that this reviewer would send next. Each of their reviews is a separate text, so a late
@@ -56,7 +56,7 @@ export async function selectJudgementState(
     return maySelfAssess(actor, judged, standpoint).kind === 'allowed' ? { kind: 'open', kata } : { kind: 'ended' };
   }
   if (mayReview(actor, judged, standpoint).kind === 'denied') return { kind: 'unknown' };
-  const isNext = leisureName(await nextReview(transaction, actor.id, id)) === leisureName(text);
+  const isNext = standaloneName(await nextReview(transaction, actor.id, id)) === standaloneName(text);
   const latest = await selectLatest(transaction, { accountId, kind, kata, incident, attemptId });
   // Reviewers see the key even during an attempt of their own.
   return isNext && latest?.id === id ? { kind: 'open', kata: null } : { kind: 'ended' };

@@ -3,7 +3,7 @@
  * whether it can still be edited.
  */
 import { findExplanationTask } from '#content/prose/explanations.ts';
-import { leisureName, type LeisureText } from '#contract/attempt/draft.ts';
+import { standaloneName, type StandaloneText } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { writingState, type WritingState } from './state.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';
@@ -57,7 +57,7 @@ export type LeisureState =
   /** This writer has no such text. */
   | { kind: 'unknown' };
 
-export type ProseText = Extract<LeisureText, { kind: 'explanation' | 'again' }>;
+export type ProseText = Extract<StandaloneText, { kind: 'explanation' | 'again' }>;
 
 /** Open only if `text` is the writer's next version: the first one, or the answer to the latest return. */
 export async function selectProseState(
@@ -70,7 +70,7 @@ export async function selectProseState(
   const latest = await selectLatest(transaction, about);
   // A first version can be written at any time; a later one needs a return.
   const takesWork = latest === null || latest.state.kind === 'returned';
-  const isNext = leisureName(nextText(about, latest)) === leisureName(text);
+  const isNext = standaloneName(nextText(about, latest)) === standaloneName(text);
   return takesWork && isNext ? { kind: 'open', kata: about.kata } : { kind: 'ended' };
 }
 

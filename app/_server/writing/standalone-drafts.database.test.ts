@@ -1,7 +1,7 @@
 /** The rules that apply only to leisure drafts. draft/save.database.test.ts covers what all drafts share. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { draftSchema, leisureName, type LeisureText, type Prose } from '#contract/attempt/draft.ts';
+import { draftSchema, standaloneName, type StandaloneText, type Prose } from '#contract/attempt/draft.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
@@ -17,16 +17,17 @@ import { recordSelfAssessment } from '../review/record-review.ts';
 withServerDatabase();
 
 const kata = 'raft-election';
-const first: LeisureText = { kind: 'explanation', kata };
+const first: StandaloneText = { kind: 'explanation', kata };
 const sentence = 'A leader needs a majority, majorities share a node, and no node votes twice in a term.';
 const again = 'Any two majorities share a node, and each node’s one vote per term is on disk before it is sent.';
 
-const save = (actor: Actor, text: LeisureText, given: string | Prose, base = 0, tab: string = randomUUID()) =>
+const save = (actor: Actor, text: StandaloneText, given: string | Prose, base = 0, tab: string = randomUUID()) =>
   saveDraft(actor, { leisure: text }, { tab, base, prose: typeof given === 'string' ? { sentence: given } : given });
-const kept = async (actor: Actor, text: LeisureText) => (await selectOptionalLeisureDraft(actor, text))?.prose ?? null;
+const kept = async (actor: Actor, text: StandaloneText) =>
+  (await selectOptionalLeisureDraft(actor, text))?.prose ?? null;
 
 /** Submits an explanation and has it returned. Returns the text that answers the return. */
-async function returned(actor: Actor): Promise<LeisureText> {
+async function returned(actor: Actor): Promise<StandaloneText> {
   const outcome = await handInExplanation(actor, { kata, sentence });
   if (outcome.kind !== 'accepted') throw new Error(JSON.stringify(outcome));
   const marks = { 'one-vote': 'met', durable: 'missing', majority: 'met' };
@@ -112,7 +113,7 @@ describe('handing it in', () => {
     await save(actor, text, again);
     await save(actor, text, `${again} And more, on another machine`, 1);
     const stale = { prose: { sentence: again }, revision: 1 };
-    const { writing } = text as Extract<LeisureText, { kind: 'again' }>;
+    const { writing } = text as Extract<StandaloneText, { kind: 'again' }>;
     expect(await handInRevision(actor, { writing, ...stale })).toEqual({
       kind: 'refused',
       message: 'This draft was changed elsewhere. Check the newer version, then submit again.',
@@ -200,8 +201,8 @@ describe('over HTTP', () => {
     const response = await answerDraftSave(sessionFor(actor), { kind, of }, request);
     return { status: response.status, ...((await response.json()) as { kind: string }) };
   };
-  const get = (actor: Actor | null, text: LeisureText) => {
-    const [kind, of] = leisureName(text).split('/') as [string, string];
+  const get = (actor: Actor | null, text: StandaloneText) => {
+    const [kind, of] = standaloneName(text).split('/') as [string, string];
     return answerLeisureDraft(sessionFor(actor), { kind, of });
   };
   const draft = (text: string) => ({ tab: randomUUID(), base: 0, prose: { sentence: text } });
@@ -209,7 +210,7 @@ describe('over HTTP', () => {
   it('a save without prose, or to a text that does not exist, is refused', async () => {
     const actor = await someActor();
     const noProse = { ...draft('x'), prose: null };
-    expect(await put(actor, leisureName(first), noProse)).toMatchObject({ status: 400, kind: 'refused' });
+    expect(await put(actor, standaloneName(first), noProse)).toMatchObject({ status: 400, kind: 'refused' });
     for (const address of ['explanation/nothing', 'again/no-uuid', `again/${randomUUID()}`, 'other/raft-election'])
       expect(await put(actor, address, draft('x')), address).toMatchObject({ status: 404, kind: 'refused' });
   });

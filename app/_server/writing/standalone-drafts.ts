@@ -1,6 +1,6 @@
 /** Reads, writes and deletes leisure drafts. Each text has one row, which goes once the text is submitted. */
 import { z } from 'zod';
-import { leisureName, type Draft, type LeisureText } from '#contract/attempt/draft.ts';
+import { standaloneName, type Draft, type StandaloneText } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { decodeDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
 import type { Actor } from '../session/actor.ts';
@@ -13,10 +13,14 @@ import { selectProseState, type LeisureState } from './next-version.ts';
 
 type Transaction = Prisma.TransactionClient;
 
-const keyOf = (accountId: string, text: LeisureText) => ({ accountId, text: leisureName(text) });
+const keyOf = (accountId: string, text: StandaloneText) => ({ accountId, text: standaloneName(text) });
 
 /** Whether this actor may still write `text`, whichever kind it is. */
-export function selectLeisureState(transaction: Transaction, actor: Actor, text: LeisureText): Promise<LeisureState> {
+export function selectLeisureState(
+  transaction: Transaction,
+  actor: Actor,
+  text: StandaloneText,
+): Promise<LeisureState> {
   switch (text.kind) {
     case 'explanation':
     case 'again':
@@ -38,7 +42,7 @@ export const maySeeLeisure = (
 export async function findLeisureRow(
   transaction: Transaction,
   accountId: string,
-  text: LeisureText,
+  text: StandaloneText,
 ): Promise<StoredDraft | null> {
   const row = await transaction.leisureDraft.findUnique({ where: { accountId_text: keyOf(accountId, text) } });
   return row && { ...row, language: null, source: new Uint8Array() };
@@ -48,7 +52,7 @@ export async function findLeisureRow(
 export async function putLeisureRow(
   transaction: Transaction,
   accountId: string,
-  text: LeisureText,
+  text: StandaloneText,
   draft: StoredDraft,
 ): Promise<void> {
   const { revision, tab, prose, savedAt } = draft;
@@ -66,7 +70,7 @@ export type LeisureDraftNow =
   | { kind: 'nothing' };
 
 /** This actor's current draft of a text, for an editor whose page may be out of date. */
-export async function selectLeisureDraft(actor: Actor, text: LeisureText): Promise<LeisureDraftNow> {
+export async function selectLeisureDraft(actor: Actor, text: StandaloneText): Promise<LeisureDraftNow> {
   const state = await selectLeisureState(database(), actor, text);
   if (state.kind === 'ended') return { kind: 'ended' };
   if (state.kind === 'unknown' || maySeeLeisure(await listHidings(actor), state).kind === 'denied')
@@ -76,7 +80,7 @@ export async function selectLeisureDraft(actor: Actor, text: LeisureText): Promi
 }
 
 /** This actor's draft of a text; null if there is none that they may see now. */
-export async function selectOptionalLeisureDraft(actor: Actor, text: LeisureText): Promise<Draft | null> {
+export async function selectOptionalLeisureDraft(actor: Actor, text: StandaloneText): Promise<Draft | null> {
   const found = await selectLeisureDraft(actor, text);
   return found.kind === 'saved' ? found.draft : null;
 }
@@ -85,7 +89,11 @@ export async function selectOptionalLeisureDraft(actor: Actor, text: LeisureText
 export const revisionField = z.number().int().min(0).default(0);
 
 /** The highest revision of a text's draft; 0 if there is none. */
-export async function leisureRevision(transaction: Transaction, accountId: string, text: LeisureText): Promise<number> {
+export async function leisureRevision(
+  transaction: Transaction,
+  accountId: string,
+  text: StandaloneText,
+): Promise<number> {
   const row = await transaction.leisureDraft.findUnique({
     where: { accountId_text: keyOf(accountId, text) },
     select: { revision: true },
@@ -94,6 +102,10 @@ export async function leisureRevision(transaction: Transaction, accountId: strin
 }
 
 /** Call it in the transaction that submits the text: from then on, the writing or review holds it. */
-export async function dropLeisureDraft(transaction: Transaction, accountId: string, text: LeisureText): Promise<void> {
+export async function dropLeisureDraft(
+  transaction: Transaction,
+  accountId: string,
+  text: StandaloneText,
+): Promise<void> {
   await transaction.leisureDraft.deleteMany({ where: keyOf(accountId, text) });
 }

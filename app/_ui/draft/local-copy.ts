@@ -4,7 +4,7 @@
  * report that instead of throwing.
  */
 import { z } from 'zod';
-import { leisureName, proseSchema, sameProse, type LeisureText } from '#contract/attempt/draft.ts';
+import { standaloneName, proseSchema, sameProse, type StandaloneText } from '#contract/attempt/draft.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
 import type { DraftContent, ServerDraft } from './draft-sync.ts';
 import { contentIn } from './unsaved-languages.ts';
@@ -38,11 +38,11 @@ export type DraftStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem' | 
  * The attempt or leisure text that a copy belongs to. `account` is an id, so that two people who share a browser never
  * see each other's copies.
  */
-export type CopyOwner = { account: string } & ({ attempt: string } | { leisure: LeisureText });
+export type CopyOwner = { account: string } & ({ attempt: string } | { leisure: StandaloneText });
 
 const rootOf = (owner: CopyOwner): string => ('attempt' in owner ? 'quorum-dojo/draft/' : 'quorum-dojo/leisure/');
 const prefixOf = (owner: CopyOwner): string =>
-  `${rootOf(owner)}${owner.account}/${'attempt' in owner ? owner.attempt : leisureName(owner.leisure)}/`;
+  `${rootOf(owner)}${owner.account}/${'attempt' in owner ? owner.attempt : standaloneName(owner.leisure)}/`;
 
 /**
  * Replaces this tab's copy. If the browser refuses, frees space by deleting saved copies of other work and retries;

@@ -5,10 +5,10 @@
  */
 import { useRef, useState } from 'react';
 import type { Prose } from '#contract/attempt/draft.ts';
-import { languageRecords } from '#contract/language/languages.ts';
 import { Button } from '../controls/button.tsx';
 import { DiffEditor } from '../editor/diff-editor.tsx';
 import type { DraftContent } from './draft-sync.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 
 interface MergeViewProps {
   theirs: DraftContent;
@@ -45,7 +45,7 @@ export function MergeView({ theirs, mine, pasteOff, taking, onKeep, onTakeTheirs
       <div className="mt-3 flex items-center gap-3 text-12 text-ink-3">
         <span className="flex-1">
           − Saved elsewhere
-          {theirs.language && theirs.language !== mine.language && `, ${languageRecords[theirs.language].name}`}
+          {theirs.language && theirs.language !== mine.language && `, ${languageTraits[theirs.language].name}`}
         </span>
         {parts.length > 1 && (
           <span className="segmented" role="group" aria-label="Content to compare">

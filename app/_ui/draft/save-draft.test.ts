@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { LeisureText } from '#contract/attempt/draft.ts';
+import type { StandaloneText } from '#contract/attempt/draft.ts';
 import { draftAddress, readAnswer } from './save-draft.ts';
 
 const savedAt = Date.UTC(2026, 10, 23, 18, 42, 7);
@@ -46,7 +46,7 @@ test('an answer of a proxy’s, or of no kind at all, is trouble that may pass',
 
 test('each kind of work has its own URL-safe address', () => {
   expect(draftAddress({ account: 'ada', attempt })).toBe(`/api/drafts/${attempt}`);
-  const address = (leisure: LeisureText) => draftAddress({ account: 'ada', leisure });
+  const address = (leisure: StandaloneText) => draftAddress({ account: 'ada', leisure });
   expect(address({ kind: 'explanation', kata: 'raft-election' })).toBe('/api/drafts/leisure/explanation/raft-election');
   expect(address({ kind: 'again', writing: attempt })).toBe(`/api/drafts/leisure/again/${attempt}`);
   expect(address({ kind: 'explanation', kata: '../x' })).toBe('/api/drafts/leisure/explanation/..%2Fx');

@@ -3,7 +3,7 @@ import {
   draftAnswerSchema,
   draftLimitBytes,
   draftTooLarge,
-  leisureName,
+  standaloneName,
   type DraftSave,
 } from '#contract/attempt/draft.ts';
 import type { Language } from '#contract/language/languages.ts';
@@ -40,7 +40,7 @@ const tooLarge: SaveAnswer = { kind: 'too-large', message: draftTooLarge };
 
 /** The URL for saving and reading this work's drafts. */
 export const draftAddress = (owner: CopyOwner): string =>
-  `/api/drafts/${'attempt' in owner ? owner.attempt : `leisure/${leisureName(owner.leisure)}`}`;
+  `/api/drafts/${'attempt' in owner ? owner.attempt : `leisure/${standaloneName(owner.leisure)}`}`;
 
 /**
  * Saves a draft at its address. Never rejects: every failure becomes an answer. A request that is small enough outlives

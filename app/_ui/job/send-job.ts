@@ -1,6 +1,6 @@
 /** Sends one submission or run to the server, and interprets the answer. */
 import { bodyTooLarge } from '#contract/access/body-limits.ts';
-import { handedInSchema, type HandedIn } from '#contract/job/submit.ts';
+import { submitAnswerSchema, type SubmitAnswer } from '#contract/job/submit.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { ReplayChoice } from '#contract/verdict/replay.ts';
 
@@ -16,7 +16,7 @@ export interface JobRequest {
   replay?: ReplayChoice;
 }
 
-export type Answer = HandedIn | { kind: 'unreachable' };
+export type Answer = SubmitAnswer | { kind: 'unreachable' };
 
 /** Never rejects, and never sends twice: a job whose answer was lost may have been accepted. */
 export async function sendJob(address: string, request: JobRequest): Promise<Answer> {
@@ -25,7 +25,7 @@ export async function sendJob(address: string, request: JobRequest): Promise<Ans
     const response = await fetch(address, { method: 'POST', headers, body: JSON.stringify(request) });
     // The server or a proxy may have refused it, each in its own words.
     if (response.status === 413) return { kind: 'refused', message: bodyTooLarge };
-    return handedInSchema.parse(await response.json());
+    return submitAnswerSchema.parse(await response.json());
   } catch {
     return { kind: 'unreachable' };
   }

@@ -3,7 +3,7 @@
  * expressions slow.
  */
 import { createLowlight, type LanguageFn } from 'lowlight';
-import { languageRecords, type Language, type LanguageRecord } from '#contract/language/languages.ts';
+import { languageTraits, type Language, type LanguageTraits } from '#contract/language/languages.ts';
 
 export interface Token {
   text: string;
@@ -11,7 +11,7 @@ export interface Token {
 }
 
 /** Each grammar is a download of its own, so a page fetches only those that it shows. */
-const grammars: Record<LanguageRecord['grammar'], () => Promise<{ default: LanguageFn }>> = {
+const grammars: Record<LanguageTraits['grammar'], () => Promise<{ default: LanguageFn }>> = {
   typescript: () => import('highlight.js/lib/languages/typescript'),
   python: () => import('highlight.js/lib/languages/python'),
   go: () => import('highlight.js/lib/languages/go'),
@@ -26,7 +26,7 @@ const tokensOf = (nodes: Nodes, className: string): Token[] =>
   });
 
 export async function colourLines(lines: readonly string[], language: Language): Promise<Token[][]> {
-  const { grammar } = languageRecords[language];
+  const { grammar } = languageTraits[language];
   if (!lowlight.registered(grammar)) lowlight.register(grammar, (await grammars[grammar]()).default);
   const tree = lowlight.highlight(grammar, lines.join('\n'));
   const coloured: Token[][] = [[]];

@@ -1,6 +1,6 @@
 /** Shows a job's place in the queue, then the judge's progress. The verdict replaces it. */
 import { CircleDashed } from 'lucide-react';
-import { languageRecords } from '#contract/language/languages.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import type { RunState, SubmissionState } from '#contract/job/progress.ts';
 import { budgetMs } from '#contract/job/turns.ts';
 import { Status } from '../signs/status.tsx';
@@ -53,7 +53,7 @@ function describe(progress: Progress): { word: string; sentence: string; part: n
 
 function placeInLine({ ahead, overBudget, lacks }: Extract<Waiting, { kind: 'queued' }>): string {
   if (lacks)
-    return `No judge for ${languageRecords[lacks].name} is running right now. Your code waits until one is back, and the wait doesn’t count against you.`;
+    return `No judge for ${languageTraits[lacks].name} is running right now. Your code waits until one is back, and the wait doesn’t count against you.`;
   if (ahead === 0) return 'Next in line.';
   const place = `${count(ahead)} ahead in the queue.`;
   if (!overBudget) return place;

@@ -1,7 +1,7 @@
 /** Plays games on any trusted source, in the test's own process. */
 import type { Game, Position, Steered } from '#contract/game/steering.ts';
 import { type Steer, steered } from '#grader/kit/steering.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 
 export function positionIn(result: Steered): Position {
@@ -10,6 +10,6 @@ export function positionIn(result: Steered): Position {
 }
 
 export function playerOf(steer: Steer, source: string): (game: Game) => Promise<Position> {
-  const guest = inProcessGuest(source, { inSteps: true });
-  return async (game) => positionIn(await inTime(steered(steer, guest, game)));
+  const program = inProcessProgram(source, { inSteps: true });
+  return async (game) => positionIn(await inTime(steered(steer, program, game)));
 }

@@ -1,6 +1,6 @@
 /** Judges and replays in this process, for the tests of a suite's `fromData`. */
 import { expect } from 'vitest';
-import type { Guest, SessionResult } from '#contract/judge/judge-session.ts';
+import type { Program, SessionResult } from '#contract/judge/judge-session.ts';
 import type { Replay } from '#contract/verdict/replay.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
 import type { KitSuite } from '../suite.ts';
@@ -10,14 +10,14 @@ import { inTime } from './in-time.ts';
 export const verdictSeed = 7301;
 
 /** A whole session. It lets microtasks run between steps, as the sandbox does. */
-export async function judged(suite: KitSuite, guest: Guest, replay?: Replay): Promise<SessionResult> {
-  const session = suite.open(guest, { seed: verdictSeed, schedules: 1_000, replay });
+export async function judged(suite: KitSuite, program: Program, replay?: Replay): Promise<SessionResult> {
+  const session = suite.open(program, { seed: verdictSeed, schedules: 1_000, replay });
   await inTime(session.exploring(Infinity), suite);
   return inTime(session.concluding(), suite);
 }
 
 /** Asserts that `wrong` fails, and that each counterexample replays identically on it and passes on `mended`. */
-export async function expectToReplay(suite: KitSuite, wrong: Guest, mended: Guest): Promise<void> {
+export async function expectToReplay(suite: KitSuite, wrong: Program, mended: Program): Promise<void> {
   const failures = failuresOf(await judged(suite, wrong));
   expect(failures).not.toEqual([]);
   for (const failure of failures) {

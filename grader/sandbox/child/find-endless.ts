@@ -24,10 +24,10 @@ export async function findEndless(
   stepMs = firstStepMs,
 ): Promise<Endless | undefined> {
   const isolate = new ivm.Isolate({ memoryLimit: request.limits.memoryMib });
-  const { entry, guest } = await enterWith(isolate, script, request);
-  if (guest.kind === 'uncompilable') return undefined;
-  const watcher = watcherOf(request.program, isolate, guest.module);
-  const stopped = stoppedStep(entry, guest.module, request, stepMs, watcher);
+  const { entry, compiled } = await enterWith(isolate, script, request);
+  if (compiled.kind === 'uncompilable') return undefined;
+  const watcher = watcherOf(request.program, isolate, compiled.module);
+  const stopped = stoppedStep(entry, compiled.module, request, stepMs, watcher);
   if (stopped === undefined) return undefined;
   const { schedule, cpuMs, wallMs } = stopped;
   const suspect = await watcher.suspect();
@@ -57,12 +57,12 @@ function stoppedStep(
 ): Stopped | undefined {
   let schedule = 1;
   let began = { cpuMs: 0, wallMs: 0 };
-  const step = (command: string, guest?: ivm.Reference): string => {
+  const step = (command: string, argument?: ivm.Reference): string => {
     began = { cpuMs: watcher.cpuMs(), wallMs: performance.now() };
-    return entry.applySync(undefined, [command, guest?.derefInto()], { timeout: stepMs }) as unknown as string;
+    return entry.applySync(undefined, [command, argument?.derefInto()], { timeout: stepMs }) as unknown as string;
   };
-  const ask = (command: RealmCommand, guest?: ivm.Reference): RealmReply => {
-    let text = step(JSON.stringify(command), guest);
+  const ask = (command: RealmCommand, argument?: ivm.Reference): RealmReply => {
+    let text = step(JSON.stringify(command), argument);
     while (text === waiting) text = step(goOn);
     return JSON.parse(text) as RealmReply;
   };

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import ivm from 'isolated-vm';
 import { isIntact } from '../checksum.ts';
 import type { Limits } from '../limits.ts';
-import type { Program } from '../program.ts';
+import type { AdmittedProgram } from '../program.ts';
 
 /** By file. Isolates share a module's machine code, so only the first pays for compiling and optimising it. */
 const modules = new Map<string, ivm.ExternalCopy>();
@@ -12,7 +12,7 @@ const images = new Map<string, ivm.ExternalCopy>();
 /** Returns the transport. It gets a context of its own, because the judge's realm has no WebAssembly. */
 export async function hostProgram(
   isolate: ivm.Isolate,
-  program: Exclude<Program, { kind: 'module' }>,
+  program: Exclude<AdmittedProgram, { kind: 'module' }>,
   limits: Limits,
 ): Promise<ivm.Reference> {
   const parts = { ...partsOf(program), limits: new ivm.ExternalCopy(limits).copyInto({ release: true }) };
@@ -23,7 +23,7 @@ export async function hostProgram(
   return open.apply(undefined, Object.values(parts), { result: { reference: true } });
 }
 
-function partsOf(program: Exclude<Program, { kind: 'module' }>): Record<string, unknown> {
+function partsOf(program: Exclude<AdmittedProgram, { kind: 'module' }>): Record<string, unknown> {
   if (program.kind === 'compiled') {
     // The isolate compiles it, so that its machine code goes when the isolate does.
     const { buffer } = new Uint8Array(Buffer.from(program.module, 'base64'));

@@ -6,7 +6,7 @@ import ivm from 'isolated-vm';
 import type { ChildReply, JudgeRequest } from '../processes/child-protocol.ts';
 import { converse } from './conversation.ts';
 import { hostProgram } from './host-program.ts';
-import { guestFile } from '../guest-module.ts';
+import { programFile } from '../module-wrapper.ts';
 import type { Outcome } from '../outcome.ts';
 import { type Pulse, startPulse } from './pulse.ts';
 import { describeThrownOut } from './thrown-out.ts';
@@ -61,12 +61,12 @@ export async function judgeInIsolate(
   const isolate = new ivm.Isolate({ memoryLimit: request.limits.memoryMib });
   const pulse = startPulse(report);
   try {
-    const { entry, guest } = await enterWith(isolate, script, request);
-    if (guest.kind === 'uncompilable') return guest;
+    const { entry, compiled } = await enterWith(isolate, script, request);
+    if (compiled.kind === 'uncompilable') return compiled;
     return await converse(
       isolate,
       (command, module) => ask(isolate, entry, command, module, pulse),
-      guest.module,
+      compiled.module,
       request,
       report,
     );
@@ -84,10 +84,10 @@ export async function enterWith(
   isolate: ivm.Isolate,
   script: LoadedScript,
   { program, limits }: JudgeRequest,
-): Promise<{ entry: Entry; guest: Compiled }> {
+): Promise<{ entry: Entry; compiled: Compiled }> {
   const { context, entry } = await enter(isolate, script);
-  if (program.kind === 'module') return { entry, guest: await compileGuest(isolate, context, program.code) };
-  return { entry, guest: { kind: 'module', module: await hostProgram(isolate, program, limits) } };
+  if (program.kind === 'module') return { entry, compiled: await compileProgram(isolate, context, program.code) };
+  return { entry, compiled: { kind: 'module', module: await hostProgram(isolate, program, limits) } };
 }
 
 /** A hardened realm in a new context, with its entry function. */
@@ -106,9 +106,9 @@ export async function enter(
 
 type Compiled = { kind: 'module'; module: ivm.Reference } | Extract<Outcome, { kind: 'uncompilable' }>;
 
-export async function compileGuest(isolate: ivm.Isolate, context: ivm.Context, code: string): Promise<Compiled> {
+export async function compileProgram(isolate: ivm.Isolate, context: ivm.Context, code: string): Promise<Compiled> {
   try {
-    const script = await isolate.compileScript(code, { filename: guestFile });
+    const script = await isolate.compileScript(code, { filename: programFile });
     return { kind: 'module', module: (await script.run(context, { reference: true })) as ivm.Reference };
   } catch (error) {
     if (isolate.isDisposed) throw error;
@@ -135,7 +135,7 @@ async function ask(
   };
   const first = entry.apply(undefined, [JSON.stringify(command), module?.derefInto(), counter]);
   let text = (await first.catch(escaping)) as unknown as string;
-  // Every return from the isolate runs the guest's microtasks, and there are hundreds of thousands of returns. An
+  // Every return from the isolate runs the program's microtasks, and there are hundreds of thousands of returns. An
   // asynchronous call takes 30 times as long, and so does a call with a time limit, for which isolated-vm starts a
   // timer. If a call never returns, the parent kills the process.
   while (text === waiting) {

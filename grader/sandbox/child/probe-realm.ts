@@ -1,6 +1,6 @@
-/** Inspects a hardened realm from a guest's point of view, to tell the operator whether that wall holds. */
+/** Inspects a hardened realm from a program's point of view, to tell the operator whether that wall holds. */
 import ivm from 'isolated-vm';
-import { guestFile } from '../guest-module.ts';
+import { programFile } from '../module-wrapper.ts';
 import { enter, type LoadedScript } from './isolate.ts';
 
 /** Lists what the realm should not have. Empty if it is sound. */
@@ -8,7 +8,7 @@ export async function probeRealm(script: LoadedScript): Promise<string[]> {
   const isolate = new ivm.Isolate({ memoryLimit: 64 });
   try {
     const { context } = await enter(isolate, script);
-    const probe = await isolate.compileScript(probeSource, { filename: guestFile });
+    const probe = await isolate.compileScript(probeSource, { filename: programFile });
     return JSON.parse((await probe.run(context)) as string) as string[];
   } finally {
     isolate.dispose();

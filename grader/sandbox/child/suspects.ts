@@ -1,8 +1,8 @@
 /** Sees which of the learner's functions stays on the stack, in a way that suits the kind of program. */
 import type ivm from 'isolated-vm';
-import { guestFile } from '../guest-module.ts';
+import { programFile } from '../module-wrapper.ts';
 import type { Endless } from '../outcome.ts';
-import type { Program } from '../program.ts';
+import type { AdmittedProgram } from '../program.ts';
 
 type Suspect = Omit<Endless, 'schedule'>;
 
@@ -25,14 +25,14 @@ type CallFrame = ivm.CpuProfile['nodes'][number]['callFrame'] & { lineNumber: nu
 /** Undefined unless the frame is the learner's. */
 type SuspectOf = (frame: CallFrame) => Suspect | undefined;
 
-/** `guest` is the module, or the transport. */
-export function watcherOf({ kind }: Program, isolate: ivm.Isolate, guest: ivm.Reference): Watcher {
-  if (kind === 'hosted') return watchHosted(guest);
-  return watchProfile(isolate, kind === 'module' ? inModule : inCompiled(guest));
+/** `program` is the module, or the transport. */
+export function watcherOf({ kind }: AdmittedProgram, isolate: ivm.Isolate, program: ivm.Reference): Watcher {
+  if (kind === 'hosted') return watchHosted(program);
+  return watchProfile(isolate, kind === 'module' ? inModule : inCompiled(program));
 }
 
 const inModule: SuspectOf = ({ url, functionName: name, lineNumber: line, columnNumber: column }) =>
-  url === guestFile ? { name, line, column } : undefined;
+  url === programFile ? { name, line, column } : undefined;
 
 function inCompiled(transport: ivm.Reference): SuspectOf {
   const functionAt = transport.getSync('functionAt', { reference: true }) as ivm.Reference<(index: number) => string>;
@@ -78,7 +78,7 @@ function watchHosted(transport: ivm.Reference): Watcher {
   };
 }
 
-/** The innermost guest function that is on the stack in all of the last samples. */
+/** The innermost program function that is on the stack in all of the last samples. */
 function innermostOf({ nodes, samples: taken }: ivm.CpuProfile, suspectOf: SuspectOf): Suspect | undefined {
   const suspects = new Map(nodes.map(({ id, callFrame }) => [id, suspectOf(callFrame as CallFrame)]));
   const parents = new Map(nodes.flatMap(({ id, children = [] }) => children.map((child) => [child, id] as const)));
@@ -88,7 +88,7 @@ function innermostOf({ nodes, samples: taken }: ivm.CpuProfile, suspectOf: Suspe
     return path;
   };
   const isOurs = (id: number) => suspects.get(id) !== undefined;
-  // The engine's own work, such as garbage collection, has no guest frame.
+  // The engine's own work, such as garbage collection, has no program frame.
   const lastPaths = taken.slice(-samples).map(pathTo);
   const paths = lastPaths.filter((path) => path.some(isOurs));
   const common = paths.reduce((one, other) => one.filter((id, index) => other[index] === id), paths[0] ?? []);

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { keepLastWords } from '../processes/last-words.ts';
 import { packageFolders, parserCode, sandboxCode, staticSources } from './code-paths.ts';
-import { startConfined, type Program } from './start-confined.ts';
+import { startConfined, type Launch } from './start-confined.ts';
 import { stepsFor, unconfined, type Step } from './steps.ts';
 
 export interface Choice {
@@ -67,7 +67,7 @@ try {
   process.exitCode = 1;
 }`;
 
-function trial({ drops }: Step): Program {
+function trial({ drops }: Step): Launch {
   const code = [...sandboxCode(), ...staticSources(), ...parserCode()].filter((path) => existsSync(path));
   const library = createRequire(import.meta.url).resolve('isolated-vm');
   // Only root's children can read less than their parent.

@@ -10,7 +10,7 @@ import { nodeLibraries } from './node-libraries.ts';
 import { childNiceness, lowerSession } from './priority.ts';
 import { hasKeeper, type Step } from './steps.ts';
 
-export interface Program {
+export interface Launch {
   /** The absolute path of the executable, then its arguments. */
   command: readonly [string, ...string[]];
   /** Its entire environment. */
@@ -56,7 +56,7 @@ function nicerBy(steps: number): string[] {
 }
 
 /** Throws if the step needs a tool that the machine lacks. */
-export function startConfined(step: Step, program: Program): Confined {
+export function startConfined(step: Step, program: Launch): Confined {
   const own = getPriority();
   const niceness = program.urgent ? own : childNiceness(own);
   const confined = confinedCommand(step, program.command, visibleTo(program), program.writes?.fileBytes ?? 0, findTool);
@@ -109,7 +109,7 @@ export function startConfined(step: Step, program: Program): Confined {
 const signalOf = (code: number): string | undefined =>
   Object.entries(constants.signals).find(([, number]) => number === code - 128)?.[0];
 
-function visibleTo({ command: [executable], reads, writes }: Program): Visible[] {
+function visibleTo({ command: [executable], reads, writes }: Launch): Visible[] {
   const linked = executable === process.execPath ? nodeLibraries() : [];
   const readable = [...libraries, '/etc/ld.so.cache', executable, ...linked, ...reads].flatMap((path): Visible[] => {
     if (!existsSync(path)) return [];

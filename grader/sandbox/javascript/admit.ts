@@ -4,14 +4,14 @@
  */
 import { init, parse as readModule, type Import } from 'es-module-lexer';
 import type { Loader } from 'esbuild';
-import { languageRecords, type EngineChoice, type Language } from '#contract/language/languages.ts';
+import { languageTraits, type EngineChoice, type Language } from '#contract/language/languages.ts';
 import type { ExportKind } from '#contract/judge/judge-session.ts';
 import { absentDefines, answerTypeof } from '../absent-globals.ts';
 import { tooDeep } from '../endings.ts';
 import { sharedParser, type Parsed, type Parser } from './parser.ts';
 import type { SourcePositions, Rejection } from '../engine.ts';
 import { lineStarts, sourcePositions } from './source-positions.ts';
-import { guestFile, wrapGuest } from '../guest-module.ts';
+import { programFile, wrapModule } from '../module-wrapper.ts';
 import { missingExports } from './missing-exports.ts';
 import { characterAdvice, pasteMistake } from '../paste-mistakes.ts';
 import { looksLike, wrongLanguage } from '../wrong-language.ts';
@@ -42,7 +42,7 @@ export async function admit(
 }
 
 function choiceOf(language: Language): EngineChoice & { kind: 'javascript' } {
-  const { engine } = languageRecords[language];
+  const { engine } = languageTraits[language];
   if (engine.kind !== 'javascript') throw new RangeError(`${language} is not for this engine`);
   return engine;
 }
@@ -58,7 +58,7 @@ async function admitModule(
   const printed = await parser.parse(text, {
     loader,
     format: 'esm',
-    sourcefile: guestFile,
+    sourcefile: programFile,
     sourcemap: 'external',
     target: 'es2024',
     supported: { 'top-level-await': false },
@@ -72,7 +72,7 @@ async function admitModule(
   const positions = sourcePositions(printed.map, text);
   const outline = await checkOutline(answerTypeof(printed.code), exports, positions);
   if (outline.kind === 'rejected') return outline;
-  return { kind: 'admitted', code: wrapGuest(outline.body, outline.locals), positions };
+  return { kind: 'admitted', code: wrapModule(outline.body, outline.locals), positions };
 }
 
 /** Turns `#!` into a comment and disables source map comments, without moving any position. */

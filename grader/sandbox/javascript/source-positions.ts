@@ -1,7 +1,7 @@
 /** Maps positions in the generated code to the learner's own lines. */
 import { SourceMap } from 'node:module';
 import type { SourcePositions } from '../engine.ts';
-import { rewriting, wrapperLines } from '../guest-module.ts';
+import { rewriting, wrapperLines } from '../module-wrapper.ts';
 
 /**
  * Where each of the parser's lines begins in the editor, counted from 1. JavaScript ends a line at U+2028 and U+2029,

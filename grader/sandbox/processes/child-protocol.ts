@@ -5,7 +5,7 @@
 import type { Replay } from '#contract/verdict/replay.ts';
 import type { Limits } from '../limits.ts';
 import type { Endless, Outcome } from '../outcome.ts';
-import type { Program } from '../program.ts';
+import type { AdmittedProgram } from '../program.ts';
 import type { SuiteDescription } from '../realm-protocol.ts';
 
 /** A message as one line. Node's readline also ends a line at U+2028 and U+2029, which JSON leaves unescaped. */
@@ -20,7 +20,7 @@ export type LoadRequest = { kind: 'load'; hash: string; code: string; ownRealm: 
 export type JudgeRequest = {
   kind: 'judge';
   hash: string;
-  program: Program;
+  program: AdmittedProgram;
   seed: number;
   limits: Limits;
   job: Job;

@@ -13,7 +13,7 @@ const request = {
 };
 const loaded: ChildReply & { kind: 'loaded' } = {
   kind: 'loaded',
-  description: { kind: 'described', exports: {}, invariants: [], reusable: true },
+  description: { kind: 'described', exports: {}, rules: [], reusable: true },
 };
 const judged: Exchange = { kind: 'replied', reply: { kind: 'judged', outcome: { kind: 'unfit', message: 'fine' } } };
 const died: Exchange = { kind: 'died', note: 'for no reason' };

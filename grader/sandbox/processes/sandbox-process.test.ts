@@ -19,7 +19,7 @@ afterEach(async () => {
 
 async function openLoaded(): Promise<{
   process: SandboxProcess;
-  judge: (guest: string, limits?: Partial<typeof defaultLimits>) => ReturnType<SandboxProcess['exchange']>;
+  judge: (program: string, limits?: Partial<typeof defaultLimits>) => ReturnType<SandboxProcess['exchange']>;
 }> {
   const process = await openSandboxProcess();
   opened.push(process);
@@ -27,12 +27,12 @@ async function openLoaded(): Promise<{
   await process.exchange({ kind: 'load', ...script }, defaultLimits);
   return {
     process,
-    judge: (guest, changed = {}) => {
+    judge: (program, changed = {}) => {
       const limits = { ...defaultLimits, ...changed };
       const request: JudgeRequest = {
         kind: 'judge',
         hash: script.hash,
-        program: { kind: 'module', code: guest },
+        program: { kind: 'module', code: program },
         seed: 1,
         limits,
         job: { kind: 'run' },
@@ -94,7 +94,7 @@ describe('a sandbox process', () => {
     });
   });
 
-  test('reads a guest that throws at every turn as crashed', async () => {
+  test('reads a program that throws at every turn as crashed', async () => {
     const { judge } = await openLoaded();
     const answer = await judge('(function(){ throw new Proxy({}, { get() { throw 1 } }) })');
     expect(answer).toMatchObject({ kind: 'replied', reply: { kind: 'judged', outcome: { kind: 'crashed' } } });

@@ -1,6 +1,6 @@
 /** Starts a sandbox process behind the walls that the operating system and Node can provide. */
 import { fileURLToPath } from 'node:url';
-import { bundleProgram } from '../bundle.ts';
+import { bundleChild } from '../bundle.ts';
 import { chooseStep } from '../confine/choose-step.ts';
 import { sandboxCode } from '../confine/code-paths.ts';
 import { startConfined, type Confined } from '../confine/start-confined.ts';
@@ -24,7 +24,7 @@ const engine = [
 
 /** Starts a process. Only the time zone is in its environment. */
 export async function startChild(): Promise<Confined> {
-  const [{ step }, code] = await Promise.all([chooseStep(), bundleProgram(childFile)]);
+  const [{ step }, code] = await Promise.all([chooseStep(), bundleChild(childFile)]);
   const reads = sandboxCode();
   const flags = [
     '--no-node-snapshot',

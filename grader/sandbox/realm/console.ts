@@ -1,5 +1,5 @@
 /**
- * The guest's console. Grading ignores output, except in one extra execution of each counterexample that is shown. A
+ * The program's console. Grading ignores output, except in one extra execution of each counterexample that is shown. A
  * run keeps the beginning and the end. Output never ends an execution: a program that prints for ever runs out of time.
  */
 import { createExcerpt, type Excerpt } from './excerpt.ts';
@@ -16,12 +16,12 @@ export interface Output {
   /** The output that was kept, one line per call. */
   text(): string;
   /**
-   * Starts or stops recording for `overheard`. `formats`: whether objects can be inspected without the guest noticing.
+   * Starts or stops recording for `overheard`. `formats`: whether objects can be inspected without the program noticing.
    */
   listen(on: boolean, formats: boolean): void;
   /** The output since the last call. Empty unless recording is on. */
   overheard(): string;
-  /** Calls `check` before each line is recorded. If it throws, the guest gets the error. */
+  /** Calls `check` before each line is recorded. If it throws, the program gets the error. */
   beforeOverhearing(check: () => void): void;
 }
 

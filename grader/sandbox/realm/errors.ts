@@ -1,23 +1,23 @@
 /**
- * Treats errors as hostile values. It describes a thrown value without trusting it, and keeps only the guest's frames
+ * Treats errors as hostile values. It describes a thrown value without trusting it, and keeps only the program's frames
  * in a stack, so that the judge's names and lines do not leak.
  */
-import type { Guest, Position } from '#contract/judge/judge-session.ts';
-import { guestFile } from '../guest-module.ts';
+import type { Program, Position } from '#contract/judge/judge-session.ts';
+import { programFile } from '../module-wrapper.ts';
 
 const describedUnitsMax = 500;
 const frameNameUnitsMax = 60;
 
-/** The first guest frame of a stack. */
+/** The first program frame of a stack. */
 interface Origin extends Position {
   /** The function was not running, but awaiting the one that was. */
   waited: boolean;
 }
 
 export interface Errors {
-  describe: Guest['describe'];
+  describe: Program['describe'];
   /**
-   * Where the guest called the judge code that created this Error. Undefined if the engine made the call, as for a
+   * Where the program called the judge code that created this Error. Undefined if the engine made the call, as for a
    * promise's callback.
    */
   calledFrom(error: object): Position | undefined;
@@ -31,17 +31,17 @@ export function installErrors(): Errors {
   const nameOf = namesByPrototype();
 
   // While this runs, the engine formats any other stack in its default way, with the judge's frames. So nothing in here
-  // may run guest code, such as a getter or a proxy trap. (`error` is never a proxy: the engine captures no stack for
+  // may run program code, such as a getter or a proxy trap. (`error` is never a proxy: the engine captures no stack for
   // one.)
   const prepareStackTrace = (error: object, sites: readonly NodeJS.CallSite[]): string => {
     const frames: string[] = [];
     for (const site of sites) {
-      if (site.getScriptNameOrSourceURL() !== guestFile) continue;
+      if (site.getScriptNameOrSourceURL() !== programFile) continue;
       const line = site.getLineNumber() ?? 0;
       const column = site.getColumnNumber() ?? 0;
       if (frames.length === 0) origins.set(error, { line, column, waited: site.isAsync() });
       const name = site.getFunctionName();
-      const position = `${guestFile}:${line}:${column}`;
+      const position = `${programFile}:${line}:${column}`;
       frames.push(name ? `    at ${name.slice(0, frameNameUnitsMax)} (${position})` : `    at ${position}`);
     }
     const kind = ownData(error, 'name') ?? nameOf.get(Reflect.getPrototypeOf(error)) ?? 'Error';
@@ -53,7 +53,7 @@ export function installErrors(): Errors {
 
   const originOf = (thrown: unknown): Origin | undefined => {
     if (!isObject(thrown)) return undefined;
-    // Reading `stack` makes the engine call prepareStackTrace. The guest may have set the value, so we ignore it.
+    // Reading `stack` makes the engine call prepareStackTrace. The program may have set the value, so we ignore it.
     attempt(() => Reflect.get(thrown, 'stack'));
     return origins.get(thrown);
   };
@@ -91,7 +91,7 @@ export const namesByPrototype = (): ReadonlyMap<object | null, string> =>
     ].map(({ prototype }) => [prototype, prototype.name]),
   );
 
-/** Reads an ordinary object's own data property if it is a string. Runs no guest code. */
+/** Reads an ordinary object's own data property if it is a string. Runs no program code. */
 const ownData = (holder: object, key: string): string | undefined => {
   const value = Reflect.getOwnPropertyDescriptor(holder, key)?.value as unknown;
   return typeof value === 'string' ? value.slice(0, describedUnitsMax) : undefined;

@@ -1,6 +1,6 @@
 /**
  * Hardens a fresh context so that the judge and hostile code can share it: it freezes everything mutable, and removes
- * everything that reveals the outside. Runs once, after the judge's code is loaded and before the guest's is compiled.
+ * everything that reveals the outside. Runs once, after the judge's code is loaded and before the program's is compiled.
  */
 import { absentHolder } from '../absent-globals.ts';
 import { freezeEverything } from './freeze.ts';
@@ -77,7 +77,7 @@ function replaceFunctionConstructors(): void {
   );
 }
 
-/** Makes every function print like a native one, so that the guest cannot read the judge's code. */
+/** Makes every function print like a native one, so that the program cannot read the judge's code. */
 function replaceFunctionText(): void {
   const text = {
     toString(this: unknown): string {

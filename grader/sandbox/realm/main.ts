@@ -1,23 +1,23 @@
 /**
  * The judge's side of the isolate. Only one function crosses the wall: it takes a command and returns a string that the
- * judge built. So no guest value is ever copied out, and a later microtask cannot change the reply.
+ * judge built. So no program value is ever copied out, and a later microtask cannot change the reply.
  */
 import type { Facade, Transport } from '#contract/judge/program-protocol.ts';
-import type { CrashSite, Guest, JudgeSession, LocatedRemark, Suite } from '#contract/judge/judge-session.ts';
+import type { CrashSite, Program, JudgeSession, LocatedRemark, Suite } from '#contract/judge/judge-session.ts';
 import type { Game, Steered } from '#contract/game/steering.ts';
 import type { Exhausted } from '../outcome.ts';
 import { goOn, type RealmCommand, type RealmReply, rejected, waiting } from '../realm-protocol.ts';
 import { furnish } from './furnish.ts';
-import { createGuest, createWarmGuest, textsOf, wrongKind } from './guest.ts';
+import { createProgram, createWarmProgram, textsOf, wrongKind } from './program.ts';
 import { harden } from './harden.ts';
-import type { OwnRealm, GuestModule } from './own-realm.ts';
+import type { OwnRealm, ProgramModule } from './own-realm.ts';
 
 /** A submission comes as a module of this realm, with a realm of its own in a warm isolate, or behind a transport. */
-type Submission = GuestModule | OwnRealm | Transport;
+type Submission = ProgramModule | OwnRealm | Transport;
 
 /** A whole suite, or in a browser only its public world, which a person may be able to steer. */
 export type Playable = Pick<Suite, 'exports' | 'run'> &
-  Partial<Suite> & { steering?(guest: Guest, game: Game): Generator<void, Steered> };
+  Partial<Suite> & { steering?(program: Program, game: Game): Generator<void, Steered> };
 
 /** Whether the suite refused to replay a schedule: see `Suite.open`. */
 const isRefusal = (thrown: unknown): thrown is Error =>
@@ -35,7 +35,7 @@ export function openRealm(
   const { allocation, output, errors, platform, world } = furnish(suite.instead);
   seal();
 
-  let guest: Guest | undefined;
+  let program: Program | undefined;
   let transport: Transport | undefined;
   let session: JudgeSession | undefined;
   /** How many executions have begun: see child/pulse.ts. A warm isolate has none, because its limits decide nothing. */
@@ -48,11 +48,11 @@ export function openRealm(
   const remarks = (): LocatedRemark[] => [
     ...platform.remarks(),
     ...(transport?.remarks?.() ?? []),
-    ...(guest?.promising && suite.promises ? [{ message: suite.promises }] : []),
+    ...(program?.promising && suite.promises ? [{ message: suite.promises }] : []),
   ];
 
   /** Every execution begins with `reseed`, those that shrink a counterexample too. */
-  const counting = (counted: Guest): Guest => ({
+  const counting = (counted: Program): Program => ({
     ...counted,
     escaped() {
       const site = escaped;
@@ -66,14 +66,14 @@ export function openRealm(
     },
   });
 
-  /** Yields whenever the guest's microtasks must run. */
+  /** Yields whenever the program's microtasks must run. */
   function* answer(command: RealmCommand, submission: Submission | undefined): Generator<void, RealmReply> {
     switch (command.kind) {
       case 'describe':
         return {
           kind: 'described',
           exports: suite.exports,
-          invariants: [...suite.invariants!],
+          rules: [...suite.rules!],
           reusable: suite.reset !== undefined,
         };
       case 'open': {
@@ -84,17 +84,17 @@ export function openRealm(
         suite.reset?.();
         session = undefined;
         alarm = undefined;
-        if (typeof submission === 'function') guest = counting(createGuest(submission, world, output, errors));
-        else if ('alarm' in submission!) [guest, alarm] = [createWarmGuest(submission), submission.alarm];
+        if (typeof submission === 'function') program = counting(createProgram(submission, world, output, errors));
+        else if ('alarm' in submission!) [program, alarm] = [createWarmProgram(submission), submission.alarm];
         else {
           transport = submission!;
           const refusal = transport.load(suite.exports);
           if (refusal) return refusal;
-          const realm = createGuest(() => ({}), world, output, errors);
-          guest = counting(facade!.guestOf(transport, realm, command.consoleUnits > 0));
+          const realm = createProgram(() => ({}), world, output, errors);
+          program = counting(facade!.programOf(transport, realm, command.consoleUnits > 0));
         }
-        guest.reseed(command.seed);
-        const exports = guest.instantiate();
+        program.reseed(command.seed);
+        const exports = program.instantiate();
         const complaint = wrongKind(exports, suite.exports);
         if (complaint) return { kind: 'unfit', message: complaint };
         // Discard this first instance's output, because every later instance prints it again.
@@ -104,9 +104,9 @@ export function openRealm(
       case 'explore': {
         const { seed, schedules, replay, count } = command;
         try {
-          session ??= suite.open!(guest!, { seed, schedules, replay });
+          session ??= suite.open!(program!, { seed, schedules, replay });
         } catch (thrown) {
-          // `open` runs none of the guest's code, so a submission cannot forge this refusal.
+          // `open` runs none of the program's code, so a submission cannot forge this refusal.
           if (replay && isRefusal(thrown)) return { kind: 'unplayable', message: thrown.message };
           throw thrown;
         }
@@ -122,17 +122,17 @@ export function openRealm(
       }
       case 'run': {
         const options = { seed: command.seed };
-        const result = suite.running ? yield* suite.running(guest!, options) : suite.run(guest!, options);
+        const result = suite.running ? yield* suite.running(program!, options) : suite.run(program!, options);
         return { ...result, remarks: remarks() };
       }
       case 'steer':
-        return { kind: 'steered', steered: yield* suite.steering!(guest!, command.game) };
+        return { kind: 'steered', steered: yield* suite.steering!(program!, command.game) };
       case 'console':
         return { kind: 'printed', text: output.text() };
     }
   }
 
-  /** A failed allocation ends the job, even if the guest caught the error. */
+  /** A failed allocation ends the job, even if the program caught the error. */
   const outOfMemory = (): Exhausted => ({ kind: 'exhausted', resource: 'memory', limit: memoryMib });
 
   let answering: Generator<void, RealmReply> | undefined;
@@ -153,7 +153,7 @@ export function openRealm(
       reply = step.done ? step.value : outOfMemory();
     } catch (thrown) {
       isWaiting = false;
-      reply = { kind: 'crashed', ...(transport && guest ? guest : errors).describe(thrown) };
+      reply = { kind: 'crashed', ...(transport && program ? program : errors).describe(thrown) };
     }
     if (reply.kind !== 'printed') reply = transport?.collapse() ?? (allocation.failed() ? outOfMemory() : reply);
     // A session may overlook a crash, as it does after a broken rule. A warm isolate must not.

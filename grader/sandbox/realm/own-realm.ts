@@ -3,8 +3,8 @@
  * It is hardened like any other, and also withholds every way to catch an error or to notice a frozen module (see
  * warm/withheld.ts).
  */
-import type { GuestRealm } from '#contract/judge/judge-session.ts';
-import { bindingsKey } from '../guest-module.ts';
+import type { ProgramRealm } from '#contract/judge/judge-session.ts';
+import { bindingsKey } from '../module-wrapper.ts';
 import { withheldMethods } from '../warm/withheld.ts';
 import { freezeDeeply } from './freeze.ts';
 import { furnish, type Furnishings } from './furnish.ts';
@@ -12,16 +12,16 @@ import { createHandOver } from './hand-over.ts';
 import { harden } from './harden.ts';
 
 /** The judge's handle on a submission's realm. The submission never sees this object. */
-export interface OwnRealm extends GuestRealm, Pick<Furnishings, 'output' | 'world' | 'errors'> {
-  module: GuestModule;
+export interface OwnRealm extends ProgramRealm, Pick<Furnishings, 'output' | 'world' | 'errors'> {
+  module: ProgramModule;
   /** Evaluates the module: once only if it is stateless. */
-  instantiate: GuestModule;
+  instantiate: ProgramModule;
   /** Whether anything was thrown in or through the submission's code. The warm isolate's answer is then void. */
   alarm: { threw: boolean };
 }
 
 /** Hardens this realm permanently, and returns the function that receives the submission's module. */
-export function openOwnRealm(): (module: GuestModule) => OwnRealm {
+export function openOwnRealm(): (module: ProgramModule) => OwnRealm {
   const { output, world, errors } = furnish();
   output.beforeOverhearing(requireStack);
   withholdMethods();
@@ -32,8 +32,8 @@ export function openOwnRealm(): (module: GuestModule) => OwnRealm {
 }
 
 /** A stateless module's wrapper lists its bindings. Once they are frozen, one instance can serve every node. */
-function instancesOf(module: GuestModule): GuestModule {
-  let shared: ReturnType<GuestModule> | undefined;
+function instancesOf(module: ProgramModule): ProgramModule {
+  let shared: ReturnType<ProgramModule> | undefined;
   return () => {
     if (shared) return shared;
     const exports = module();
@@ -66,6 +66,6 @@ const ballast = new Array<undefined>(16_384);
 const requireStack = (): void => Reflect.apply(() => undefined, undefined, ballast);
 
 /**
- * Evaluates the guest's module afresh and returns the contract's exports, in an object that `wrapGuest`'s code creates.
+ * Evaluates the program's module afresh and returns the contract's exports, in an object that `wrapModule`'s code creates.
  */
-export type GuestModule = () => Readonly<Record<string, unknown>>;
+export type ProgramModule = () => Readonly<Record<string, unknown>>;

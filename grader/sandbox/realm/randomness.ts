@@ -1,5 +1,5 @@
 /**
- * The generator behind the guest's Math.random: Speck64/128 (Beaulieu et al. 2013) over a counter, keyed by the
+ * The generator behind the program's Math.random: Speck64/128 (Beaulieu et al. 2013) over a counter, keyed by the
  * schedule's seed. All nodes in a schedule draw from one stream. A node that could compute the stream's state from its
  * own draws would see how often another had drawn, which is a covert channel. Three consecutive numbers reveal the
  * state of a plain generator such as sfc32. A cipher requires a search through all 2³² seeds, which takes many times a

@@ -17,9 +17,9 @@ function checkerOf(open?: typeof openStaticProcess) {
 const quiet = { kind: 'checked', findings: [] };
 
 describe('static checks', () => {
-  test('say which invariants they check, and what breaks them', async () => {
-    const { invariants, check } = checkerOf();
-    expect(await invariants()).toEqual([{ id: 'is-quiet', title: 'It is quiet' }]);
+  test('say which rules they check, and what breaks them', async () => {
+    const { rules, check } = checkerOf();
+    expect(await rules()).toEqual([{ id: 'is-quiet', title: 'It is quiet' }]);
     expect(await check('quiet')).toEqual(quiet);
     expect(await check('loud')).toMatchObject({
       findings: [{ invariant: 'is-quiet', state: { texts: { schema: 'x' } } }],

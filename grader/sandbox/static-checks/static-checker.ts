@@ -16,8 +16,8 @@ export type StaticOutcome =
   | Broken;
 
 export interface StaticChecker {
-  /** Starts a process and loads the parsers; resolves to the invariants. */
-  invariants(): Promise<readonly StaticRule[]>;
+  /** Starts a process and loads the parsers; resolves to the rules. */
+  rules(): Promise<readonly StaticRule[]>;
   check(submitted: Submitted): Promise<StaticOutcome>;
   close(): Promise<void>;
 }
@@ -36,7 +36,7 @@ export function createStaticChecker(file: string, open = openStaticProcess, lane
     patienceMs,
   );
   return {
-    async invariants() {
+    async rules() {
       const process = await (helpers.opened[0]?.ready() ?? helpers.use((helper) => helper.ready()));
       return process.ready;
     },

@@ -20,4 +20,4 @@ process.on('message', (submitted: Submitted) => {
 });
 const isSpent = (): boolean => checks.sound?.() === false || process.memoryUsage.rss() > residentMibMax * 1024 * 1024;
 process.on('disconnect', () => process.exit());
-process.send!({ kind: 'ready', invariants: checks.invariants });
+process.send!({ kind: 'ready', rules: checks.rules });

@@ -14,7 +14,7 @@ import { within, type Allowance } from '../processes/watch-process.ts';
 
 /** Messages from the process. */
 export type StaticMessage =
-  | { kind: 'ready'; invariants: StaticRule[] }
+  | { kind: 'ready'; rules: StaticRule[] }
   /** `spent`: the process must not be asked again. */
   | { kind: 'checked'; findings: StaticFinding[]; spent: boolean }
   | { kind: 'broken'; note: string };
@@ -26,7 +26,7 @@ const heapMib = 256;
 const childFile = fileURLToPath(new URL('./static-child.ts', import.meta.url));
 
 export interface StaticProcess extends HelperProcess<Submitted, StaticFinding[]> {
-  /** Resolves to the invariants. */
+  /** Resolves to the rules. */
   ready: Promise<readonly StaticRule[]>;
   pid(): number;
 }
@@ -74,7 +74,7 @@ export function openStaticProcess(file: string, allowance = staticAllowance): St
     pid = await confined.pid;
     // An idle checker must not keep our process alive.
     for (const handle of handlesOf(confined)) handle?.unref();
-    return message.invariants;
+    return message.rules;
   };
   const attempt = async (submitted: Submitted): Promise<Attempt<StaticFinding[]>> => {
     const { child } = await started;

@@ -4,7 +4,7 @@ import type { StaticChecks } from '#contract/judge/static-checks.ts';
 let spoilt = false;
 
 const checks: StaticChecks = {
-  invariants: [{ id: 'is-quiet', title: 'It is quiet' }],
+  rules: [{ id: 'is-quiet', title: 'It is quiet' }],
   warm: () => Promise.resolve(),
   async check({ source, texts }) {
     if (source === 'loops') for (;;);

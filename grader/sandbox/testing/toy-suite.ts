@@ -1,9 +1,9 @@
 /**
- * A suite of a few lines for the sandbox's own tests, with every kind of export and one place where the guest is handed
+ * A suite of a few lines for the sandbox's own tests, with every kind of export and one place where the program is handed
  * a function. Its contract: `class Counter { constructor(start); add(n): newTotal }`, `total(numbers, next): sum of
  * numbers and of next()`, `label`, `steps`.
  */
-import type { Crash, Guest, JudgeSession, RunResult, SessionResult, Suite } from '#contract/judge/judge-session.ts';
+import type { Crash, Program, JudgeSession, RunResult, SessionResult, Suite } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 
@@ -16,18 +16,18 @@ interface Toy {
 
 const trace: Trace = { nodes: 1, events: [{ at: 1, node: 0, kind: 'local', state: {} }] };
 
-/** One schedule: two instances, three additions each, one total. Everything is checked after the guest has returned. */
-function playOnce(guest: Guest, seed: number): Played {
+/** One schedule: two instances, three additions each, one total. Everything is checked after the program has returned. */
+function playOnce(program: Program, seed: number): Played {
   try {
-    guest.reseed(seed);
-    const [first, second] = [guest.instantiate() as unknown as Toy, guest.instantiate() as unknown as Toy];
+    program.reseed(seed);
+    const [first, second] = [program.instantiate() as unknown as Toy, program.instantiate() as unknown as Toy];
     const start = seed % 10;
     const counters = [new first.Counter(start), new second.Counter(start)];
     const answers = [1, 2, 3].flatMap((n) => counters.map((counter) => counter.add(n)));
     let calls = 0;
     const sum = first.total(
-      guest.handOver([start, 1, 2]),
-      guest.handOver(() => ++calls),
+      program.handOver([start, 1, 2]),
+      program.handOver(() => ++calls),
     );
     if ([...answers, sum].some((answer) => typeof answer === 'object' && answer !== null))
       return { kind: 'crashed', error: 'A promise or another object was returned where a number belongs' };
@@ -37,18 +37,18 @@ function playOnce(guest: Guest, seed: number): Played {
     if (calls !== 1 || sum !== start + 4) return { kind: 'broke', message: 'The total is wrong.' };
     return { kind: 'held' };
   } catch (thrown) {
-    return { kind: 'crashed', ...guest.describe(thrown) };
+    return { kind: 'crashed', ...program.describe(thrown) };
   }
 }
 
 const suite: Suite = {
   exports: { Counter: 'class', total: 'function', label: 'string', steps: 'array' },
-  invariants: ['counts-are-exact'],
+  rules: ['counts-are-exact'],
   instead: { 'to wait': 'a good book' },
   // It keeps nothing outside a session.
   reset: () => undefined,
 
-  open(guest, options): JudgeSession {
+  open(program, options): JudgeSession {
     const { replay } = options;
     const unknown = replay?.schedule.find(({ kind }) => kind !== 'add');
     if (unknown) throw new Error(`Cannot replay: the toy has no step called ${unknown.kind}.`);
@@ -58,7 +58,7 @@ const suite: Suite = {
     return {
       explore(count) {
         for (let left = count; left > 0 && explored < schedules && outcome.kind === 'held'; left -= 1) {
-          outcome = playOnce(guest, seed + explored);
+          outcome = playOnce(program, seed + explored);
           explored += 1;
         }
         return {
@@ -85,8 +85,8 @@ const suite: Suite = {
     };
   },
 
-  run(guest, { seed }): RunResult {
-    const outcome = playOnce(guest, seed);
+  run(program, { seed }): RunResult {
+    const outcome = playOnce(program, seed);
     if (outcome.kind === 'crashed') return outcome;
     return { kind: 'ran', trace, complaints: outcome.kind === 'broke' ? [outcome.message] : [] };
   },

@@ -9,7 +9,7 @@
 import type ivm from 'isolated-vm';
 import type { ChildReply, WarmReply, WarmRequest } from '../processes/child-protocol.ts';
 import { type Ask, converse } from '../child/conversation.ts';
-import { compileGuest, enter, type Entry, type LoadedScript } from '../child/isolate.ts';
+import { compileProgram, enter, type Entry, type LoadedScript } from '../child/isolate.ts';
 import type { Outcome } from '../outcome.ts';
 import type { RealmReply } from '../realm-protocol.ts';
 import { protectorsHold, roomyIsolate } from './engine.ts';
@@ -76,15 +76,15 @@ async function judgeInOwnRealm(
 ): Promise<Outcome> {
   const context = isolate.createContextSync();
   const takeIn = ownRealm.runSync(context, { reference: true }) as ivm.Reference<(module: unknown) => object>;
-  const guest = await compileGuest(isolate, context, code);
-  if (guest.kind === 'uncompilable') return guest;
-  const realm = takeIn.applySync(undefined, [guest.module.derefInto()], { result: { reference: true } });
+  const compiled = await compileProgram(isolate, context, code);
+  if (compiled.kind === 'uncompilable') return compiled;
+  const realm = takeIn.applySync(undefined, [compiled.module.derefInto()], { result: { reference: true } });
   // On Linux the main thread has an eighth of a fresh isolate's stack, so a recursion that fits here also fits there.
   const ask: Ask = async (command, submission) =>
     JSON.parse(
       entry.applySync(undefined, [JSON.stringify(command), submission?.derefInto()]) as unknown as string,
     ) as RealmReply;
   const outcome = await converse(isolate, ask, realm, request, report);
-  for (const handle of [realm, guest.module, takeIn, context]) handle.release();
+  for (const handle of [realm, compiled.module, takeIn, context]) handle.release();
   return outcome;
 }

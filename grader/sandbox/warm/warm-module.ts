@@ -5,12 +5,12 @@
 import { type AnyNode, type FunctionExpression, parseExpressionAt } from 'acorn';
 import { full } from 'acorn-walk';
 import { absentHolder } from '../absent-globals.ts';
-import { bindingsKey, isPromising } from '../guest-module.ts';
+import { bindingsKey, isPromising } from '../module-wrapper.ts';
 import { statelessBindings } from './stateless.ts';
 import { withheldErrors, withheldGlobals, withheldMethods } from './withheld.ts';
 
 export interface WarmModule {
-  /** An expression like `wrapGuest`'s, with the learner's code at the same lines and columns. */
+  /** An expression like `wrapModule`'s, with the learner's code at the same lines and columns. */
   code: string;
   /** One instance can serve all nodes. */
   shared: boolean;
@@ -21,13 +21,13 @@ const freezer = '#$frozen$';
 const globals = [...withheldGlobals, absentHolder];
 const methods: readonly string[] = Object.values(withheldMethods).flat();
 
-/** Takes what `wrapGuest` made. Undefined if the submission needs a fresh isolate. */
-export function warmModuleOf(guest: string): WarmModule | undefined {
-  const parsed = isPromising(guest) ? undefined : parseWrapper(guest);
+/** Takes what `wrapModule` made. Undefined if the submission needs a fresh isolate. */
+export function warmModuleOf(wrapped: string): WarmModule | undefined {
+  const parsed = isPromising(wrapped) ? undefined : parseWrapper(wrapped);
   if (!parsed || parsed.nodes.some((node) => catches(node) || wouldRetire(node))) return undefined;
   // Between the wrapper's "use strict" and its `return`.
-  const bindings = !guest.includes(freezer) && statelessBindings(parsed.wrapper.body.body.slice(1, -1), parsed.nodes);
-  const module = bindings ? freezable(guest, bindings, parsed.nodes) : guest;
+  const bindings = !wrapped.includes(freezer) && statelessBindings(parsed.wrapper.body.body.slice(1, -1), parsed.nodes);
+  const module = bindings ? freezable(wrapped, bindings, parsed.nodes) : wrapped;
   // The declaration is never reached, so every use of these names throws, even under `typeof`.
   return { code: `(()=>{return ${module};let ${[...globals, ...withheldErrors].join()}})()`, shared: !!bindings };
 }
@@ -37,9 +37,9 @@ export function warmModuleOf(guest: string): WarmModule | undefined {
  * freezes its own in a first field, before any of its code can see them. That field goes at the end of a printed line
  * and moves no column.
  */
-function freezable(guest: string, bindings: readonly string[], nodes: readonly AnyNode[]): string {
+function freezable(wrapped: string, bindings: readonly string[], nodes: readonly AnyNode[]): string {
   const insert = (code: string, at: number, text: string): string => code.slice(0, at) + text + code.slice(at);
-  let code = insert(guest, -'}})'.length, `,${bindingsKey}:[${bindings.join()}]`);
+  let code = insert(wrapped, -'}})'.length, `,${bindingsKey}:[${bindings.join()}]`);
   for (const { start, body } of nodes.filter((node) => node.type === 'ClassBody').sort((a, b) => b.start - a.start)) {
     const hidden = body.flatMap((member) =>
       member.type === 'MethodDefinition' &&
@@ -56,11 +56,11 @@ function freezable(guest: string, bindings: readonly string[], nodes: readonly A
   return code;
 }
 
-function parseWrapper(guest: string): { wrapper: FunctionExpression; nodes: AnyNode[] } | undefined {
+function parseWrapper(wrapped: string): { wrapper: FunctionExpression; nodes: AnyNode[] } | undefined {
   try {
     // A fixed edition: newer syntax, such as `using`, stays out until somebody has checked that it catches nothing.
-    const wrapper = parseExpressionAt(guest, 0, { ecmaVersion: 2024 });
-    if (wrapper.type !== 'FunctionExpression' || wrapper.end !== guest.length - 1) return undefined;
+    const wrapper = parseExpressionAt(wrapped, 0, { ecmaVersion: 2024 });
+    if (wrapper.type !== 'FunctionExpression' || wrapper.end !== wrapped.length - 1) return undefined;
     const nodes: AnyNode[] = [];
     full(wrapper, (node) => nodes.push(node));
     return { wrapper, nodes };

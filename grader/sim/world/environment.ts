@@ -5,7 +5,7 @@
  * Schedules are short and many, so each place in a cluster reuses its environments. They are frozen, so they carry
  * nothing from one node or schedule to the next.
  */
-import type { GuestRealm } from '#contract/judge/judge-session.ts';
+import type { ProgramRealm } from '#contract/judge/judge-session.ts';
 import { described } from '../described.ts';
 import { draw } from './draw.ts';
 import type { Guard } from './guard.ts';
@@ -21,7 +21,7 @@ export interface Host<M, D> {
   readonly now: number;
   readonly guard: Guard;
   readonly protocol: Protocol<M, D>;
-  readonly realm: GuestRealm;
+  readonly realm: ProgramRealm;
   readonly schedule: WorldSchedule<D>;
   send(slot: Slot<M, D>, to: number, message: M): void;
   setTimer(slot: Slot<M, D>, milliseconds: number, callback: () => unknown): number;
@@ -45,7 +45,7 @@ export function environmentsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): Enviro
   };
 }
 
-function made({ handOver }: GuestRealm, calls: object, ids: readonly number[], index: number): object {
+function made({ handOver }: ProgramRealm, calls: object, ids: readonly number[], index: number): object {
   const place = handOver({ id: ids[index], peers: ids.filter((_, other) => other !== index) });
   Object.freeze(place.peers);
   return Object.freeze(Object.assign(place, calls));

@@ -1,5 +1,5 @@
 /**
- * A world that records which guest code did what, to find the line that broke a rule. It records a call only after
+ * A world that records which program code did what, to find the line that broke a rule. It records a call only after
  * reading its message or state, so that nodes run with the same stack as usual.
  */
 import type { Sights } from '#contract/judge/judge-session.ts';

@@ -8,7 +8,7 @@
  *
  * It is one class for speed: handling steps in an object of their own makes Raft's verdicts about 5 % slower.
  */
-import type { GuestRealm } from '#contract/judge/judge-session.ts';
+import type { ProgramRealm } from '#contract/judge/judge-session.ts';
 import { Agenda } from './agenda.ts';
 import type { Host } from './environment.ts';
 import { EventQueue } from './event-queue.ts';
@@ -36,7 +36,7 @@ export class World<M, D> implements Host<M, D> {
   readonly guard = new Guard();
   readonly protocol: Protocol<M, D>;
   /** Where the nodes' code lives. */
-  realm: GuestRealm = { handOver: (value) => value, Error };
+  realm: ProgramRealm = { handOver: (value) => value, Error };
   schedule!: WorldSchedule<D>;
 
   readonly #observer: Observer<M, D>;
@@ -65,7 +65,7 @@ export class World<M, D> implements Host<M, D> {
   }
 
   /** Sets the nodes' realm, and drops environments that were made for another. */
-  serve(realm: GuestRealm): void {
+  serve(realm: ProgramRealm): void {
     if (realm === this.realm) return;
     this.realm = realm;
     this.#places = new Places(this);

@@ -1,7 +1,7 @@
 /**
  * How soon a session finds a violation, in schedules and CPU-bound time. It runs in this process, without a sandbox.
  */
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import type { SessionResult, Suite } from '#contract/judge/judge-session.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 
@@ -18,7 +18,7 @@ export async function firstViolation(
   seed: number,
   schedules: number,
 ): Promise<FirstViolation> {
-  const session = suite.open(inProcessGuest(source, { inSteps: true }), { seed, schedules });
+  const session = suite.open(inProcessProgram(source, { inSteps: true }), { seed, schedules });
   const startedAt = performance.now();
   let found: { schedules: number; milliseconds: number } | undefined;
   for (;;) {

@@ -5,7 +5,7 @@
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { engineOf, type Program } from '#content/testing/solutions.ts';
 import { findTwins, type Twins } from '#content/testing/twins.ts';
-import { languageRecords } from '#contract/language/languages.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import { createJudge, type Judge, type JudgeOptions } from '#grader/judge.ts';
 import { atMost, type Figure, figuresOf, median, type Row } from './figures.ts';
 import { timeGoBuild } from './go-build.ts';
@@ -113,7 +113,7 @@ function compared(
   rounds: Record<'javascript' | 'guest', Timing>[],
   timesMax?: number,
 ): Row[] {
-  const { name } = languageRecords[twin.language];
+  const { name } = languageTraits[twin.language];
   const ratio = median(rounds.map(({ javascript, guest }) => guest.cpuMs / javascript.cpuMs));
   const differing = rounds.filter(({ javascript, guest }) => javascript.traceHash !== guest.traceHash).length;
   return [

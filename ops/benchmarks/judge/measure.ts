@@ -2,7 +2,7 @@
  * The measurements. Each takes what it needs and returns figures; ratios are of one run, as machines are shared and
  * noisy.
  */
-import { languageRecords } from '#contract/language/languages.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import { violationsOf } from '#contract/verdict/verdict.ts';
 import type { Judge } from '#grader/judge.ts';
 import { type Figure, median, worst, atLeast, atMost, figuresOf, type Row } from './figures.ts';
@@ -79,7 +79,7 @@ export async function measureMutants(judge: Judge, kata: MeasuredKata, each: boo
 /** Whether each of a guest's mutants is killed by its named rule. One seed each, because a verdict costs seconds. */
 export async function measureGuestMutants(judge: Judge, kata: MeasuredKata, guest: Guest): Promise<Figure[]> {
   const { mutants } = guest;
-  const { name } = languageRecords[guest.language];
+  const { name } = languageTraits[guest.language];
   const verdictMs: number[] = [];
   let killed = 0;
   for (const mutant of mutants) {

@@ -11,7 +11,7 @@ import { judgedKatas } from '#content/catalogue.ts';
 import { type Mutant, mutantsOf } from '#content/testing/mutants.ts';
 import { engineOf, isGuest } from '#content/testing/solutions.ts';
 import { languages } from '#contract/language/languages.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import type { Judge } from '#grader/judge.ts';
 import { type Violation, violationsOf } from '#contract/verdict/verdict.ts';
 import { grade } from './grade.ts';
@@ -84,7 +84,7 @@ const seeds = [1, 2, 3];
 const effort = 5;
 
 async function searched({ suite, schedules }: MeasuredKata, { source }: Program, seed: number): Promise<Violation[]> {
-  const session = suite.open(inProcessGuest(source), { seed, schedules, effort });
+  const session = suite.open(inProcessProgram(source), { seed, schedules, effort });
   if (session.exploring) await inTime(session.exploring(Infinity), suite);
   else session.explore(Infinity);
   const result = session.concluding ? await inTime(session.concluding(), suite) : session.conclude();

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { beforeAll, expect, it } from 'vitest';
 import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
-import { createRecords } from '#worker/records.ts';
+import { createRecords } from '#worker/job-store.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { digestOf } from './people/ledger.ts';
 import { enrol, readStored, recordWrites } from './rows.ts';

@@ -2,7 +2,7 @@
 import { parseArgs } from 'node:util';
 import { findKata, judgedKatas } from '#content/catalogue.ts';
 import { commandLine } from '#contract/command/command-line.ts';
-import { findLanguageOfFile, languageRecords, languages } from '#contract/language/languages.ts';
+import { findLanguageOfFile, languageTraits, languages } from '#contract/language/languages.ts';
 import { type GradeRequest, seedSchema } from '#contract/judge/request.ts';
 import { chooseReplay, parseSaved } from './read-replay.ts';
 import { readSource, whyUnreadable } from './read-source.ts';
@@ -75,14 +75,14 @@ async function readSolution(kata: string, { part, exec }: Flags, file: string): 
   if (!language) throw new UsageError(`${unknownLanguage(file)} For another language, use --exec.`);
   const offered = findKata(kata)!.languages;
   if (!offered.includes(language)) {
-    const names = offered.map((one) => languageRecords[one].name).join(' or ');
-    throw new UsageError(`Cannot grade ${kata} in ${languageRecords[language].name}. Write it in ${names}.`);
+    const names = offered.map((one) => languageTraits[one].name).join(' or ');
+    throw new UsageError(`Cannot grade ${kata} in ${languageTraits[language].name}. Write it in ${names}.`);
   }
   return { kata, part, language, source: await readFile(file) };
 }
 
 export function unknownLanguage(file: string): string {
-  const endings = languages.flatMap((one) => languageRecords[one].endings).join(', ');
+  const endings = languages.flatMap((one) => languageTraits[one].endings).join(', ');
   return `Cannot detect the language of ${file}. Use one of these extensions: ${endings}.`;
 }
 

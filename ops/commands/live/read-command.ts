@@ -1,7 +1,7 @@
 /** Turns the command line into a request: a solution, and a server on this machine to run it against. */
 import { parseArgs } from 'node:util';
 import { commandLine } from '#contract/command/command-line.ts';
-import { findLanguageOfFile, type Language, languageRecords, languages } from '#contract/language/languages.ts';
+import { findLanguageOfFile, type Language, languageTraits, languages } from '#contract/language/languages.ts';
 import { readSource, whyUnreadable } from '../grade/read-source.ts';
 import { UsageError } from '../grade/usage-error.ts';
 import { type Installed, type Machine, thisMachine } from './servers/installed.ts';
@@ -9,7 +9,7 @@ import { type Family, liveKatas } from './servers/products.ts';
 
 // Without --silent, npm prints lines of its own before the result.
 const usage = `Usage: ${commandLine('live', '<kata> <file>').replace('npm run', 'npm run --silent')} [--json] [--keep]`;
-const runnable = languages.filter((language) => languageRecords[language].engine.kind === 'javascript');
+const runnable = languages.filter((language) => languageTraits[language].engine.kind === 'javascript');
 
 export interface LiveRequest {
   kata: string;
@@ -33,7 +33,7 @@ export async function readCommand(
     throw new UsageError('An election serves no requests, so there is nothing to keep. Leave out --keep.');
   const language = findLanguageOfFile(file);
   if (!language || !runnable.includes(language)) {
-    const endings = runnable.flatMap((one) => languageRecords[one].endings).join(', ');
+    const endings = runnable.flatMap((one) => languageTraits[one].endings).join(', ');
     const why = language ? ': live runs only TypeScript and JavaScript' : '';
     throw new UsageError(`Cannot run ${file}${why}. Use one of these extensions: ${endings}.`);
   }

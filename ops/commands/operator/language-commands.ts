@@ -2,7 +2,7 @@
 import { readAddedLanguages, writeAddedLanguages, type ChoicePlace } from '#contract/command/added-languages.ts';
 import { commandLine } from '#contract/command/command-line.ts';
 import { OperatorError } from '#contract/command/failure.ts';
-import { languageRecords, languages, optionalLanguages, type Language } from '#contract/language/languages.ts';
+import { languageTraits, languages, optionalLanguages, type Language } from '#contract/language/languages.ts';
 import { whyNoJudge } from '#grader/sandbox/why-no-judge.ts';
 import { openDataDirectory } from '#ops/server/data-directory.ts';
 import { ensureGoFor } from '#ops/server/installation/added-go.ts';
@@ -13,7 +13,7 @@ type Log = (line: string) => void;
 /** Builds, proves, and only then records the choice. Throws an OperatorError, or an AbortError if it is stopped. */
 export async function addLanguage(typed: string, place: ChoicePlace, log: Log, signal: AbortSignal): Promise<void> {
   const language = readOptional(typed);
-  const { name } = languageRecords[language];
+  const { name } = languageTraits[language];
   const isChosen = readAddedLanguages(place).includes(language);
   if (!isChosen) requireSay(place);
   const noJudge = whyNoJudge();
@@ -34,7 +34,7 @@ export async function addLanguage(typed: string, place: ChoicePlace, log: Log, s
 /** Keeps the toolchain, which a worker may be using for a job. */
 export function removeLanguage(typed: string, place: ChoicePlace, log: Log): void {
   const language = readOptional(typed);
-  const { name } = languageRecords[language];
+  const { name } = languageTraits[language];
   const added = readAddedLanguages(place);
   if (!added.includes(language)) return log(`${name} is not added in ${place.dataDir}; nothing to remove.`);
   requireSay(place);
@@ -51,7 +51,7 @@ function readOptional(typed: string): Language {
   if (language === undefined)
     throw new OperatorError(`unknown language ${typed}; you can add or remove only ${optionalLanguages.join(', ')}.`);
   if (!optionalLanguages.includes(language))
-    throw new OperatorError(`${languageRecords[language].name} is built in, so every worker always has it.`);
+    throw new OperatorError(`${languageTraits[language].name} is built in, so every worker always has it.`);
   return language;
 }
 

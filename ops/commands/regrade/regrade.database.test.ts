@@ -14,7 +14,7 @@ import { listSubmissions, selectOptionalSubmission } from '#server/submission/qu
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { after, kata, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
-import { judgingQueue } from '#contract/job/queue.ts';
+import { jobQueue } from '#contract/job/queue.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Judge } from '#grader/judge.ts';
 import { addPass } from './add-pass.ts';
@@ -206,7 +206,7 @@ it('a regrade waits while a worker has somebody’s work to judge', async () => 
   expect(await someoneWaits(database())).toBe(false);
   const { id } = await database().worker.create({ data: { id: crypto.randomUUID() } });
   expect(await someoneWaits(database())).toBe(true);
-  await database().$executeRaw`delete from pgboss.job where name = ${judgingQueue}`;
+  await database().$executeRaw`delete from pgboss.job where name = ${jobQueue}`;
   expect(await someoneWaits(database())).toBe(false);
   await database().worker.delete({ where: { id } });
 });

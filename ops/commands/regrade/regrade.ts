@@ -1,7 +1,7 @@
 /** A whole regrade, from today's suites to the list of learners who gain a pass. */
 import { findKata } from '#content/catalogue.ts';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
-import { languageRecords } from '#contract/language/languages.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import { hasToolchain } from '#grader/has-toolchain.ts';
 import type { Judge } from '#grader/judge.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
@@ -29,7 +29,7 @@ export async function findGains({ database, judge, katas, since, signal, log }: 
     const { languages = [], fromMemory } = findKata(kata) ?? {};
     const part = fromMemory?.part ?? null;
     for (const language of languages) {
-      const skipping = `Skipping ${kata} in ${languageRecords[language].name}`;
+      const skipping = `Skipping ${kata} in ${languageTraits[language].name}`;
       if (!hasToolchain(language, suiteFiles())) {
         const isUsed = await database.submission.findFirst({ where: { kata, language }, select: { id: true } });
         if (isUsed) log(`${skipping}: this machine lacks that language. Regrade again on a worker that has it.`);

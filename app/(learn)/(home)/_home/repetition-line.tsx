@@ -4,10 +4,10 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { SecondWay } from '#content/standing/distinctions.ts';
 import { wayInto } from '#content/standing/next-best-step.ts';
 import { onService } from '#content/kata-definition/variants.ts';
-import { languageRecords } from '#contract/language/languages.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { dueWords } from './due-words.ts';
 import type { Home } from './load-home.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 
 export function RepetitionLine({ kata, dueAt, second, now }: NonNullable<Home['repetition']> & { now: Date }) {
   const ways = waysToRepeat(kata, second);
@@ -38,5 +38,5 @@ function waysToRepeat(kata: Kata, second: SecondWay | null): { href: string; how
   const services = variants.map((variant) => ({ href: `/katas/${variant.slug}`, how: onService(variant) }));
   if (language === null) return services;
   const href = `${wayInto(kata, 'timed').href}&language=${language}`;
-  return [{ href, how: `in ${languageRecords[language].name}` }, ...services];
+  return [{ href, how: `in ${languageTraits[language].name}` }, ...services];
 }

@@ -1,7 +1,7 @@
 /** An event of an attempt as a line of its timeline. Pure. */
 import { arrivalWord } from '#content/attempt/arrival.ts';
 import { findKata } from '#content/catalogue.ts';
-import { languageRecords } from '#contract/language/languages.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Timeline, TimelineEvent } from '#server/history/timeline.ts';
 import type { TimelineItem } from '#ui/history/timeline-item.ts';
@@ -27,7 +27,7 @@ function linesOf(event: TimelineEvent, timeline: Of): Omit<TimelineItem, 'at' | 
         id: `d${event.revision}`,
         glyph: { kind: 'draft' },
         title: `Draft ${event.revision}`,
-        detail: severalLanguages(timeline.kata) && event.language ? languageRecords[event.language].name : '',
+        detail: severalLanguages(timeline.kata) && event.language ? languageTraits[event.language].name : '',
         figures: sizeOf(event),
         href: `/attempts/${timeline.id}/drafts/${event.revision}`,
         comparable: true,

@@ -1,6 +1,6 @@
 /** The heading and the shown text of one side of a comparison. */
 import { partOnly } from '#content/words/part.ts';
-import { type Language, languageRecords } from '#contract/language/languages.ts';
+import { type Language, languageTraits } from '#contract/language/languages.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { ComparedSide } from '#ui/history/compare-view.tsx';
@@ -19,7 +19,7 @@ export interface SideFacts {
 export function comparedSide({ name, href, at, language, verdict }: SideFacts, whole: string): ComparedSide {
   const { text, leftOut } = shownSource(whole);
   const words = [
-    language && languageRecords[language].name,
+    language && languageTraits[language].name,
     verdict && outcomes[shownOutcome(verdict)].word,
     verdict?.part && partOnly(verdict.part),
   ].filter(Boolean);

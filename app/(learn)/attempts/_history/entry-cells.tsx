@@ -3,7 +3,7 @@ import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
 import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { partOnly } from '#content/words/part.ts';
-import { languageRecords } from '#contract/language/languages.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';
 import type { HistoryEntry } from '#server/history/history-page.ts';
@@ -37,7 +37,7 @@ function AttemptCells({ attempt, titles, now }: { attempt: AttemptRow; titles: I
   const pass = passed && { inTime: passed.inTime, whole: passed.part === null };
   const how = [
     modeNames[mode],
-    language && languageRecords[language].name,
+    language && languageTraits[language].name,
     state.kind === 'open' && passed && 'passed',
     passed?.part && partOnly(passed.part),
   ];

@@ -3,13 +3,13 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
 import { findExplanationTask } from '#content/prose/explanations.ts';
-import { leisureName } from '#contract/attempt/draft.ts';
 import { requireActor } from '#server/session/session.ts';
 import { selectExplanationPage } from '#server/writing/explanation-page.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Earlier } from './_explain/earlier.tsx';
 import { SentenceForm } from './_explain/sentence-form.tsx';
+import { standaloneName } from '#contract/attempt/draft.ts';
 
 interface ExplanationPageProps {
   params: Promise<{ kata: string }>;
@@ -36,7 +36,7 @@ export default async function ExplanationPage({ params }: ExplanationPageProps) 
           <p className="mt-2 text-ink-2">Audience: {task.reader}</p>
           {now.kind === 'open' ? (
             <SentenceForm
-              key={leisureName(now.text)}
+              key={standaloneName(now.text)}
               account={actor.id}
               kata={slug}
               text={now.text}

@@ -14,7 +14,7 @@ import {
 import type { WritingItem } from '#content/standing/work.ts';
 import { partOnly } from '#content/words/part.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { languageRecords } from '#contract/language/languages.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Moment } from '#ui/time/moment.tsx';
@@ -41,7 +41,7 @@ function AttemptRow({ evidence }: { evidence: AttemptEvidence }) {
   const details = [
     attempt.mode === 'from-memory' && 'from memory',
     submission.part !== null && partOnly(submission.part),
-    submission.outcome === 'passed' && languageRecords[submission.language].name,
+    submission.outcome === 'passed' && languageTraits[submission.language].name,
     !failed && reasonWords(evidence),
   ].filter(Boolean);
   return (

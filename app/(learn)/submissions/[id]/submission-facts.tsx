@@ -1,6 +1,5 @@
 /** When, in which language and how the code was submitted, and with what help. None of this affects the result. */
 import { visibleText } from '#content/words/visible-text.ts';
-import { languageRecords } from '#contract/language/languages.ts';
 import type { Surroundings } from '#server/history/surroundings.ts';
 import type { SubmissionDetail } from '#server/submission/queries.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
@@ -10,6 +9,7 @@ import { spanText } from '#ui/history/time-words.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import { outcomes } from '#ui/signs/status.tsx';
+import { languageTraits } from '#contract/language/languages.ts';
 
 interface SubmissionFactsProps {
   submission: SubmissionDetail;
@@ -35,7 +35,7 @@ export function SubmissionFacts({ submission, surroundings, learner }: Submissio
         <Link href={`/attempts/${attempt.id}`}>{attempt.number}</Link>
       </Fact>
       <Fact name="Mode">{modeNames[attempt.mode]}</Fact>
-      <Fact name="Language">{languageRecords[language].name}</Fact>
+      <Fact name="Language">{languageTraits[language].name}</Fact>
       <Fact name="Time used">
         {spanText(attempt.usedMs)}
         {limitMs !== null && <span className="unit"> of {spanText(limitMs)}</span>}

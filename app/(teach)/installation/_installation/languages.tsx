@@ -1,13 +1,13 @@
 /** Which workers have each optional language, or how to add it. */
 import { commandLine } from '#contract/command/command-line.ts';
-import { languageRecords, languages, optionalLanguages } from '#contract/language/languages.ts';
+import { languageTraits, languages, optionalLanguages } from '#contract/language/languages.ts';
 import type { Figures } from '#server/installation/figures.ts';
 import { Fact, Section } from './section.tsx';
 
 const and = new Intl.ListFormat('en-GB');
 
 export function Languages({ workers }: Pick<Figures, 'workers'>) {
-  const builtIn = languages.filter((one) => !optionalLanguages.includes(one)).map((one) => languageRecords[one].name);
+  const builtIn = languages.filter((one) => !optionalLanguages.includes(one)).map((one) => languageTraits[one].name);
   return (
     <Section title="Languages">
       <dl className="installation-facts">
@@ -15,7 +15,7 @@ export function Languages({ workers }: Pick<Figures, 'workers'>) {
         {optionalLanguages.map((language) => {
           const having = workers.flatMap((worker, index) => (worker.languages.includes(language) ? index + 1 : []));
           return (
-            <Fact key={language} name={languageRecords[language].name}>
+            <Fact key={language} name={languageTraits[language].name}>
               {whichWorkers(having, workers.length)}
             </Fact>
           );
@@ -25,7 +25,7 @@ export function Languages({ workers }: Pick<Figures, 'workers'>) {
         .filter((language) => !workers.some((worker) => worker.languages.includes(language)))
         .map((language) => (
           <p key={language} className="mt-2 rounded-1 bg-sunken px-3 py-2 text-13">
-            To offer {languageRecords[language].name}, run this on a worker’s machine. No restart is needed.
+            To offer {languageTraits[language].name}, run this on a worker’s machine. No restart is needed.
             <code translate="no" className="mt-1 block">
               {commandLine('operator', `add-language ${language}`)}
             </code>

@@ -1,6 +1,6 @@
 /** Each warning in words: what is wrong, what follows from it, and one thing to do. */
 import { commandLine } from '#contract/command/command-line.ts';
-import { languageRecords } from '#contract/language/languages.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Warning } from '#server/installation/warnings.ts';
@@ -51,7 +51,7 @@ export function warningWords(warning: Warning): WarningWords {
       };
     case 'no-worker-for':
       return {
-        title: `No running worker has ${languageRecords[warning.language].name}`,
+        title: `No running worker has ${languageTraits[warning.language].name}`,
         detail:
           warning.jobs === 0
             ? 'It was added on this machine, but learners can’t use it.'

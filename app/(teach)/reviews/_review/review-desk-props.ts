@@ -1,19 +1,19 @@
 /** What the review page gives its desk. */
 import type { ReactNode } from 'react';
 import type { Rubric } from '#content/prose/rubric.ts';
-import type { LeisureText } from '#contract/attempt/draft.ts';
 import type { WritingDetail } from '#server/writing/queries.ts';
 import type { SavedRemark } from '#server/review/saved-remarks.ts';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 import type { Quoted } from '#ui/prose/quotation-state.tsx';
 import type { EarlierReview } from './earlier-reviews.tsx';
 import type { QueueView } from '../_queue/queue-view.ts';
+import type { StandaloneText } from '#contract/attempt/draft.ts';
 
 export interface ReviewDeskProps {
   /** The reviewer's id. */
   account: string;
   /** Identifies this review, with the server's draft of it. */
-  unsent: { text: LeisureText; draft: ServerDraft | null };
+  unsent: { text: StandaloneText; draft: ServerDraft | null };
   queue: QueueView;
   writing: WritingDetail;
   rubric: Rubric;

@@ -6,7 +6,7 @@
 import { useCallback, useEffect, useId, useRef, useState, type ReactNode } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { modes, type Mode } from '#contract/attempt/attempt.ts';
-import { languageRecords, type Language } from '#contract/language/languages.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { FromMemoryDialog } from './from-memory-dialog.tsx';
@@ -154,7 +154,7 @@ function LanguageField({ languages, first, warnings = {}, onChoose }: LanguageFi
               defaultChecked={language === first}
               aria-describedby={warnings[language] && `${id}-${language}`}
             />
-            {languageRecords[language].name}
+            {languageTraits[language].name}
           </label>
         ))}
       </div>
@@ -200,7 +200,7 @@ export function Chosen({ kata }: { kata: Kata }) {
         ))}
         {kata.languages.map((language) => (
           <span key={language} data-if={language}>
-            , {languageRecords[language].name}
+            , {languageTraits[language].name}
           </span>
         ))}
       </b>{' '}

@@ -2,7 +2,7 @@
  * What the editor needs to know of a language. TypeScript's support is in the bundle. Any other language brings its own
  * in a script, which only its learners download. Client only.
  */
-import { languageRecords, type Language } from '#contract/language/languages.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { Formatter } from '../checks/ask-formatter.ts';
 import type { FormatOutcome } from '../checks/format-report.ts';
@@ -49,7 +49,7 @@ export function addLanguage(language: Language, supportFor: SupportFor): void {
   if (supports.has(language)) return;
   const support = supportFor(monaco);
   supports.set(language, support);
-  const { line, block } = languageRecords[language].comments;
+  const { line, block } = languageTraits[language].comments;
   const comments: monaco.languages.CommentRule = { lineComment: line, blockComment: block ? [...block] : null };
   for (const id of [editedAs(language), readAs(language)]) {
     monaco.languages.register({ id });

@@ -40,12 +40,12 @@ import 'monaco-editor/features/wordHighlighter/register.js';
 import 'monaco-editor/features/wordOperations/register.js';
 import 'monaco-editor/features/wordPartOperations/register.js';
 import * as typescript from 'monaco-editor/languages/features/typescript/register.js';
-import { languageRecords, type Language, type LanguageRecord } from '#contract/language/languages.ts';
+import { languageTraits, type Language, type LanguageTraits } from '#contract/language/languages.ts';
 import { createWorker } from '../files/editor-files.ts';
 import { startWorker } from '../files/start-worker.ts';
 
 export type Monaco = typeof monaco;
-export type MonacoId = LanguageRecord['monacoId'];
+export type MonacoId = LanguageTraits['monacoId'];
 /** The languages that Monaco's TypeScript service checks. */
 export type ServedId = Extract<MonacoId, 'typescript' | 'javascript'>;
 
@@ -67,7 +67,7 @@ self.MonacoEnvironment = {
 };
 
 /** The Monaco language for a source that the learner edits. */
-export const editedAs = (language: Language): MonacoId => languageRecords[language].monacoId;
+export const editedAs = (language: Language): MonacoId => languageTraits[language].monacoId;
 
 /**
  * The Monaco language for a read-only source: the same colours, but no language service. Checking such a source is

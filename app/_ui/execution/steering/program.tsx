@@ -2,18 +2,18 @@
 /** The program that a game runs: some of it beside the diagram, and all of it in a dialog. */
 import { memo, useEffect, useId, useMemo, useRef } from 'react';
 import type { Language } from '#contract/language/languages.ts';
-import type { Puzzle } from '#contract/game/level.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Listing } from '#ui/listing/listing.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
+import type { PlayableLevel } from '#contract/game/level.ts';
 
 export interface Program {
   title: string;
   language: Language;
   source: string;
   /** Without one, the pane shows all lines. */
-  excerpt?: Puzzle['excerpt'];
+  excerpt?: PlayableLevel['excerpt'];
   /** The lines that are at fault. */
   marked?: readonly number[];
 }

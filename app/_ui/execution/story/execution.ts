@@ -2,7 +2,7 @@
 import { findKata } from '#content/catalogue.ts';
 import { wordsOf } from '#content/words/lookup.ts';
 import { crashName, type Execution } from '#contract/verdict/execution.ts';
-import { type Language, languageRecords } from '#contract/language/languages.ts';
+import { type Language, languageTraits } from '#contract/language/languages.ts';
 import type { ReplayFinding } from '#contract/verdict/run-report.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { type Counterexample, harmFirst, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
@@ -48,7 +48,7 @@ export function upToTheBreak(shown: Shown): Shown {
 export function steerableIn(execution: Execution, kata: string, language: Language): Counterexample | null {
   if (execution.kind === 'sample' || !findKata(kata)?.steerable) return null;
   const { counterexample } = execution.kind === 'violation' ? execution.violation : execution;
-  return languageRecords[language].engine.kind === 'javascript' && counterexample.schedule.length > 0
+  return languageTraits[language].engine.kind === 'javascript' && counterexample.schedule.length > 0
     ? counterexample
     : null;
 }

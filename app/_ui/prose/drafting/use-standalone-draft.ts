@@ -3,14 +3,14 @@
  * The draft of a leisure text, whether prose or a judgement. Follows saves made elsewhere, and saves before submitting.
  */
 import { useEffect, useRef, useState } from 'react';
-import type { LeisureText, Prose } from '#contract/attempt/draft.ts';
+import type { StandaloneText, Prose } from '#contract/attempt/draft.ts';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 import { savedElsewhere } from '#ui/draft/local-copy.ts';
 import { useProseDraft } from './use-prose-draft.ts';
 
 export interface StandaloneDraftSettings {
   account: string;
-  text: LeisureText;
+  text: StandaloneText;
   /** The newest revision when the page was rendered. */
   server: ServerDraft | null;
   /** The initial text if there is no draft. */

@@ -8,7 +8,7 @@ import { countsTrackIncrements, mergeTakesMaximum, valueIsSum } from './rules.ts
 import { duplicated, type Schedule, seeded, smaller } from './schedule.ts';
 
 /** A verdict reports broken rules in this order, so causes come before consequences. */
-const invariants = [countsTrackIncrements, mergeTakesMaximum, valueIsSum];
+const rules = [countsTrackIncrements, mergeTakesMaximum, valueIsSum];
 
 const gossip = scenario<Schedule, Observed>({
   id: 'gossip',
@@ -18,7 +18,7 @@ const gossip = scenario<Schedule, Observed>({
   share: 100,
   seeded,
   play,
-  invariants,
+  rules,
   smaller,
   // The schedule as a counterexample stores it.
   asData: ({ nodes, steps }) => [{ kind: 'cluster', nodes }, ...steps],
@@ -29,7 +29,7 @@ const gossip = scenario<Schedule, Observed>({
 export default defineSuite({
   ...world,
   scenarios: [gossip],
-  invariants,
+  rules,
 
   // Opts in to warm isolates. This suite keeps nothing between submissions, so there is nothing to clear.
   reset() {},

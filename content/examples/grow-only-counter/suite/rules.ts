@@ -1,13 +1,13 @@
 /** The prompt's three rules. Each returns a sentence that cites the events behind it, or null if the rule holds. */
 import { at, finding, vectorText } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 import { type Observed, same, sum } from './play.ts';
 
 /** Later wrong counts may only be consequences, so the rules blame the first. */
 const firstWrongCounts = ({ events }: Observed) =>
   events.find(({ state, ledger }) => ledger && !same(state.counts, ledger.counts));
 
-export const countsTrackIncrements = invariant<Observed>({
+export const countsTrackIncrements = defineRule<Observed>({
   id: 'counts-track-increments',
   title: 'Between merges, only increments change the counts',
   explanation: 'Each entry has a single writer, so concurrent increments never overwrite each other.',
@@ -19,7 +19,7 @@ export const countsTrackIncrements = invariant<Observed>({
   },
 });
 
-export const mergeTakesMaximum = invariant<Observed>({
+export const mergeTakesMaximum = defineRule<Observed>({
   id: 'merge-takes-maximum',
   title: 'A merge keeps the larger value of each entry',
   explanation: 'The maximum is the same however often, and in whatever order, messages arrive.',
@@ -33,7 +33,7 @@ export const mergeTakesMaximum = invariant<Observed>({
   },
 });
 
-export const valueIsSum = invariant<Observed>({
+export const valueIsSum = defineRule<Observed>({
   id: 'value-is-sum',
   title: 'The value is the sum of the counts',
   explanation: 'Every increment belongs to exactly one entry, so the sum counts it exactly once.',

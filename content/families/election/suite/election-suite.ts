@@ -14,7 +14,7 @@ import * as directed from './schedules/directed.ts';
 import { handlesErrors, onlyItsOwn, sensiblePace } from './rules/conduct.ts';
 import * as leading from './rules/leading.ts';
 import { noLitter, stops } from './rules/leaving.ts';
-import type { Rule } from './rules/rule.ts';
+import type { ElectionRule } from './rules/rule.ts';
 import * as succession from './rules/succession.ts';
 import { asData, fromData } from './schedules/data.ts';
 import { seededSchedule } from './schedules/seeded.ts';
@@ -28,8 +28,8 @@ export interface Variant {
   renewal: string;
   calls: readonly string[];
   /** Its own rules: those whose breach explains other violations, and the rest. */
-  causes: readonly Rule[];
-  others: readonly Rule[];
+  causes: readonly ElectionRule[];
+  others: readonly ElectionRule[];
   /** For the faults that only this service has. */
   directed: readonly Schedule[];
 }
@@ -46,7 +46,7 @@ export function electionSuite(variant: Variant): KitSuite {
   ];
   const play = (id: string, title: string, schedules: readonly Schedule[], share = 0) =>
     scenario<Schedule, Books>({
-      ...{ id, title, directed: schedules, share, invariants: rules, asData, fromData },
+      ...{ id, title, directed: schedules, share, rules, asData, fromData },
       seeded: (random) => seededSchedule(random, variant.calls),
       *play(schedule, subject, log) {
         return booksOf(yield* playElection(on, schedule, subject, log));
@@ -74,6 +74,6 @@ export function electionSuite(variant: Variant): KitSuite {
       play('seeded', 'Anything, in any order', [], 1),
     ],
     eventsPerSchedule: 1_500,
-    invariants: rules,
+    rules,
   });
 }

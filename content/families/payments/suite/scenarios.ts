@@ -1,16 +1,16 @@
 /** The scenarios and settings that the suites of all three stores share. */
-import { type Plan, scenario, type Scenario } from '#grader/kit/scenario.ts';
+import { scenario, type Plan, type Scenario } from '#grader/kit/scenario.ts';
 import type { History } from '../world/history.ts';
 import { playSchedule } from '../world/play/play.ts';
 import { asData, type Schedule } from '../world/schedule.ts';
 import type { Store } from '../world/store.ts';
 import { toldOf, traceOf } from '../world/trace/trace.ts';
-import * as waiting from './schedules/directed-waits.ts';
-import * as directed from './schedules/directed.ts';
 import { fromData } from '../world/from-data.ts';
-import type { Rule } from './rules/order.ts';
 import { seededSchedule } from './schedules/seeded.ts';
 import { smallerSchedules } from './schedules/smaller.ts';
+import type { PaymentRule } from './rules/order.ts';
+import * as waiting from './schedules/directed-waits.ts';
+import * as directed from './schedules/directed.ts';
 
 /** A scenario without schedules is the seeded one. */
 export type Listed = readonly [id: string, title: string, schedules: readonly Schedule[]];
@@ -36,7 +36,7 @@ export const keyChangesHands: Listed = [
 export const anything: Listed = ['seeded', 'Anything, in any order', []];
 
 export const scenarioOn =
-  (store: Store, invariants: readonly Rule[], own: Partial<Plan<Schedule, History>> = {}) =>
+  (store: Store, rules: readonly PaymentRule[], own: Partial<Plan<Schedule, History>> = {}) =>
   ([id, title, schedules]: Listed): Scenario =>
     scenario<Schedule, History>({
       id,
@@ -45,7 +45,7 @@ export const scenarioOn =
       share: schedules.length === 0 ? 1 : 0,
       seeded: seededSchedule,
       play: (schedule, subject, log) => playSchedule(store, schedule, subject, log),
-      invariants,
+      rules,
       smaller: smallerSchedules,
       asData,
       fromData: (entries) => fromData(entries, store),

@@ -10,12 +10,12 @@ import type { Store } from '../world/store.ts';
 import { nextDay } from './schedules/building-blocks.ts';
 import { expiryWithTolerance, laterClaims, ownFormats, unknownWrites } from './schedules/directed-real-stores.ts';
 import { sameBody } from './rules/facts.ts';
-import { type OwnRules, type Rule, rulesWith, unless } from './rules/order.ts';
+import { rulesWith, unless, type OwnRules, type PaymentRule } from './rules/order.ts';
 import { oneFailureDoesNotLock } from './rules/claims.ts';
 import { keysExpire } from './rules/expiry.ts';
 import { unavailableIs503 } from './rules/failures.ts';
 import { staleClaimRecovered } from './rules/takeovers.ts';
-import { anything, everyStore, keyChangesHands, type Listed, scenarioOn, settings } from './scenarios.ts';
+import { anything, everyStore, keyChangesHands, scenarioOn, settings, type Listed } from './scenarios.ts';
 import { seededSchedule } from './schedules/seeded.ts';
 import { movedMoney } from './rules/situations.ts';
 import { withShorterWaits } from './schedules/smaller.ts';
@@ -25,7 +25,7 @@ export interface Variant {
   store: Store;
   rules: OwnRules;
   /** Adapts a shared rule to what the store promises. */
-  adapt?(rule: Rule): Rule;
+  adapt?(rule: PaymentRule): PaymentRule;
   directed: readonly Listed[];
   /** Draws the store's own troubles for a schedule with that many requests. */
   troubles(random: Random, requests: number): Trouble[];
@@ -62,7 +62,7 @@ export function variantSuite(variant: Variant): KitSuite {
     ...settings,
     scenarios,
     stages: [{ ...handlerStage(store), scenarios }],
-    invariants: [...rules, { id: staleClaimRecovered.id, bonus: true }],
+    rules: [...rules, { id: staleClaimRecovered.id, bonus: true }],
   });
 }
 

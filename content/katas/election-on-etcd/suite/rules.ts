@@ -1,11 +1,11 @@
 /** The rule that only an election on etcd has. */
 import { finding } from '#grader/check/finding.ts';
 import type { Books } from '#content/families/election/suite/books/book-entries.ts';
-import { Name, quoted, type Rule, when } from '#content/families/election/suite/rules/rule.ts';
+import { Name, quoted, when, type ElectionRule } from '#content/families/election/suite/rules/rule.ts';
 import type { Election } from '#content/families/election/world/election.ts';
-import { type EtcdTypes, noLease } from '../world/calls.ts';
+import { noLease, type EtcdTypes } from '../world/calls.ts';
 
-export const everyKeyHasALease: Rule = {
+export const everyKeyHasALease: ElectionRule = {
   id: 'every-key-has-a-lease',
   title: 'Every key has a lease',
   explanation:

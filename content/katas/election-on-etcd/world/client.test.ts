@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { subjectOf } from '#grader/kit/subject.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import type { Fate } from '#grader/sim/service/network.ts';
 import { World } from '#grader/sim/service/world.ts';
@@ -16,7 +16,7 @@ async function play(program: Program, ...fates: (Fate | undefined)[]): Promise<[
   const noted: [number, unknown][] = [];
   const world = new World<EtcdTypes>({
     ...{ service: etcdService, state: { ...emptyStore(5), compacted: 5 }, seed: 1, latencyMs: [10, 10] },
-    programs: subjectOf(inProcessGuest('')),
+    programs: subjectOf(inProcessProgram('')),
     fateOf: () => fates.shift(),
     afterTurn: () => undefined,
   });

@@ -3,7 +3,7 @@ import { finding } from '#grader/check/finding.ts';
 import type { Applied, Reply } from '#grader/sim/service/history.ts';
 import type { Books, Moment } from '#content/families/election/suite/books/book-entries.ts';
 import { isRunning, recentOutages } from '#content/families/election/suite/rules/calm.ts';
-import { Name, name, quoted, type Rule, when } from '#content/families/election/suite/rules/rule.ts';
+import { Name, name, quoted, when, type ElectionRule } from '#content/families/election/suite/rules/rule.ts';
 import type { Election } from '#content/families/election/world/election.ts';
 import type { Server, ZooKeeperTypes } from '../world/calls.ts';
 import { electionPathOf } from '../world/coordination.ts';
@@ -11,7 +11,7 @@ import { parentOf } from '../world/tree.ts';
 
 const electionIn = ({ election }: Books) => election as Election<ZooKeeperTypes>;
 
-export const onlyEphemeralChildren: Rule = {
+export const onlyEphemeralChildren: ElectionRule = {
   id: 'only-ephemeral-children',
   title: 'The election’s znode is persistent, and its children are ephemeral',
   explanation:
@@ -84,7 +84,7 @@ function wakingBy(books: Books, message: Reply<ZooKeeperTypes>): (Moment & { cli
   return { event: index, at: turn.at, by: set?.message?.request, client: message.life.client };
 }
 
-export const noHerd: Rule = {
+export const noHerd: ElectionRule = {
   id: 'no-herd',
   title: 'A candidate that goes wakes at most two others',
   explanation:

@@ -1,7 +1,7 @@
 /** Tests the suite with in-process guests. content.test.ts judges the solutions and mutants in the sandbox. */
 import { expect, test } from 'vitest';
 import { isFull } from '#contract/testing/depth.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { mutantOf } from '#content/testing/mutants.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
@@ -11,7 +11,7 @@ const slug = 'election-on-zookeeper';
 const solutions = solutionsOf(slug);
 
 async function judge(source: string, schedules: number) {
-  const session = suite.open(inProcessGuest(source, { inSteps: true }), { seed: 7301, schedules });
+  const session = suite.open(inProcessProgram(source, { inSteps: true }), { seed: 7301, schedules });
   await inTime(session.exploring!(Infinity), suite);
   return inTime(session.concluding!(), suite);
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { subjectOf } from '#grader/kit/subject.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import type { Fate } from '#grader/sim/service/network.ts';
 import { World } from '#grader/sim/service/world.ts';
@@ -26,7 +26,7 @@ async function play(program: (scene: Scene) => unknown, fates: Record<string, Fa
   const noted: string[] = [];
   const left = new Map(Object.entries(fates));
   const world = new World<ZooKeeperTypes>({
-    ...{ service, state: emptyServer, seed: 1, latencyMs: [10, 10], programs: subjectOf(inProcessGuest('')) },
+    ...{ service, state: emptyServer, seed: 1, latencyMs: [10, 10], programs: subjectOf(inProcessProgram('')) },
     fateOf(_client, name) {
       const fate = left.get(name);
       left.delete(name);

@@ -8,7 +8,7 @@
  */
 import { descriptionOf, type Frame, type Value } from '#contract/judge/program-protocol.ts';
 import { foreignInJson } from '#contract/judge/foreign-in-json.ts';
-import { unknownCall } from '#grader/guest/life.ts';
+import { unknownCall } from '#grader/facade/life.ts';
 import type { Environment, IdempotencyRecord } from '../api.d.ts';
 
 type Given = Value | undefined;

@@ -7,8 +7,8 @@
  * Headers and body are lists of names with their values. A row lists its fields in the contract's order.
  */
 import type { Frame, Value } from '#contract/judge/program-protocol.ts';
-import { defineFacade } from '#grader/guest/facade.ts';
-import { Fault, type Host, type Life, unknownCall } from '#grader/guest/life.ts';
+import { defineFacade } from '#grader/facade/facade.ts';
+import { Fault, type Host, type Life, unknownCall } from '#grader/facade/life.ts';
 import type { Environment, Request } from '../api.d.ts';
 import { carryOut, jsonIn, responseIn } from './calls.ts';
 import { type Timer, timersOf } from './timers.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import { Entry } from '#grader/kit/schedule-data.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { expectToReplay, verdictSeed } from '#grader/kit/testing/replaying.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { changingHands, longWaits } from '#content/families/payments/suite/schedules/directed-waits.ts';
@@ -16,13 +16,13 @@ import { expiry } from './schedules.ts';
 import suite from './index.ts';
 
 const solution = readFileSync(new URL('../solutions/key-trimmed.ts', import.meta.url), 'utf8');
-const mended = inProcessGuest(solution);
+const mended = inProcessProgram(solution);
 /** A sample that covers each kind of schedule. All mutants would take too long. */
 const sample = ['amount-in-units', 'claims-another-first-answer', 'hedged-charge', 'third-time-out-is-a-decline'];
 
 test.each(sample)('the counterexamples of %s replay', async (name) => {
   const { source } = await mutantOf('idempotent-payments', name);
-  await expectToReplay(suite, inProcessGuest(source), mended);
+  await expectToReplay(suite, inProcessProgram(source), mended);
 });
 
 test('every directed schedule, and three hundred seeded ones, come back from their data', () => {

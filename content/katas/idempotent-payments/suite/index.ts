@@ -52,5 +52,5 @@ export default defineSuite({
     { ...failureModesStage, scenarios: [claims], needs: ['handler'] },
   ],
   evidence: firstClaim,
-  invariants: [...rules, failureModesHold, fourFailureModes, { id: bonus.id, bonus: true }],
+  rules: [...rules, failureModesHold, fourFailureModes, { id: bonus.id, bonus: true }],
 });

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { sample } from '#contract/testing/depth.ts';
 import { silent } from '#grader/kit/log.ts';
 import { subjectOf } from '#grader/kit/subject.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { catalogue } from '#content/families/payments/suite/schedules/failure-modes.ts';
 import { nearlyADay, schedule, stale } from '#content/families/payments/suite/schedules/building-blocks.ts';
@@ -38,7 +38,7 @@ test.each(sample(Object.keys(oddHabits), typical))(
 /** Claims its key, charges, and answers after `pauseMs`. */
 const plain = (createdAt: string, pauseMs: number) =>
   subjectOf(
-    inProcessGuest(`export async function handlePayment({ body }, { store, charges, now, sleep }) {
+    inProcessProgram(`export async function handlePayment({ body }, { store, charges, now, sleep }) {
       const record = { requestHash: 'hash', status: 'in_progress', response: null, createdAt: ${createdAt} };
       if (await store.insert('key', record, { ttlMs: 86_400_000 }))
         await charges.create({ amount: body.amount, currency: body.currency, cardToken: body.card_token });
@@ -66,14 +66,14 @@ test.each([2, 9, 11])('a late retry finds its key alive although each answer tak
 
 test('a timer that outlasts the response does not keep its request in flight', async () => {
   const retries = schedule([request(at0), request(after(1_000)), request(after(1_000))]);
-  const { runs } = await inTime(playSchedule(table, retries, subjectOf(inProcessGuest(guardedWaiter)), silent));
+  const { runs } = await inTime(playSchedule(table, retries, subjectOf(inProcessProgram(guardedWaiter)), silent));
   expect(runs[1]!.calls.at(-1)!.settledAt).toBeGreaterThan(runs[2]!.endedAt);
   expect(isBefore(runs[1]!, runs[2]!)).toBe(true);
 });
 
 test('a claim, three charges and a last write take at most the 117 seconds that the prompt promises', async () => {
   const triesThreeTimes = readFileSync(join(import.meta.dirname, '../solutions/state-machine.js'), 'utf8');
-  const subject = subjectOf(inProcessGuest(triesThreeTimes));
+  const subject = subjectOf(inProcessProgram(triesThreeTimes));
   const totalsMs: number[] = [];
   for (const one of changingHands) {
     const { runs } = await inTime(playSchedule(table, one, subject, silent));
@@ -88,12 +88,12 @@ test('a claim, three charges and a last write take at most the 117 seconds that 
 test('a request that is late after 25,000 calls is told of that limit', async () => {
   const source = longWaiters['counts 12,000 polls, 10 ms apart']!.replace('12_000', '13_000');
   const crash = { ...catalogue['crash-after-charge'], timed: true } as const;
-  const history = await inTime(playSchedule(table, crash, subjectOf(inProcessGuest(source)), silent));
+  const history = await inTime(playSchedule(table, crash, subjectOf(inProcessProgram(source)), silent));
   expect(JSON.stringify(everyRequestAnswered.check(history))).toContain('After 25,000 calls, its polls took up to 10');
 });
 
 test.each(Object.entries(longWaiters))('a handler that %s costs few steps, and is on time', async (_, source) => {
-  const subject = subjectOf(inProcessGuest(source));
+  const subject = subjectOf(inProcessProgram(source));
   const crash = catalogue['crash-after-charge'];
   const hurried = await inTime(playSchedule(table, crash, subject, silent));
   expect(hurried.calls.length).toBeLessThan(600);

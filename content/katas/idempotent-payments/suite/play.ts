@@ -1,7 +1,7 @@
 /** Scenario: the learner's own table of failure modes, each row executed against the learner's own handler. */
 import { Citation, finding, type Finding } from '#grader/check/finding.ts';
 import type { Steps } from '#grader/check/steps.ts';
-import { invariant } from '#grader/kit/invariant.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 import type { Log } from '#grader/kit/log.ts';
 import { described, Malformed, readList, readParts } from '#grader/kit/reading.ts';
 import { scenario } from '#grader/kit/scenario.ts';
@@ -125,7 +125,7 @@ function whyNone(run: Run, status: number | null): string {
   return `, but ${why}, so the row must say null`;
 }
 
-export const failureModesHold = invariant<Tested>({
+export const failureModesHold = defineRule<Tested>({
   id: 'failure-modes-hold',
   title: 'Every row of the failure-mode table is true',
   explanation:
@@ -154,7 +154,7 @@ export const failureModesHold = invariant<Tested>({
 
 const times = (count: number): string => (count === 1 ? 'once' : `${count} times`);
 
-export const fourFailureModes = invariant<Tested>({
+export const fourFailureModes = defineRule<Tested>({
   id: 'four-failure-modes',
   title: 'The failure-mode table covers four different faults',
   explanation: 'The people who run this service need to know what it does when things go wrong, and why that is safe.',
@@ -175,7 +175,7 @@ export const claims = scenario<FaultName, Tested>({
   share: 0,
   seeded: (random) => random.pick(faultNames),
   play: test,
-  invariants: [failureModesHold, fourFailureModes],
+  rules: [failureModesHold, fourFailureModes],
   smaller: () => [],
   asData: (fault) => [{ kind: 'claim', fault }, ...asData(catalogue[fault])],
   trace: ({ history }) => traceOf(history),

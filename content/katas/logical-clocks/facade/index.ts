@@ -18,7 +18,7 @@
  * function's own placeholder.
  */
 import type { Value } from '#contract/judge/program-protocol.ts';
-import { defineFacade } from '#grader/guest/facade.ts';
+import { defineFacade } from '#grader/facade/facade.ts';
 import type { Message, TraceEvent } from '../api.d.ts';
 import { Instance } from './instance.ts';
 import { isList, Kept } from './kept.ts';

@@ -1,6 +1,6 @@
 /** One instance of the learner's module. Its life starts with its first event. */
 import type { Frame, Value } from '#contract/judge/program-protocol.ts';
-import { Fault, type Host, type Life, unknownCall } from '#grader/guest/life.ts';
+import { Fault, type Host, type Life, unknownCall } from '#grader/facade/life.ts';
 
 const epochMs = 1_735_689_600_000;
 

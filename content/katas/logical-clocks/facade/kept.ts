@@ -3,7 +3,7 @@
  * too, so the rules about sharing apply. The program rereads them only when the suite looks at one again.
  */
 import type { Frame, Value } from '#contract/judge/program-protocol.ts';
-import { Fault } from '#grader/guest/life.ts';
+import { Fault } from '#grader/facade/life.ts';
 import type { Message } from '../api.d.ts';
 import type { Instance } from './instance.ts';
 

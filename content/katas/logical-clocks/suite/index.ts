@@ -26,7 +26,7 @@ export default defineSuite({
   stages,
   scenarios: stages.flatMap(({ scenarios }) => scenarios),
 
-  invariants: [
+  rules: [
     ...processRules,
 
     simulate.traceWellFormed,

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { byDepth, isFull, sample } from '#contract/testing/depth.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { mutantOf, mutantsOf, sampleOf } from '#content/testing/mutants.ts';
 import suite from './index.ts';
 
@@ -12,11 +12,11 @@ const sourceOf = (path: string) => readFileSync(join(folder, path), 'utf8');
 const solution = sourceOf('solutions/class-and-loops.ts');
 
 function judge(source: string, { seed = 7301, schedules = 400 } = {}) {
-  const session = suite.open(inProcessGuest(source), { seed, schedules });
+  const session = suite.open(inProcessProgram(source), { seed, schedules });
   session.explore(Infinity);
   return session.conclude();
 }
-const run = (source: string) => suite.run(inProcessGuest(source), { seed: 7301 });
+const run = (source: string) => suite.run(inProcessProgram(source), { seed: 7301 });
 
 /** The solution with one of its parts replaced; the part must be there. */
 function altered(part: string, replacement: string): string {
@@ -66,7 +66,7 @@ test.each(['from', 'to'])('a receive that overwrites the message’s `%s` has mo
   expect(violated(altered(receive, `message.${end} = 0; ${receive}`))).toEqual(['message-left-as-received']);
 });
 
-describe('a hostile guest is told what it did, and the suite itself never throws', () => {
+describe('a hostile program is told what it did, and the suite itself never throws', () => {
   const stampReturn = 'return { lamport: this.lamport, vector: this.vector.slice() };';
   const replacing = (name: string, value: string) => withExport(name, `export const ${name} = ${value};`);
 

@@ -1,9 +1,9 @@
-/** Wraps one of the guest's `Process` objects for the judge. Every method may throw `Crash` or `Malformed`. */
+/** Wraps one of the program's `Process` objects for the judge. Every method may throw `Crash` or `Malformed`. */
 import { readCount, readParts } from '#grader/kit/reading.ts';
 import { Crash, seen, type Subject } from '#grader/kit/subject.ts';
 import { readStamp, type Stamp } from './stamp.ts';
 
-/** A value that the guest returned or received, kept so that the judge can reread it later. */
+/** A value that the program returned or received, kept so that the judge can reread it later. */
 export interface Keepsake {
   /** Its current value, or null if it is no longer a valid stamp. Throws `Crash`. */
   again(): Stamp | null;
@@ -31,13 +31,13 @@ export interface DrivenProcess {
  * `subject.sights` maps the subject itself to the function that ran last.
  */
 export function driveProcess(subject: Subject, id: number, processes: number): DrivenProcess {
-  type Guest = Record<'localEvent' | 'send' | 'receive', (argument?: unknown) => unknown>;
+  type Program = Record<'localEvent' | 'send' | 'receive', (argument?: unknown) => unknown>;
   const { Process } = readParts(subject, 'the module', subject.load(), ['Process']);
   if (typeof Process !== 'function') throw new Crash('Process is not a class');
   const process = subject.call(
     'new Process()',
-    () => new (Process as new (...all: number[]) => Guest)(id, processes),
-  ) as Guest;
+    () => new (Process as new (...all: number[]) => Program)(id, processes),
+  ) as Program;
 
   for (const method of ['localEvent', 'send', 'receive'] as const)
     if (typeof subject.touch(() => process[method]) !== 'function')
@@ -80,7 +80,7 @@ function rereadStamp(subject: Subject, value: unknown, processes: number): Stamp
   }
 }
 
-/** Keeps a message that the guest received. It rereads as null if its sender or receiver has changed. */
+/** Keeps a message that the program received. It rereads as null if its sender or receiver has changed. */
 function keepMessage(subject: Subject, message: unknown, { from, to }: Sent['addressed'], processes: number): Keepsake {
   return {
     again() {

@@ -14,7 +14,7 @@ export interface GivenLine {
   vector: number[];
 }
 
-/** A deep copy to give to the guest, which shares no array or object with anything else. */
+/** A deep copy to give to the program, which shares no array or object with anything else. */
 export const linesOf = ({
   history,
   stamps,
@@ -36,7 +36,7 @@ export interface ReadPairs {
 }
 
 /**
- * Reads at most `most` index pairs from the guest. Stops at the first bad entry and describes it in `malformed`. Throws
+ * Reads at most `most` index pairs from the program. Stops at the first bad entry and describes it in `malformed`. Throws
  * only `Crash`.
  */
 export function readPairs(subject: Subject, value: unknown, most: number): ReadPairs {

@@ -96,7 +96,7 @@ export interface Draws {
 }
 
 /**
- * The `random` that the learner gets. It records misuse instead of throwing, because the guest calls it and must not
+ * The `random` that the learner gets. It records misuse instead of throwing, because the program calls it and must not
  * see our errors.
  */
 export function drawsFrom(fraction: (call: number) => number): Draws {

@@ -24,9 +24,9 @@ function processIsStarted(subject: Subject): Started {
 }
 
 function meetsPlaceholder(subject: Subject, name: string, argument: object): boolean {
-  const guest = loadFunction(subject, name) as (argument: object) => unknown;
+  const program = loadFunction(subject, name) as (argument: object) => unknown;
   const handed = subject.handOver(argument);
-  return isUnwritten(subject, name, guest, () => guest(handed));
+  return isUnwritten(subject, name, program, () => program(handed));
 }
 
 const options = (processes: number, ticks: number) => ({

@@ -1,4 +1,4 @@
-/** The judge's stamps: read once from the guest, and plain data from then on. */
+/** The judge's stamps: read once from the program, and plain data from then on. */
 import { readCount, readCounts, readParts } from '#grader/kit/reading.ts';
 import type { Subject } from '#grader/kit/subject.ts';
 
@@ -25,7 +25,7 @@ export const listText = (list: readonly (number | string)[]): string => `[${list
 export const stampText = (stamp: Stamp): string => `Lamport ${stamp.lamport}, vector ${listText(stamp.vector)}`;
 
 /**
- * Reads a stamp from the guest. Throws `Malformed` or `Crash`. `what` names the value in the message if it is not an
+ * Reads a stamp from the program. Throws `Malformed` or `Crash`. `what` names the value in the message if it is not an
  * object.
  */
 export function readStamp(subject: Subject, what: string, value: unknown, processes: number): Stamp {

@@ -1,6 +1,6 @@
 /** Rules for what DynamoDB adds: writes that arrive twice, stale reads, and deletion by time to live. */
 import { finding } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 import { described } from '#grader/sim/described.ts';
 import {
   answerOf,
@@ -28,7 +28,7 @@ import { dayMs, toleranceMs } from '#content/families/payments/world/schedule.ts
 import { because, done, lifeText, Name, when } from '#content/families/payments/world/phrases.ts';
 import type { ItemEntry } from '../world/service.ts';
 
-export const ownWriteRecognised = invariant<History>({
+export const ownWriteRecognised = defineRule<History>({
   id: 'own-write-recognised',
   title: 'A handler recognises its own write',
   explanation:
@@ -58,7 +58,7 @@ const answerRules = [
   oneFailureDoesNotLock,
 ];
 
-export const noAnswerFromStaleRead = invariant<History>({
+export const noAnswerFromStaleRead = defineRule<History>({
   id: 'no-answer-from-stale-read',
   title: 'No answer rests on a stale read',
   explanation:
@@ -79,7 +79,7 @@ export const noAnswerFromStaleRead = invariant<History>({
   }),
 });
 
-export const everyItemExpires = invariant<History>({
+export const everyItemExpires = defineRule<History>({
   id: 'every-item-expires',
   title: 'Every item expires',
   explanation:

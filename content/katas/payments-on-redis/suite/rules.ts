@@ -1,9 +1,8 @@
 /** What a handler still owes once a failover has undone writes, and what it no longer does. */
 import { counted } from '#contract/text/counted.ts';
 import { finding } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
 import { answerOf, ofAnyRun, sameBody, untroubled } from '#content/families/payments/suite/rules/facts.ts';
-import { type Rule, unless } from '#content/families/payments/suite/rules/order.ts';
+import { unless, type PaymentRule } from '#content/families/payments/suite/rules/order.ts';
 import {
   answersFitWhatHappened,
   answersWellFormed,
@@ -25,8 +24,9 @@ import { movedMoney, retried, wasCharged } from '#content/families/payments/suit
 import type { History } from '#content/families/payments/world/history.ts';
 import { isFinal, sameResponse } from '#content/families/payments/world/responses.ts';
 import { answerText, because, done, ended, Name, name, when } from '#content/families/payments/world/phrases.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 
-export const failoverChargedOnce = invariant<History>({
+export const failoverChargedOnce = defineRule<History>({
   id: 'failover-charged-once',
   title: 'After a failover, money does not move again',
   explanation:
@@ -42,7 +42,7 @@ export const failoverChargedOnce = invariant<History>({
   },
 });
 
-export const answerSurvivesFailover = invariant<History>({
+export const answerSurvivesFailover = defineRule<History>({
   id: 'answer-survives-failover',
   title: 'After a failover, final answers still agree',
   explanation:
@@ -97,7 +97,7 @@ const stillOwed: ReadonlySet<string> = new Set(
 );
 
 /** Drops a shared rule after a failover, or names the failover in its finding. */
-export function givenFailovers(rule: Rule): Rule {
+export function givenFailovers(rule: PaymentRule): PaymentRule {
   if (!stillOwed.has(rule.id)) return unless(({ loss }) => loss !== null, rule);
   return {
     ...rule,

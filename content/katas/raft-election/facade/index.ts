@@ -7,8 +7,8 @@
  * in the contract's order.
  */
 import type { Frame, Value } from '#contract/judge/program-protocol.ts';
-import { defineFacade } from '#grader/guest/facade.ts';
-import { type Host, type Life, unknownCall } from '#grader/guest/life.ts';
+import { defineFacade } from '#grader/facade/facade.ts';
+import { type Host, type Life, unknownCall } from '#grader/facade/life.ts';
 import type { Environment, Message, Persistent, Timer } from '../api.d.ts';
 
 const dayMs = 86_400_000;

@@ -1,12 +1,12 @@
 /** A verdict begins with the mistake, not with its consequences. */
 import { expect, test } from 'vitest';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { mutantOf } from '#content/testing/mutants.ts';
 import suite from './index.ts';
 
 async function verdictOn(mutant: string) {
   const { source } = await mutantOf('raft-election', mutant);
-  const session = suite.open(inProcessGuest(source), { seed: 7301, schedules: 300 });
+  const session = suite.open(inProcessProgram(source), { seed: 7301, schedules: 300 });
   session.explore(Infinity);
   const result = session.conclude();
   if (result.kind !== 'explored') throw new Error(`crashed: ${result.error}`);

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { byDepth, except } from '#contract/testing/depth.ts';
 import { silent } from '#grader/kit/log.ts';
 import { subjectOf } from '#grader/kit/subject.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { applied, type Edit } from '#content/testing/mutants.ts';
 import suite from './index.ts';
@@ -100,13 +100,13 @@ const repeats = ['runs one heartbeat interval from its start', 'adds an extra he
 
 test.each(except(habits, repeats, ([habit]) => habit))('a node passes if it %s', (_habit, solution, edits) => {
   // The directed schedules come first, and there are fewer than 200.
-  const session = suite.open(inProcessGuest(edited(solution, edits)), { seed: 7301, schedules: byDepth(200, 2_000) });
+  const session = suite.open(inProcessProgram(edited(solution, edits)), { seed: 7301, schedules: byDepth(200, 2_000) });
   session.explore(Infinity);
   expect(session.conclude()).toMatchObject({ kind: 'explored', violations: [] });
 });
 
 test('a random cluster ends after 1,000 idle ticks, but one in sixteen is played in full', () => {
-  const subject = subjectOf(inProcessGuest(edited('ticker.ts', [['TICK_MS = 10', 'TICK_MS = 1']])));
+  const subject = subjectOf(inProcessProgram(edited('ticker.ts', [['TICK_MS = 10', 'TICK_MS = 1']])));
   const clusters = range(64).map((seed) => seededCluster(randomOf(seed)));
   const ticks = clusters.map((schedule) => {
     const { happened, findings } = new Player([]).play(schedule, subject, silent);

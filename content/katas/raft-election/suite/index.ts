@@ -2,35 +2,35 @@
 import type { Finding } from '#grader/check/finding.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { defineSuite } from '#grader/kit/suite.ts';
-import { invariant } from '#grader/kit/invariant.ts';
 import type { Log } from '#grader/kit/log.ts';
 import { scenario, type Shown } from '#grader/kit/scenario.ts';
 import type { Subject } from '#grader/kit/subject.ts';
-import world from '../world/index.ts';
 import { traceOf } from '../world/trace.ts';
 import { asData } from './schedules/as-data.ts';
 import type { Broken } from './schedules/broken.ts';
 import { directedClusters, splits, typicalClusters } from './schedules/directed-clusters.ts';
 import { directedNodes } from './schedules/directed-nodes.ts';
-import { directedTimers, guestSeedOf } from './schedules/directed-timers.ts';
+import { directedTimers, programSeedOf } from './schedules/directed-timers.ts';
 import { fromData } from './schedules/from-data.ts';
 import { playedTwice } from './play/other-draws.ts';
-import { type Observed, Player } from './play/player.ts';
-import * as answers from './rules/answers.ts';
-import * as elections from './rules/elections.ts';
-import * as leaders from './rules/leaders.ts';
-import * as live from './rules/live.ts';
-import * as roles from './rules/roles.ts';
+import { Player, type Observed } from './play/player.ts';
 import { isReached, type Rule } from './rules/rule.ts';
-import * as state from './rules/state.ts';
-import * as terms from './rules/terms.ts';
-import * as votes from './rules/votes.ts';
 import type { RaftSchedule } from './schedules/schedule.ts';
 import { seededCluster, seededNode } from './schedules/seeded.ts';
 import { shorterSchedules } from './schedules/shorter.ts';
 import { smallerSchedules } from './schedules/smaller.ts';
 import { reElectionOf, toldOf } from './play/told.ts';
 import { twoLeaders } from './schedules/two-leaders.ts';
+import { defineRule } from '#grader/kit/rule.ts';
+import world from '../world/index.ts';
+import * as answers from './rules/answers.ts';
+import * as elections from './rules/elections.ts';
+import * as leaders from './rules/leaders.ts';
+import * as live from './rules/live.ts';
+import * as roles from './rules/roles.ts';
+import * as state from './rules/state.ts';
+import * as terms from './rules/terms.ts';
+import * as votes from './rules/votes.ts';
 
 /**
  * A verdict lists causes before consequences: rules about one node's event come first, rules about the cluster last.
@@ -71,7 +71,7 @@ const asInvariant = (
   { id, title, explanation, source, harm }: Pick<Rule, 'id' | 'title' | 'explanation' | 'source' | 'harm'>,
   reached: (observed: Observed) => boolean,
 ) =>
-  invariant<Observed>({
+  defineRule<Observed>({
     id,
     title,
     explanation,
@@ -81,7 +81,7 @@ const asInvariant = (
     check: ({ findings }) => findings.get(id) ?? null,
   });
 
-const invariants = [
+const judgedRules = [
   ...rules.map((rule) => asInvariant(rule, ({ happened }) => isReached(rule, happened))),
   ...liveness.map((rule) => asInvariant(rule, ({ reachedInCalm }) => reachedInCalm.includes(rule.id))),
 ];
@@ -90,8 +90,8 @@ let usual = new Player(rules);
 
 const plan = {
   share: 50,
-  invariants,
-  guestSeed: guestSeedOf,
+  rules: judgedRules,
+  programSeed: programSeedOf,
   play(schedule: RaftSchedule, subject: Subject, log: Log): Observed | Steps<Observed> {
     const player = subject.sights === null ? usual : new Player(rules, subject.sights);
     if (schedule.comparesTimeouts) return playedTwice(player, schedule, subject, log);
@@ -145,7 +145,7 @@ export default defineSuite({
     }),
   ],
 
-  invariants: [...rules, ...liveness].map(({ id, bonus }: { id: string; bonus?: boolean }) => ({
+  rules: [...rules, ...liveness].map(({ id, bonus }: { id: string; bonus?: boolean }) => ({
     id,
     ...(bonus && { bonus }),
   })),

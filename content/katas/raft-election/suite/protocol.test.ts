@@ -14,7 +14,7 @@ function changing(parts: Record<string, unknown>) {
   return { value, reads };
 }
 
-/** Passes `Array.isArray`, but reports any length that the guest likes. */
+/** Passes `Array.isArray`, but reports any length that the program likes. */
 const withLength = (length: unknown) => new Proxy([], { get: (_, key) => (key === 'length' ? length : { term: 1 }) });
 
 test('a message is read once, part by part, and what is kept is ours', () => {

@@ -1,7 +1,7 @@
 /** A verdict's list of rules gives a node no credit for what it never did. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import suite from './index.ts';
 import { leaderElected, leaderStays } from './rules/live.ts';
 
@@ -17,7 +17,7 @@ const silentNode = (start = ''): string => `
   }`;
 
 function judged(source: string) {
-  const session = suite.open(inProcessGuest(source), { seed: 1, schedules: 100 });
+  const session = suite.open(inProcessProgram(source), { seed: 1, schedules: 100 });
   session.explore(100);
   const { kind, rules = [] } = session.conclude();
   return { kind, ...Object.fromEntries(rules.map(({ id, outcome }) => [id, outcome])) };

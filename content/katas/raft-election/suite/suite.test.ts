@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { byDepth } from '#contract/testing/depth.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { applied, mutantOf } from '#content/testing/mutants.ts';
 import suite from './index.ts';
 
@@ -15,7 +15,7 @@ const sourceOf = (path: string) => readFileSync(join(folder, path), 'utf8');
 const solution = sourceOf('solutions/class-with-fields.ts');
 
 function judge(source: string, { seed = 7301, schedules = 300 } = {}) {
-  const session = suite.open(inProcessGuest(source), { seed, schedules });
+  const session = suite.open(inProcessProgram(source), { seed, schedules });
   session.explore(Infinity);
   return session.conclude();
 }
@@ -246,7 +246,7 @@ test('a crash shows only the end of a flood of timers, so that it fits in a verd
 });
 
 test('the visible scenario shows a leader that is stopped, another one, and the first one’s return', () => {
-  const result = suite.run(inProcessGuest(solution), { seed: 7301 });
+  const result = suite.run(inProcessProgram(solution), { seed: 7301 });
   if (result.kind !== 'ran') throw new Error(result.error);
   const kinds = result.trace.events.map(({ kind }) => kind);
   expect(kinds.indexOf('restart')).toBeGreaterThan(kinds.indexOf('crash'));

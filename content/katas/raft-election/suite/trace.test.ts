@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { silent } from '#grader/kit/log.ts';
 import { subjectOf } from '#grader/kit/subject.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { lasting, type WorldFault } from '#grader/sim/world/faults.ts';
 import type { Fate } from '#grader/sim/world/schedule.ts';
 import { mutantOf } from '#content/testing/mutants.ts';
@@ -35,7 +35,7 @@ function played({ faults = [], fates = [], endAt = 400 }: { faults?: WorldFault[
     liveness: null,
   };
   const player = new Player([]);
-  const { happened, written } = player.play(schedule, subjectOf(inProcessGuest(source)), silent);
+  const { happened, written } = player.play(schedule, subjectOf(inProcessProgram(source)), silent);
   return traceOf(written(), happened);
 }
 
@@ -105,7 +105,7 @@ test('the judge remembers a vote that a crash made its node forget', () => {
 
 test('a counterexample of the bonus shows the partition: two sides, and every link between them cut', async () => {
   const { source } = await mutantOf('raft-election', 'one-heartbeat-per-term');
-  const session = suite.open(inProcessGuest(source), { seed: 7301, schedules: 300 });
+  const session = suite.open(inProcessProgram(source), { seed: 7301, schedules: 300 });
   session.explore(Infinity);
   const result = session.conclude();
   const violations = result.kind === 'explored' ? result.violations : [];

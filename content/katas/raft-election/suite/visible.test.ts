@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { silent } from '#grader/kit/log.ts';
 import { subjectOf } from '#grader/kit/subject.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { mutantsOf } from '#content/testing/mutants.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
@@ -21,10 +21,10 @@ const schedule: RaftSchedule = {
 test('Run records an execution as the judge does, crashes between two saves included', async () => {
   let torn = 0;
   for (const { file, source } of [...solutionsOf('raft-election'), ...(await mutantsOf('raft-election'))]) {
-    const guest = inProcessGuest(source, { inSteps: true });
-    const run = await inTime(world.running(guest, { seed: 1 }));
-    guest.reseed(1);
-    const playing = inTime(new Player([]).playing(schedule, subjectOf(guest), silent));
+    const program = inProcessProgram(source, { inSteps: true });
+    const run = await inTime(world.running(program, { seed: 1 }));
+    program.reseed(1);
+    const playing = inTime(new Player([]).playing(schedule, subjectOf(program), silent));
     if (run.kind === 'crashed') {
       await expect(playing, file).rejects.toThrow(run.error);
       continue;

@@ -50,7 +50,7 @@ function readIdentity({ node }: TurnOf, instance: Record<string, unknown>, { tou
     );
 }
 
-/** `touch` blames the guest for everything thrown inside it, so this returns our own `Misuse` as a value. */
+/** `touch` blames the program for everything thrown inside it, so this returns our own `Misuse` as a value. */
 function orMisuse<T>(read: () => T): T | Misuse {
   try {
     return read();

@@ -42,7 +42,7 @@ class Showing implements Observer<RaftMessage, RaftDisk> {
   readonly #saves = new Saves();
   readonly #happened: TurnOf[] = [];
   #hadLeader = false;
-  /** The crash from constructing a node. The world reports it like a value that the guest threw, which is hostile. */
+  /** The crash from constructing a node. The world reports it like a value that the program threw, which is hostile. */
   #crash: Crash | null = null;
 
   constructor(subject: Subject) {
@@ -57,7 +57,7 @@ class Showing implements Observer<RaftMessage, RaftDisk> {
       if (ending.kind === 'misused') throw subject.misuse(ending.message, ending.by);
       if (ending.kind === 'threw') throw this.#crash ?? subject.crash(ending.thrown);
     } catch (thrown) {
-      // If the environment refused a call from a getter, report that misuse, not the guest's error.
+      // If the environment refused a call from a getter, report that misuse, not the program's error.
       const { misuse } = world.guard;
       throw thrown instanceof Crash && misuse ? subject.misuse(misuse.message, misuse.by) : thrown;
     }

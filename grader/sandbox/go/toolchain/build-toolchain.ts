@@ -69,7 +69,7 @@ async function fill(folder: string, module: GoModule, katas: readonly GoKata[]):
 async function compileLibrary(module: GoModule): Promise<[string, string][]> {
   const format = '-f={{if .Export}}{{.ImportPath}} {{.Export}}{{end}}';
   const listed = await module
-    .go('guest', 'list', '-export', '-deps', format, ...importable, './drivers/...')
+    .go('wasm', 'list', '-export', '-deps', format, ...importable, './drivers/...')
     .catch((error: Error) => {
       const complaint = /^# (?:runtime|sync)\n(.+)/m.exec(error.message)?.[1];
       throw complaint === undefined ? error : unfitRuntime(module.release, complaint);

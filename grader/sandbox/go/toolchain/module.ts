@@ -12,10 +12,10 @@ export interface GoModule {
   release: string;
   toolFolder: string;
   /**
-   * Runs `go VERB` in the module and returns what it printed. `guest` is WebAssembly with the hooked runtime, and
+   * Runs `go VERB` in the module and returns what it printed. `wasm` is WebAssembly with the hooked runtime, and
    * `host` is this machine. Rejects with Go's own words.
    */
-  go(target: 'guest' | 'host', verb: string, ...args: string[]): Promise<string>;
+  go(target: 'wasm' | 'host', verb: string, ...args: string[]): Promise<string>;
 }
 
 /** Nothing of the operator's own settings may change what is built, and nothing is downloaded. */

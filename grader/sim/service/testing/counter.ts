@@ -1,6 +1,6 @@
 /** The smallest service that has everything: a counter that forgets after a second, and tells its watchers. */
 import { subjectOf } from '#grader/kit/subject.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import type { Fate } from '../network.ts';
 import { Misuse, type Process } from '../process.ts';
@@ -68,7 +68,7 @@ export async function play(programs: readonly Program[], { fates = [], prepare }
   const heard: string[] = [];
   const world = new World<Counter>({
     ...{ service, state: { count: 0, endsAt: Infinity, watchers: [] }, seed: 1, latencyMs: [10, 10] },
-    programs: subjectOf(inProcessGuest('')),
+    programs: subjectOf(inProcessProgram('')),
     fateOf: () => fates.shift(),
     afterTurn: () => undefined,
   });

@@ -24,7 +24,7 @@ export interface Workbench extends Pick<Saver, 'change' | 'flush'> {
 }
 
 const startedSchema = z.object({ attempt: z.object({ id: z.uuid() }) });
-const handedInSchema = z.discriminatedUnion('kind', [
+const submitAnswerSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('accepted'), id: z.uuid() }),
   z.object({ kind: z.literal('refused'), message: z.string() }),
 ]);
@@ -64,7 +64,7 @@ export async function openWorkbench(seat: Seat): Promise<Workbench> {
         ? browser.json({ method: 'POST', path: `/api/${jobs}`, body })
         : act(actionNames[jobs], body),
     );
-    const handedIn = handedInSchema.parse(answer);
+    const handedIn = submitAnswerSchema.parse(answer);
     if (handedIn.kind === 'refused') throw new Error(handedIn.message);
     ledger.jobs.push({ id: handedIn.id, digest: digestOf(work.source), mustPass });
     for await (const text of listen(seat, `/api/${jobs}/${handedIn.id}/events`)) {

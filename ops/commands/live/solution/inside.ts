@@ -4,7 +4,7 @@ import { Writable } from 'node:stream';
 import { inspect } from 'node:util';
 import { runInThisContext } from 'node:vm';
 import { absentHolder } from '#grader/sandbox/absent-globals.ts';
-import { guestFile } from '#grader/sandbox/guest-module.ts';
+import { programFile } from '#grader/sandbox/module-wrapper.ts';
 import { linesMax, type SolutionReport } from './reports.ts';
 
 const stackOf = (error: unknown): string => (error instanceof Error ? String(error.stack) : '');
@@ -26,10 +26,10 @@ export function host<Exports>(code: string, owner: string, report: (report: Solu
   Object.assign(globalThis, { console: consoleFor(report), [absentHolder]: new Proxy({}, { get }) });
   process.on('unhandledRejection', (error) => report(thrown(error)));
   process.on('uncaughtException', (error) => {
-    if (!(error instanceof Error) || stackOf(error).includes(`${guestFile}:`)) report(thrown(error));
+    if (!(error instanceof Error) || stackOf(error).includes(`${programFile}:`)) report(thrown(error));
     else giveUp(error);
   });
-  return () => (runInThisContext(code, { filename: guestFile }) as () => Exports)();
+  return () => (runInThisContext(code, { filename: programFile }) as () => Exports)();
 }
 
 function consoleFor(report: (report: SolutionReport) => void): Console {

@@ -1,7 +1,7 @@
 /** The command's hold on a process that runs a solution: it passes on the output, and watches the limits. */
 import type { ChildProcess } from 'node:child_process';
 import type { SourcePositions } from '#grader/sandbox/engine.ts';
-import { guestFile } from '#grader/sandbox/guest-module.ts';
+import { programFile } from '#grader/sandbox/module-wrapper.ts';
 import { defaultLimits } from '#grader/sandbox/limits.ts';
 import { diedOfMemory } from '#grader/sandbox/processes/died-of-memory.ts';
 import { within } from '#grader/sandbox/processes/watch-process.ts';
@@ -44,7 +44,7 @@ export function spawnSolution(main: string, { id, positions, print, onMishap }: 
     onMishap({ kind: 'exhausted', node: id, resource, message: `${id} ${excesses[resource]}` });
 
   function lineOf(stack: string): number | undefined {
-    const [, line, column] = new RegExp(String.raw`\b${guestFile}:(\d+):(\d+)`).exec(stack) ?? [];
+    const [, line, column] = new RegExp(String.raw`\b${programFile}:(\d+):(\d+)`).exec(stack) ?? [];
     return line === undefined ? undefined : positions.original(Number(line), Number(column))?.line;
   }
 

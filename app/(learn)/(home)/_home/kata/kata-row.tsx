@@ -3,7 +3,7 @@ import { CornerDownRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { RequirementStep } from '#content/standing/next-best-step.ts';
-import { languageRecords, type Language } from '#contract/language/languages.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
@@ -82,7 +82,7 @@ const Title = ({ kata }: Pick<Row, 'kata'>) =>
 
 const About = ({ kata, summary, languages, optional }: Row) => (
   <p className="mt-0.5 text-12 text-ink-3">
-    {languages.length > 0 ? languages.map((one) => languageRecords[one].name).join(', ') : 'Prose'}
+    {languages.length > 0 ? languages.map((one) => languageTraits[one].name).join(', ') : 'Prose'}
     {optional && ' · Optional'}
     {kata.languages.length > 0 && summary.solved && !summary.running && (
       <>

@@ -6,7 +6,7 @@ import { Check, CircleDashed } from 'lucide-react';
 import { useId } from 'react';
 import { checkSentence, explanationWords } from '#content/prose/explanations.ts';
 import { countSentences, countWords } from '#content/prose/prose.ts';
-import type { LeisureText } from '#contract/attempt/draft.ts';
+import type { StandaloneText } from '#contract/attempt/draft.ts';
 import { counted } from '#contract/text/counted.ts';
 import { submitExplanation } from '#server/review/actions.ts';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
@@ -25,7 +25,7 @@ import { useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
 interface SentenceFormProps {
   account: string;
   kata: string;
-  text: LeisureText;
+  text: StandaloneText;
   draft: ServerDraft | null;
 }
 

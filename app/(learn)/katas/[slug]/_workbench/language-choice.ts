@@ -1,5 +1,5 @@
 /** What the editor says about languages. Pure. */
-import { languageRecords, type Language } from '#contract/language/languages.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { WorkbenchProps } from './props/workbench-props.ts';
 
 /** A language that is no longer on offer stays in the menu for a learner who has code in it. */
@@ -12,6 +12,6 @@ export function languageChoice(
     languages: kata.languages.filter((one) => offered.includes(one) || one === chosen || one in work.sources),
     warning: offered.includes(chosen)
       ? warnings[chosen]
-      : `${languageRecords[chosen].name} isn’t available on this site right now. Your code is kept, but can’t be judged until it’s back.`,
+      : `${languageTraits[chosen].name} isn’t available on this site right now. Your code is kept, but can’t be judged until it’s back.`,
   };
 }

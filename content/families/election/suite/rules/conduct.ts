@@ -4,9 +4,9 @@ import { outsider } from '#grader/sim/service/service.ts';
 import { limits } from '../../world/limits.ts';
 import type { Books, Run } from '../books/book-entries.ts';
 import { outagesIn } from './calm.ts';
-import { Name, name, quoted, type Rule, seconds, when } from './rule.ts';
+import { Name, name, quoted, seconds, when, type ElectionRule } from './rule.ts';
 
-export const onlyItsOwn: Rule = {
+export const onlyItsOwn: ElectionRule = {
   id: 'only-its-own',
   title: 'A node changes only what it made',
   explanation:
@@ -31,7 +31,7 @@ export const onlyItsOwn: Rule = {
   },
 };
 
-export const handlesErrors: Rule = {
+export const handlesErrors: ElectionRule = {
   id: 'handles-errors',
   title: 'No error escapes',
   explanation:
@@ -61,7 +61,7 @@ function tooMany({ requests }: Run, most: number, applies: (from: number, to: nu
   return undefined;
 }
 
-export const sensiblePace: Rule = {
+export const sensiblePace: ElectionRule = {
   id: 'sensible-pace',
   title: 'A node does not flood the service',
   explanation:

@@ -3,12 +3,12 @@ import { finding } from '#grader/check/finding.ts';
 import { duration } from '#content/words/time.ts';
 import { limits } from '../../world/limits.ts';
 import type { Books } from '../books/book-entries.ts';
-import { deadline, Name, name, type Rule, seconds, when } from './rule.ts';
+import { deadline, Name, name, seconds, when, type ElectionRule } from './rule.ts';
 
 const someoneLed = ({ reigns }: Books): boolean => reigns.length > 0;
 const leadChangedHands = ({ reigns }: Books): boolean => reigns.some(({ run }) => run !== reigns[0]!.run);
 
-export const oneLeader: Rule = {
+export const oneLeader: ElectionRule = {
   id: 'one-leader',
   title: 'Two nodes never lead at once',
   explanation:
@@ -27,7 +27,7 @@ export const oneLeader: Rule = {
   },
 };
 
-export const stepsDownInTime: Rule = {
+export const stepsDownInTime: ElectionRule = {
   id: 'steps-down-in-time',
   title: 'A leader steps down before its lease or session can have ended',
   explanation:
@@ -53,7 +53,7 @@ export const stepsDownInTime: Rule = {
   },
 };
 
-export const leadsWithAClaim: Rule = {
+export const leadsWithAClaim: ElectionRule = {
   id: 'leads-with-a-claim',
   title: 'A node leads only with a live key or znode of its own',
   explanation:
@@ -74,7 +74,7 @@ export const leadsWithAClaim: Rule = {
   },
 };
 
-export const tokensRise: Rule = {
+export const tokensRise: ElectionRule = {
   id: 'tokens-rise',
   title: 'Each new leader has a greater token',
   explanation:
@@ -95,7 +95,7 @@ export const tokensRise: Rule = {
   },
 };
 
-export const leadOnce: Rule = {
+export const leadOnce: ElectionRule = {
   id: 'lead-once',
   title: 'A leader keeps its token',
   explanation:
@@ -110,7 +110,7 @@ export const leadOnce: Rule = {
   },
 };
 
-export const followsBeforeItLetsGo: Rule = {
+export const followsBeforeItLetsGo: ElectionRule = {
   id: 'follows-before-it-lets-go',
   title: 'A leader steps down before it lets go',
   explanation:

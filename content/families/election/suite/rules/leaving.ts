@@ -3,7 +3,7 @@ import { finding, type Finding } from '#grader/check/finding.ts';
 import { limits } from '../../world/limits.ts';
 import type { Books, Run, Stock } from '../books/book-entries.ts';
 import { outagesIn, quietFor, recentOutages } from './calm.ts';
-import { deadline, Name, type Rule, seconds, when } from './rule.ts';
+import { deadline, Name, seconds, when, type ElectionRule } from './rule.ts';
 
 /** A call that was under way at `stop`, or that `stop` did not wait for, has taken effect after this long. */
 const underWayMs = 100;
@@ -41,7 +41,7 @@ function keepsItsClaim(books: Books, run: Run): Finding | null {
   return finding`${Name(run)} had stopped ${when(run.stopped!)}, and nothing had failed. Its ${books.election.on.words.claim} was still there ${when(deadline(books, run, due))}.`;
 }
 
-export const stops: Rule = {
+export const stops: ElectionRule = {
   id: 'stops',
   title: '`stop` steps down, lets go and settles, and then all is quiet',
   explanation:
@@ -58,7 +58,7 @@ export const stops: Rule = {
   },
 };
 
-export const noLitter: Rule = {
+export const noLitter: ElectionRule = {
   id: 'no-litter',
   title: 'A node keeps one claim at most, and none after `stop`',
   explanation:

@@ -1,11 +1,11 @@
 /** The words that all election rules use. */
 import { Citation } from '#grader/check/finding.ts';
-import type { Invariant } from '#grader/kit/invariant.ts';
 import { duration } from '#content/words/time.ts';
 import { letterOf } from '../../world/schedule.ts';
 import type { Books, Moment } from '../books/book-entries.ts';
+import type { Rule } from '#grader/kit/rule.ts';
 
-export type Rule = Invariant<Books>;
+export type ElectionRule = Rule<Books>;
 
 export const name = ({ client }: { client: number }): string => `node ${letterOf(client)}`;
 export const Name = ({ client }: { client: number }): string => `Node ${letterOf(client)}`;

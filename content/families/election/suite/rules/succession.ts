@@ -3,7 +3,7 @@ import { finding, type Finding } from '#grader/check/finding.ts';
 import { limits } from '../../world/limits.ts';
 import type { Books, Moment, Reign, Run } from '../books/book-entries.ts';
 import { isRunning, quietFor, recentOutages, recoveryMs } from './calm.ts';
-import { deadline, Name, name, type Rule, seconds, when } from './rule.ts';
+import { deadline, Name, name, seconds, when, type ElectionRule } from './rule.ts';
 
 /** A node may wait a little before it first campaigns, so only one that has run for this long must take over. */
 const settledInMs = 2_000;
@@ -40,7 +40,7 @@ function judge(books: Books, { run, struck, how, allowedMs, explains }: Vacancy)
   return finding`The leader, ${name(run)}, ${how} ${when(struck)}. Nothing else went wrong, but ${name(heir)} was still waiting ${seconds(allowedMs)} later, ${when(deadline(books, heir, due))}, and nobody had taken over.`;
 }
 
-const overVacancies = (vacanciesOf: (books: Books) => Vacancy[]): Pick<Rule, 'reached' | 'check'> => ({
+const overVacancies = (vacanciesOf: (books: Books) => Vacancy[]): Pick<ElectionRule, 'reached' | 'check'> => ({
   reached: (books) => vacanciesOf(books).some((vacancy) => judge(books, vacancy) === null),
   check: (books) => vacanciesOf(books).reduce<Finding | null>((found, one) => found ?? judge(books, one) ?? null, null),
 });
@@ -67,7 +67,7 @@ function lossesOf({ runs, election }: Books): Vacancy[] {
   return [...crashes, ...cuts];
 }
 
-export const takesOver: Rule = {
+export const takesOver: ElectionRule = {
   id: 'takes-over',
   title: 'Another node takes over from a leader that is lost',
   explanation:
@@ -76,7 +76,7 @@ export const takesOver: Rule = {
   ...overVacancies(lossesOf),
 };
 
-export const handsOver: Rule = {
+export const handsOver: ElectionRule = {
   id: 'hands-over',
   title: 'Another node takes over at once from a leader that stops',
   explanation:
@@ -91,7 +91,7 @@ export const handsOver: Rule = {
   ),
 };
 
-export const keepsLeading: Rule = {
+export const keepsLeading: ElectionRule = {
   id: 'keeps-leading',
   title: 'A leader stays while nothing happens to it',
   explanation:
@@ -111,7 +111,7 @@ export const keepsLeading: Rule = {
   },
 };
 
-export const aLeaderOnceFaultsStop: Rule = {
+export const aLeaderOnceFaultsStop: ElectionRule = {
   id: 'a-leader-once-faults-stop',
   title: 'Somebody leads once faults stop',
   explanation:

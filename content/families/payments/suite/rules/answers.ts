@@ -1,7 +1,6 @@
 /** Rules for the response itself: every request gets one, and its status is true. */
 import { grouped } from '#contract/text/counted.ts';
 import { finding } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
 import { fastCallsMax } from '../../world/play/durations.ts';
 import { callsMax } from '../../world/play/environment.ts';
 import type { History } from '../../world/history.ts';
@@ -19,8 +18,9 @@ import {
   wasDeclined,
 } from './facts.ts';
 import { answered } from './situations.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 
-export const neverRejects = invariant<History>({
+export const neverRejects = defineRule<History>({
   id: 'never-rejects',
   title: 'A handler responds instead of rejecting',
   explanation: 'A client needs a status to decide whether to retry. A handler that rejects gives it none.',
@@ -36,7 +36,7 @@ export const neverRejects = invariant<History>({
   }),
 });
 
-export const everyRequestAnswered = invariant<History>({
+export const everyRequestAnswered = defineRule<History>({
   id: 'every-request-answered',
   title: 'Every request gets a response',
   explanation:
@@ -62,7 +62,7 @@ export const everyRequestAnswered = invariant<History>({
 
 const statuses = [200, 201, 400, 402, 409, 422, 502, 503, 504];
 
-export const answersWellFormed = invariant<History>({
+export const answersWellFormed = defineRule<History>({
   id: 'answers-well-formed',
   title: 'A response has a valid status and a body',
   explanation:
@@ -80,7 +80,7 @@ export const answersWellFormed = invariant<History>({
   }),
 });
 
-export const answersFitWhatHappened = invariant<History>({
+export const answersFitWhatHappened = defineRule<History>({
   id: 'answers-fit-what-happened',
   title: 'The status matches what happened',
   explanation:

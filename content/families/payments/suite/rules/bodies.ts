@@ -1,6 +1,6 @@
 /** Rules for the body behind a key: a different body is refused, and the same body is recognised. */
 import { finding, type Finding } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 import type { History } from '../../world/history.ts';
 import type { Run } from '../../world/runs.ts';
 import { arrived, because, differenceText, ended, made, Name, name, when } from '../../world/phrases.ts';
@@ -24,7 +24,7 @@ import { repeated, sameBodyAgain } from './situations.ts';
 import { expiredEarly } from './retention.ts';
 import { gaveUpOnRead } from './slow-reads.ts';
 
-export const otherBodyRefused = invariant<History>({
+export const otherBodyRefused = defineRule<History>({
   id: 'other-body-refused',
   title: 'A different body under a used key gets 422',
   explanation:
@@ -91,7 +91,7 @@ function takenForAnother(run: Run, of: (mate: Run) => boolean): Run | undefined 
   return mates.every((mate) => sameBody(mate, run)) && owners.every(of) ? owners[0] : undefined;
 }
 
-export const sameBodyIsTheSameRequest = invariant<History>({
+export const sameBodyIsTheSameRequest = defineRule<History>({
   id: 'same-body-is-the-same-request',
   title: 'The same body is the same request',
   explanation:
@@ -109,7 +109,7 @@ export const sameBodyIsTheSameRequest = invariant<History>({
   }),
 });
 
-export const headersDoNotMatter = invariant<History>({
+export const headersDoNotMatter = defineRule<History>({
   id: 'headers-do-not-matter',
   title: 'Other headers do not matter',
   explanation:
@@ -124,7 +124,7 @@ export const headersDoNotMatter = invariant<History>({
   }),
 });
 
-export const memberOrderDoesNotMatter = invariant<History>({
+export const memberOrderDoesNotMatter = defineRule<History>({
   id: 'member-order-does-not-matter',
   title: 'The order of a body’s fields does not matter',
   explanation:

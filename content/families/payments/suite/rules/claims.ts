@@ -1,6 +1,6 @@
 /** Rules for a claim's end: a request that answers must not leave the key blocked for the client's retry. */
 import { finding } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 import type { History } from '../../world/history.ts';
 import { sameResponse } from '../../world/responses.ts';
 import type { Call } from '../../world/runs.ts';
@@ -8,7 +8,7 @@ import { differenceText, done, ended, Name, name, when } from '../../world/phras
 import { answerOf, isBefore, isCharged, leftBehind, ofAnyRun, reusedKey, sameBody, untroubled } from './facts.ts';
 import { repeated, retried } from './situations.ts';
 
-export const oneFailureDoesNotLock = invariant<History>({
+export const oneFailureDoesNotLock = defineRule<History>({
   id: 'one-failure-does-not-lock',
   title: 'One failed call does not lock the key',
   explanation:
@@ -29,7 +29,7 @@ export const oneFailureDoesNotLock = invariant<History>({
   }),
 });
 
-export const firstBodyNotLockedOut = invariant<History>({
+export const firstBodyNotLockedOut = defineRule<History>({
   id: 'first-body-not-locked-out',
   title: 'A refused body does not take the key from the first',
   explanation:

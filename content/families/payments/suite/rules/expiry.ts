@@ -1,6 +1,6 @@
 /** Rules for a key's life: it lasts 24 hours, and is then free. */
 import { type Finding, finding } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 import type { History } from '../../world/history.ts';
 import type { Run } from '../../world/runs.ts';
 import { dayMs } from '../../world/schedule.ts';
@@ -11,7 +11,7 @@ import { expiredEarly, livesMs, toRepeat } from './retention.ts';
 
 export const hourMs = 3_600_000;
 
-export const keysLiveForADay = invariant<History>({
+export const keysLiveForADay = defineRule<History>({
   id: 'keys-live-24-hours',
   title: 'A key lives for 24 hours',
   explanation: 'Clients may retry for a whole day. Once the record is gone, a retry looks like a new payment.',
@@ -52,7 +52,7 @@ function whyStillThere(run: Run, { calls, runs }: History): Finding | null {
   return finding`${Name(runs[write.request]!)}’s ${write.name} ${done(write)} had left the record ${lifeText(write)}.`;
 }
 
-export const keysExpire = invariant<History>({
+export const keysExpire = defineRule<History>({
   id: 'keys-expire',
   title: 'After 24 hours the key is free',
   explanation:

@@ -1,6 +1,6 @@
 /** Rules for calls that fail, in the store or at the processor. */
 import { finding, type Finding } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 import type { History } from '../../world/history.ts';
 import { sameResponse } from '../../world/responses.ts';
 import type { Call } from '../../world/runs.ts';
@@ -22,7 +22,7 @@ import { answered, retried } from './situations.ts';
 
 const isServerError = (status: number): boolean => status === 502 || status === 503 || status === 504;
 
-export const unavailableIs503 = invariant<History>({
+export const unavailableIs503 = defineRule<History>({
   id: 'unavailable-is-503',
   title: 'An unavailable store means 503, and no charge without a claim',
   explanation:
@@ -56,7 +56,7 @@ export const unavailableIs503 = invariant<History>({
   }),
 });
 
-export const processorFailureIsTold = invariant<History>({
+export const processorFailureIsTold = defineRule<History>({
   id: 'processor-failure-is-5xx',
   title: 'A processor failure or timeout gets 502, 503 or 504',
   explanation: 'The client needs to know that it can retry. A 402 would be final, and a 200 would be untrue.',
@@ -72,7 +72,7 @@ export const processorFailureIsTold = invariant<History>({
   }),
 });
 
-export const transientFailureStoredOrReleased = invariant<History>({
+export const transientFailureStoredOrReleased = defineRule<History>({
   id: 'transient-failure-stored-or-released',
   title: 'A transient failure is stored, or its key is released',
   explanation:
@@ -99,7 +99,7 @@ export function misuseOf(call: Call, { runs, store }: History): Finding | null {
   return finding`${Name(runs[call.request]!)} called ${call.name} ${made(call)}, but its ${call.outcome.words}; the signature is ${signature}.`;
 }
 
-export const callsAsAgreed = invariant<History>({
+export const callsAsAgreed = defineRule<History>({
   id: 'calls-as-agreed',
   title: 'Store and processor calls follow the contract',
   explanation: 'A real store or processor refuses a malformed call, and the payment fails.',

@@ -1,6 +1,6 @@
 /** Rules for the key itself: a request needs one, each is a payment of its own, and a free key is charged. */
 import { finding, type Finding } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 import { described } from '#grader/sim/described.ts';
 import type { History } from '../../world/history.ts';
 import type { Run } from '../../world/runs.ts';
@@ -21,7 +21,7 @@ import {
 } from './facts.ts';
 import { answered, movedMoney, wasCharged } from './situations.ts';
 
-export const missingKeyRefused = invariant<History>({
+export const missingKeyRefused = defineRule<History>({
   id: 'missing-key-refused',
   title: 'A request gets 400 if, and only if, it has no key',
   explanation:
@@ -47,7 +47,7 @@ export const missingKeyRefused = invariant<History>({
 const refusedWithAKey = (run: Run): Finding =>
   finding`${Name(run)} arrived with the Idempotency-Key ${keyText(run)} ${arrived(run)}, but got 400 ${ended(run)} as if it had none. Header names are lower case, as in headers['idempotency-key'], and any non-empty string is a valid key.`;
 
-export const differentKeysAreDifferentPayments = invariant<History>({
+export const differentKeysAreDifferentPayments = defineRule<History>({
   id: 'different-keys-are-different-payments',
   title: 'Different keys are different payments',
   explanation: 'Two orders may have the same price and card. If they share a charge, one of them is never paid.',
@@ -81,7 +81,7 @@ function refusedByAnotherKey(run: Run, history: History): Finding | null {
   return finding`${Name(owner)} arrived with the key ${keyText(owner)} ${arrived(owner)}, and ${name(run)} followed with a different key, ${keyText(run)}. It got ${answerOf(run)!.status} ${when(run.endedIn, run.endedAt, mixed)}, because both used the store key ${described(mixed.storeKey)}.`;
 }
 
-export const firstRequestIsCharged = invariant<History>({
+export const firstRequestIsCharged = defineRule<History>({
   id: 'first-request-is-charged',
   title: 'A request with a free key is charged, and gets 200 or 201',
   explanation: 'Refusing every payment would never charge twice, but nobody could pay.',

@@ -1,6 +1,6 @@
 /** Rules for the ledger: how often money moves, for which request, and whether responses report it truthfully. */
 import { finding, type Finding } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 import { described } from '#grader/kit/reading.ts';
 import type { History } from '../../world/history.ts';
 import type { Call, Run } from '../../world/runs.ts';
@@ -52,7 +52,7 @@ export function keyUsed({ first, second }: DoubleMove): string {
     : `with the downstream key ${quoted(now)} instead of ${quoted(before)}`;
 }
 
-export const moneyMovesOncePerKey = invariant<History>({
+export const moneyMovesOncePerKey = defineRule<History>({
   id: 'money-moves-once-per-key',
   title: 'Money moves once per key',
   explanation:
@@ -68,7 +68,7 @@ export const moneyMovesOncePerKey = invariant<History>({
   },
 });
 
-export const unknownOutcomeChargedOnce = invariant<History>({
+export const unknownOutcomeChargedOnce = defineRule<History>({
   id: 'unknown-outcome-charged-once',
   title: 'After a timeout, money does not move again',
   explanation:
@@ -84,7 +84,7 @@ export const unknownOutcomeChargedOnce = invariant<History>({
   },
 });
 
-export const crashChargedOnce = invariant<History>({
+export const crashChargedOnce = defineRule<History>({
   id: 'crash-charged-once',
   title: 'After a crash, money does not move again',
   explanation:
@@ -100,7 +100,7 @@ export const crashChargedOnce = invariant<History>({
   },
 });
 
-export const chargeIsWhatWasAsked = invariant<History>({
+export const chargeIsWhatWasAsked = defineRule<History>({
   id: 'charge-is-what-was-asked',
   title: 'The charge matches the request',
   explanation:
@@ -121,7 +121,7 @@ export const chargeIsWhatWasAsked = invariant<History>({
   }),
 });
 
-export const answerNamesACharge = invariant<History>({
+export const answerNamesACharge = defineRule<History>({
   id: 'answer-names-a-charge',
   title: 'A 200 or 201 names the request’s own charge',
   explanation:

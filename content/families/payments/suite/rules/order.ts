@@ -1,6 +1,6 @@
 /** The rules that every store's payments keep, and the order in which a verdict lists them. */
-import type { Invariant } from '#grader/kit/invariant.ts';
 import type { History } from '../../world/history.ts';
+import type { Rule } from '#grader/kit/rule.ts';
 import * as answers from './answers.ts';
 import * as bodies from './bodies.ts';
 import * as ends from './claims.ts';
@@ -12,10 +12,10 @@ import * as processing from './processing.ts';
 import * as replays from './replays.ts';
 import * as takeovers from './takeovers.ts';
 
-export type Rule = Invariant<History>;
+export type PaymentRule = Rule<History>;
 
 /** Worst first, and causes before their consequences. */
-const sharedRules: readonly Rule[] = [
+const sharedRules: readonly PaymentRule[] = [
   processing.chargedWithAClaim,
   expiry.keysLiveForADay,
   money.moneyMovesOncePerKey,
@@ -51,10 +51,10 @@ const sharedRules: readonly Rule[] = [
 ];
 
 /** A kata's own rules, each under the id of the shared rule that it follows. A shared rule moves there. */
-export type OwnRules = Readonly<Record<string, readonly Rule[]>>;
+export type OwnRules = Readonly<Record<string, readonly PaymentRule[]>>;
 
 /** The shared rules with a kata's own. Each `sharper` rule takes the place of the shared one with its id. */
-export function rulesWith(own: OwnRules, sharper: readonly Rule[] = []): Rule[] {
+export function rulesWith(own: OwnRules, sharper: readonly PaymentRule[] = []): PaymentRule[] {
   const unknown = Object.keys(own).find((id) => !sharedRules.some((rule) => rule.id === id));
   if (unknown) throw new Error(`no shared rule has the id ${unknown}`);
   const moved = Object.values(own).flat();
@@ -65,7 +65,7 @@ export function rulesWith(own: OwnRules, sharper: readonly Rule[] = []): Rule[] 
 }
 
 /** The rule, but neither checked nor reached in an execution that is `excused`. */
-export const unless = (excused: (history: History) => boolean, rule: Rule): Rule => ({
+export const unless = (excused: (history: History) => boolean, rule: PaymentRule): PaymentRule => ({
   ...rule,
   reached: (history) => !excused(history) && (rule.reached?.(history) ?? true),
   check(history) {

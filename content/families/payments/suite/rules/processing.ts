@@ -1,6 +1,6 @@
 /** Rules for processing: which handler may call the processor, and when. */
 import { finding, type Finding } from '#grader/check/finding.ts';
-import { invariant, type Invariant } from '#grader/kit/invariant.ts';
+import { defineRule, type Rule } from '#grader/kit/rule.ts';
 import type { History } from '../../world/history.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { letter } from '../../world/schedule.ts';
@@ -13,7 +13,7 @@ import { workedTooLong } from './takeovers.ts';
 /** A handler that charges after its store call failed has broken another rule first. */
 const withoutClaim = ({ claimed }: Call, run: Run): boolean => run.storeFailed && !claimed;
 
-export const chargedWithAClaim = invariant<History>({
+export const chargedWithAClaim = defineRule<History>({
   id: 'charged-with-a-claim',
   title: 'Only the handler that holds the claim charges',
   explanation: 'Only a write that wins the key keeps other requests out. Without one, two servers can charge at once.',
@@ -36,7 +36,7 @@ export const chargedWithAClaim = invariant<History>({
   }),
 });
 
-export const savedBeforeAnswered = invariant<History>({
+export const savedBeforeAnswered = defineRule<History>({
   id: 'saved-before-answered',
   title: 'The record is written before the response is sent',
   explanation:
@@ -71,7 +71,7 @@ function lossText({ after, repeats, name: called }: Call, owner: Run, { store }:
   return `${after ? 'overwrote' : 'deleted'} ${letter(owner.index)}’s claim with ${repeats ? 'the second attempt of its' : 'its'} ${called}`;
 }
 
-export const secondCreate = (overtaken: Overtaken): Invariant<History>['check'] =>
+export const secondCreate = (overtaken: Overtaken): Rule<History>['check'] =>
   ofAnyRun((run, history) => {
     const { runs } = history;
     const call = run.creates.find(({ rival }) => rival && sameBody(runs[rival.request]!, run));
@@ -85,7 +85,7 @@ export const secondCreate = (overtaken: Overtaken): Invariant<History>['check'] 
     return because(found, cause);
   });
 
-export const oneCreateAtATime = invariant<History>({
+export const oneCreateAtATime = defineRule<History>({
   id: 'one-create-at-a-time',
   title: 'Only one charge call per key is in flight',
   explanation:
@@ -95,7 +95,7 @@ export const oneCreateAtATime = invariant<History>({
   check: secondCreate(workedTooLong),
 });
 
-export const createAfterStoredAnswer = (overtaken: Overtaken): Invariant<History>['check'] =>
+export const createAfterStoredAnswer = (overtaken: Overtaken): Rule<History>['check'] =>
   ofAnyRun((run, history) => {
     const call = run.creates.find(({ known }) => known);
     if (!call || withoutClaim(call, run)) return null;
@@ -122,7 +122,7 @@ const createAfterGivenAnswer = ofAnyRun((run, history) => {
   return because(found, workedTooLong(run, call, history) ?? removed ?? null);
 });
 
-export const noReprocessing = invariant<History>({
+export const noReprocessing = defineRule<History>({
   id: 'no-reprocessing',
   title: 'No charge call follows a final response',
   explanation:

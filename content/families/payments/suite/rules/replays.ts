@@ -1,6 +1,6 @@
 /** Rules for duplicates and retries: they get the first response again. */
 import { finding, type Finding } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 import type { History } from '../../world/history.ts';
 import { sameResponse } from '../../world/responses.ts';
 import type { Run } from '../../world/runs.ts';
@@ -23,7 +23,7 @@ import { duplicateInFlight, retried, wasCharged } from './situations.ts';
 import { expiredEarly, toRepeat } from './retention.ts';
 import { gaveUpOnRead } from './slow-reads.ts';
 
-export const inFlightDuplicate = invariant<History>({
+export const inFlightDuplicate = defineRule<History>({
   id: 'in-flight-duplicate-refused-or-waits',
   title: 'A duplicate in flight gets 409 or the first response',
   explanation: 'The first request may yet succeed, so any other answer could mislead the client about its payment.',
@@ -70,7 +70,7 @@ function unlike(first: Run, run: Run): Finding {
   return because(found, finding`${Name(first)} had stored ${what} ${done(write)}.`);
 }
 
-export const replayRepeatsTheAnswer = invariant<History>({
+export const replayRepeatsTheAnswer = defineRule<History>({
   id: 'replay-repeats-the-answer',
   title: 'A retry gets the same response',
   explanation: 'The first response may have been lost. The retry is then the client’s only way to learn what happened.',
@@ -96,7 +96,7 @@ export const replayRepeatsTheAnswer = invariant<History>({
   }),
 });
 
-export const declinedIsFinal = invariant<History>({
+export const declinedIsFinal = defineRule<History>({
   id: 'declined-is-final',
   title: 'A decline gets 402, and so does its retry',
   explanation: 'A client that was told “declined” may have paid another way. A retry must not change the outcome.',

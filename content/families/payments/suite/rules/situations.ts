@@ -1,4 +1,4 @@
-/** The situations that put a rule to the test. Each is an `Invariant.reached`, or makes one. */
+/** The situations that put a rule to the test. Each is an `Rule.reached`, or makes one. */
 import type { History } from '../../world/history.ts';
 import type { Run } from '../../world/runs.ts';
 import { answerOf, isBefore, isCharged, overlap, sameBody } from './facts.ts';

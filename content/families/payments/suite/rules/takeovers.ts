@@ -3,7 +3,7 @@
  * next one that charges has taken it over.
  */
 import { type Finding, finding } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 import type { History } from '../../world/history.ts';
 import { isFinal } from '../../world/responses.ts';
 import type { Call, Run } from '../../world/runs.ts';
@@ -53,7 +53,7 @@ function ranOut(owner: Run, { effectAt }: Call): Finding | null {
 /** A handler may keep its times in whole seconds. */
 const roundingMs = 1_000;
 
-export const leftClaimKeepsItsBody = invariant<History>({
+export const leftClaimKeepsItsBody = defineRule<History>({
   id: 'left-claim-keeps-its-body',
   title: 'An abandoned claim is taken over only for the same body',
   explanation:
@@ -71,7 +71,7 @@ export const leftClaimKeepsItsBody = invariant<History>({
   }),
 });
 
-export const youngClaimLeftAlone = invariant<History>({
+export const youngClaimLeftAlone = defineRule<History>({
   id: 'young-claim-left-alone',
   title: 'Only a claim that is more than two minutes old is taken over',
   explanation:
@@ -89,7 +89,7 @@ export const youngClaimLeftAlone = invariant<History>({
   }),
 });
 
-export const staleClaimRecovered = invariant<History>({
+export const staleClaimRecovered = defineRule<History>({
   id: 'stale-claim-recovered',
   title: 'An abandoned claim is taken over',
   explanation:

@@ -4,7 +4,7 @@ import type { SessionResult } from '#contract/judge/judge-session.ts';
 import { isFull } from '#contract/testing/depth.ts';
 import { Entry } from '#grader/kit/schedule-data.ts';
 import type { KitSuite } from '#grader/kit/suite.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { expectToReplay } from '#grader/kit/testing/replaying.ts';
 import { applied, type Edit, mutantOf } from '#content/testing/mutants.ts';
@@ -38,7 +38,7 @@ export function testVariant({ slug, suite, store, directed, pinned, sentences, c
   const plain = solutions.find(({ file }) => file === 'plain.js')!.source;
 
   async function judge(source: string, schedules = early): Promise<SessionResult & { kind: 'explored' }> {
-    const session = suite.open(inProcessGuest(source), { seed: 7301, schedules });
+    const session = suite.open(inProcessProgram(source), { seed: 7301, schedules });
     await inTime(session.exploring(Infinity));
     const result = await inTime(session.concluding());
     if (result.kind === 'crashed') throw new Error(result.error);
@@ -77,7 +77,7 @@ export function testVariant({ slug, suite, store, directed, pinned, sentences, c
   test.each(Object.keys(sentences).slice(0, isFull ? undefined : 1))(
     'the counterexamples of %s replay',
     async (name) => {
-      await expectToReplay(suite, inProcessGuest((await mutantOf(slug, name)).source), inProcessGuest(plain));
+      await expectToReplay(suite, inProcessProgram((await mutantOf(slug, name)).source), inProcessProgram(plain));
     },
   );
 

@@ -6,7 +6,7 @@ import { sceneOf } from '#ui/execution/story/scene.ts';
 import { traceSchema } from '#contract/verdict/trace.ts';
 import { silent } from '#grader/kit/log.ts';
 import { subjectOf } from '#grader/kit/subject.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { tableOf } from '#ops/commands/grade/counterexample-text.ts';
 import { painter } from '#ops/commands/grade/paint.ts';
@@ -19,7 +19,7 @@ import { traceOf } from '../../world/trace/trace.ts';
 export async function shown(store: Store, lines: string, ...troubles: Trouble[]) {
   const source = `export async function handlePayment(_, { redis, table, charges, now, sleep }) { ${lines} }`;
   const schedule = { requests: [request(at0)], troubles, turns: [] };
-  const history = await inTime(playSchedule(store, schedule, subjectOf(inProcessGuest(source)), silent));
+  const history = await inTime(playSchedule(store, schedule, subjectOf(inProcessProgram(source)), silent));
   const trace = traceSchema.parse(traceOf(history));
   const last = trace.events.length - 1;
   const layout = layoutSpaceTime(trace, { size: 'full', width: 800 });

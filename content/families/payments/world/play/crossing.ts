@@ -14,7 +14,7 @@ const proxyHeaders = {
   traceparent: '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01',
 };
 
-/** Builds a fresh request object that only the guest holds. */
+/** Builds a fresh request object that only the program holds. */
 export function requestOf({ key, body, reordered, proxied }: RequestPlan): unknown {
   const { amount, currency, card_token } = bodies[body]!;
   const members = reordered ? { card_token, currency, amount } : { amount, currency, card_token };

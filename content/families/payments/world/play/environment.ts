@@ -1,6 +1,6 @@
 /**
  * The environment that a handler receives. Its functions only queue calls: the judge reads and applies them once the
- * guest's code is idle. Arguments are serialised to JSON immediately, so later changes have no effect and getters
+ * program's code is idle. Arguments are serialised to JSON immediately, so later changes have no effect and getters
  * cannot run during the judge's own work.
  */
 import type { Process } from '#grader/sim/service/process.ts';

@@ -5,7 +5,7 @@ import { endOf } from '#grader/kit/counterexample.ts';
 import { silent } from '#grader/kit/log.ts';
 import { subjectOf } from '#grader/kit/subject.ts';
 import type { KitSuite } from '#grader/kit/suite.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { program } from '#content/katas/idempotent-payments/levels/program.ts';
 import { table } from '#content/katas/idempotent-payments/world/table.ts';
@@ -25,7 +25,7 @@ describe.each(Object.entries(steers))('%s', async (slug, steer) => {
   const few = all.filter(({ leads }) => leads).slice(1, 2);
 
   test.each(byDepth(few, all))('the author of $file takes over at any step', { timeout: 300_000 }, async (mutant) => {
-    const session = suite.open(inProcessGuest(mutant.source), { seed: 1, schedules: byDepth(400, 1_000) });
+    const session = suite.open(inProcessProgram(mutant.source), { seed: 1, schedules: byDepth(400, 1_000) });
     await inTime(session.exploring(Infinity));
     const result = await inTime(session.concluding());
     if (result.kind === 'crashed') throw new Error(result.error);
@@ -53,9 +53,9 @@ describe.each(Object.entries(steers))('%s', async (slug, steer) => {
 
 async function recorded(source: string, parts: Partial<Schedule>) {
   const schedule = { requests: [request(at0)], troubles: [], turns: [], ...parts };
-  const guest = inProcessGuest(source);
-  guest.reseed(atTheStart.counterexample.seed);
-  const trace = endOf(traceOf(await inTime(playSchedule(table, schedule, subjectOf(guest), silent))));
+  const loaded = inProcessProgram(source);
+  loaded.reseed(atTheStart.counterexample.seed);
+  const trace = endOf(traceOf(await inTime(playSchedule(table, schedule, subjectOf(loaded), silent))));
   const counterexample = { ...atTheStart.counterexample, schedule: asData(schedule), trace };
   return { counterexample, play: playerOf(steers['idempotent-payments'], source) };
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { offeredIn } from '#contract/game/steering.ts';
 import { steered } from '#grader/kit/steering.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { playerOf } from '#content/levels/testing/games.ts';
 import { atTheStart, expectSound, steers } from './testing/games.ts';
@@ -96,7 +96,7 @@ test('a call with invalid arguments can only be rejected', async () => {
 test('a level limits the requests, and refuses a setup that it cannot read', async () => {
   const play = (setup: unknown) =>
     inTime(
-      steered(steers['idempotent-payments'], inProcessGuest(handler('')), {
+      steered(steers['idempotent-payments'], inProcessProgram(handler('')), {
         opening: { kind: 'level', setup },
         moves: ['retry', 'retry'],
       }),
@@ -106,8 +106,8 @@ test('a level limits the requests, and refuses a setup that it cannot read', asy
 });
 
 test('a rejection that nobody handles ends the game', async () => {
-  const guest = inProcessGuest(handler(`store.get('k').then(() => {}); await sleep(9)`));
-  const steps = steered(steers['idempotent-payments'], guest, { opening: atTheStart, moves: ['fail A'] });
+  const program = inProcessProgram(handler(`store.get('k').then(() => {}); await sleep(9)`));
+  const steps = steered(steers['idempotent-payments'], program, { opening: atTheStart, moves: ['fail A'] });
   expect(await inTime(steps, { hearsRejections: true })).toMatchObject({
     position: { threw: { error: 'Error: The store is unavailable' }, groups: [] },
   });

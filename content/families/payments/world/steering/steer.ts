@@ -85,7 +85,7 @@ function plan(helm: Helm, move: Move, planNext: () => void): void {
   });
 }
 
-/** A rejection that nobody handles ends the world, if the guest reports it. A handler's own only ends its request. */
+/** A rejection that nobody handles ends the world, if the program reports it. A handler's own only ends its request. */
 function escapedIn({ deeds }: Helm): Position['threw'] {
   const escaped = deeds.world.processes.flatMap(({ turn }) => turn.deeds).find((deed) => deed.kind === 'escaped');
   return escaped && 'error' in escaped ? { error: escaped.error } : undefined;

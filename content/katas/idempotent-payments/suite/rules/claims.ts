@@ -1,14 +1,14 @@
 /** A request that answers must not leave its claim in the table. */
-import { type Finding, finding } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
 import { answerOf, hasClaimed, ofAnyRun } from '#content/families/payments/suite/rules/facts.ts';
 import { answered } from '#content/families/payments/suite/rules/situations.ts';
 import type { History } from '#content/families/payments/world/history.ts';
 import type { Call, Run } from '#content/families/payments/world/runs.ts';
 import { clock, done, ended, Name, when } from '#content/families/payments/world/phrases.ts';
 import { lastWriteBefore, updateIn } from './records.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 
-export const noClaimLeftBehind = invariant<History>({
+export const noClaimLeftBehind = defineRule<History>({
   id: 'no-claim-left-behind',
   title: 'A request that answers leaves no claim behind',
   explanation: 'A claim that no handler is working on turns the client’s retries away, so the customer cannot pay.',

@@ -1,6 +1,5 @@
 /** A completed record must stay as it is. */
 import { finding } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
 import { settledBy } from '#content/families/payments/suite/rules/facts.ts';
 import { answered } from '#content/families/payments/suite/rules/situations.ts';
 import type { History } from '#content/families/payments/world/history.ts';
@@ -9,6 +8,7 @@ import type { Call, Run } from '#content/families/payments/world/runs.ts';
 import { dayMs } from '#content/families/payments/world/schedule.ts';
 import { because, done, made, name, Name, when } from '#content/families/payments/world/phrases.ts';
 import { lookedAbandoned } from './takeovers.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 
 /** Whether the request calls the processor, but had no outcome from it yet when this call took effect. */
 function hasNoOutcomeYet(run: Run, { effectIn }: Call): boolean {
@@ -16,7 +16,7 @@ function hasNoOutcomeYet(run: Run, { effectIn }: Call): boolean {
   return charges.length > 0 && !charges.some((charge) => settledBy(charge, effectIn!));
 }
 
-export const completedIsTerminal = invariant<History>({
+export const completedIsTerminal = defineRule<History>({
   id: 'completed-is-terminal',
   title: 'A completed record is final',
   explanation:

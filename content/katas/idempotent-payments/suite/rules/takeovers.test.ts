@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { silent } from '#grader/kit/log.ts';
 import { subjectOf } from '#grader/kit/subject.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { playSchedule } from '#content/families/payments/world/play/play.ts';
 import { at0, later, request, type Trouble } from '#content/families/payments/world/schedule.ts';
@@ -15,7 +15,7 @@ const source = readFileSync(join(import.meta.dirname, '../../solutions/reopens-i
 test.each(['CHARGE_TIMEOUT', 'CHARGE_UNAVAILABLE'] as const)(
   'a retry may reopen a record in which a killed server stored %s, whenever the retry arrives',
   async (code) => {
-    const subject = subjectOf(inProcessGuest(source));
+    const subject = subjectOf(inProcessProgram(source));
     const troubles: Trouble[] = [
       { kind: 'charge-fails', request: 0, nth: 0, code, applied: false },
       { kind: 'killed', request: 0, on: 'store', nth: 1, applied: true },

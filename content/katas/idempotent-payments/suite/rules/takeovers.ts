@@ -1,7 +1,7 @@
 /** The shared rules for takeovers, made sharper: a record says whose claim it is, and how old. */
 import { grouped } from '#contract/text/counted.ts';
 import { finding, type Finding } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 import {
   answerOf,
   isBefore,
@@ -33,7 +33,7 @@ import {
 } from '#content/families/payments/world/phrases.ts';
 import { claimFound, createdAtOf, updateIn } from './records.ts';
 
-export const leftClaimKeepsItsBody = invariant<History>({
+export const leftClaimKeepsItsBody = defineRule<History>({
   ...shared.leftClaimKeepsItsBody,
   reached: repeated((run, first) => claimFound(run) === 'abandoned' && !sameBody(first, run)),
   check: ofAnyRun((owner, { runs }) => {
@@ -48,7 +48,7 @@ export const leftClaimKeepsItsBody = invariant<History>({
   }),
 });
 
-export const youngClaimLeftAlone = invariant<History>({
+export const youngClaimLeftAlone = defineRule<History>({
   ...shared.youngClaimLeftAlone,
   reached: answered((run) => claimFound(run) === 'young'),
   check: ofAnyRun((owner, { runs }) => {
@@ -68,7 +68,7 @@ export const youngClaimLeftAlone = invariant<History>({
   }),
 });
 
-export const staleClaimRecovered = invariant<History>({
+export const staleClaimRecovered = defineRule<History>({
   ...shared.staleClaimRecovered,
   reached: repeated((run, first) => claimFound(run) === 'abandoned' && sameBody(first, run) && untroubled(run)),
   check: ofAnyRun((run) => {
@@ -85,12 +85,12 @@ export const staleClaimRecovered = invariant<History>({
   }),
 });
 
-export const oneCreateAtATime = invariant<History>({
+export const oneCreateAtATime = defineRule<History>({
   ...processing.oneCreateAtATime,
   check: processing.secondCreate(lookedAbandoned),
 });
 
-export const noReprocessing = invariant<History>({
+export const noReprocessing = defineRule<History>({
   ...processing.noReprocessing,
   reached: answered(({ found }) => !!found?.record?.response && isFinal(found.record.response)),
   check: processing.createAfterStoredAnswer(lookedAbandoned),

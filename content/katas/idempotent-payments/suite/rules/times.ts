@@ -1,8 +1,6 @@
 /** The shared rules for times, made sharper: the contract fixes a record's `ttlMs` and `createdAt`. */
 import { finding, type Finding } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
 import { answerOf, ofAnyRun } from '#content/families/payments/suite/rules/facts.ts';
-import * as shared from '#content/families/payments/suite/rules/expiry.ts';
 import { callsAsAgreed as wellFormedCalls, misuseOf } from '#content/families/payments/suite/rules/failures.ts';
 import { expiredEarly, livesMs, toRepeat } from '#content/families/payments/suite/rules/retention.ts';
 import type { History } from '#content/families/payments/world/history.ts';
@@ -10,8 +8,10 @@ import type { Run } from '#content/families/payments/world/runs.ts';
 import { dayMs, epochMs } from '#content/families/payments/world/schedule.ts';
 import { arrived, clock, done, made, Name, name, when } from '#content/families/payments/world/phrases.ts';
 import { createdAtOf } from './records.ts';
+import { defineRule } from '#grader/kit/rule.ts';
+import * as shared from '#content/families/payments/suite/rules/expiry.ts';
 
-export const keysLiveForADay = invariant<History>({
+export const keysLiveForADay = defineRule<History>({
   ...shared.keysLiveForADay,
   check: ofAnyRun((run, history) => {
     const first = toRepeat(run);
@@ -37,7 +37,7 @@ function onlyJustInTime(first: Run, run: Run, { calls }: History): Finding | nul
   return finding`${Name(first)} inserted its record ${done(insert)} with a ttlMs of ${livesMs(insert)!}, which is ${clock(dayMs - livesMs(insert)!)} short of 24 hours (${dayMs} ms). ${Name(run)} arrived ${when(run.startedIn, run.arrivedAt, insert)}, just in time, but a later retry would be charged again.`;
 }
 
-export const keysExpire = invariant<History>({
+export const keysExpire = defineRule<History>({
   ...shared.keysExpire,
   check: ofAnyRun((run, history) => {
     const before = shared.stillHeldBy(run, history);
@@ -51,7 +51,7 @@ export const keysExpire = invariant<History>({
 /** A program that counts nanoseconds, as Go does, rounds otherwise than the judge, and may be microseconds ahead. */
 const aheadMsMax = 0.1;
 
-export const callsAsAgreed = invariant<History>({
+export const callsAsAgreed = defineRule<History>({
   ...wellFormedCalls,
   explanation:
     'A real store or processor refuses a malformed call, and the payment fails. A `createdAt` that is not from `now()` misleads other handlers about whether a claim is abandoned.',

@@ -1,6 +1,6 @@
 /** Counts the handler's lines with the formatter of its language. */
 import { readFileSync } from 'node:fs';
-import { languageRecords } from '#contract/language/languages.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import type { Submitted } from '#contract/judge/static-checks.ts';
 import { countGoLines } from '#content/source/go-line-count.ts';
 import { countLines, type LineCount } from '#content/source/line-count.ts';
@@ -12,7 +12,7 @@ let ruffIsStarted = false;
 
 /** Ruff starts on first use, so a process that checks no Python never loads it. */
 export async function handlerLength({ source, language, formatted }: Omit<Submitted, 'texts'>): Promise<LineCount> {
-  const [{ parser }, name] = [languageRecords[language], limitedFunctionIn(language, handlerLimit)];
+  const [{ parser }, name] = [languageTraits[language], limitedFunctionIn(language, handlerLimit)];
   if (parser === 'gofmt')
     return formatted === undefined
       ? { kind: 'unformattable', message: 'gofmt’s text is too long.' }

@@ -12,7 +12,7 @@ import { handlerUnder30Lines, schemaIsAValidTable } from './rules.ts';
 import { parserIsSound, tableProblem } from './table.ts';
 
 const checks: StaticChecks = {
-  invariants: [schemaIsAValidTable, handlerUnder30Lines],
+  rules: [schemaIsAValidTable, handlerUnder30Lines],
 
   async warm() {
     await handlerLength({ source: 'export function handlePayment() {}', language: 'typescript' });

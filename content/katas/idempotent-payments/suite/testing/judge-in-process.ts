@@ -1,16 +1,16 @@
-/** Runs the suite on a guest in this process. The guest's microtasks run between the suite's steps. */
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+/** Runs the suite on a program in this process. The program's microtasks run between the suite's steps. */
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import suite from '../index.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 
 /** Explores the schedules with a source, and returns the session's result. Static checks do not run. */
 export async function judge(source: string, { seed = 1, schedules = 800 } = {}) {
-  const session = suite.open(inProcessGuest(source), { seed, schedules });
+  const session = suite.open(inProcessProgram(source), { seed, schedules });
   await inTime(session.exploring(Infinity));
   return inTime(session.concluding());
 }
 
-/** The broken invariants other than bonuses, each as "id: message", or the error if the guest crashed. */
+/** The broken rules other than bonuses, each as "id: message", or the error if the program crashed. */
 export async function brokenBy(source: string, options?: { seed?: number; schedules?: number }): Promise<string[]> {
   const result = await judge(source, options);
   if (result.kind === 'crashed') return [`crashed: ${result.error}`];
@@ -18,4 +18,4 @@ export async function brokenBy(source: string, options?: { seed?: number; schedu
 }
 
 /** Plays the visible scenario with a source, as Run does. */
-export const run = (source: string) => inTime(suite.running(inProcessGuest(source), { seed: 1 }));
+export const run = (source: string) => inTime(suite.running(inProcessProgram(source), { seed: 1 }));

@@ -8,7 +8,7 @@ export interface Answer {
   given: Given;
   /** The function's name as messages show it, such as `verify()`. */
   asked: string;
-  /** The guest function itself. */
+  /** The program function itself. */
   function: unknown;
   right: readonly Pair[];
   /** The results of a first call, and of a second call on the same module with an equal trace. */
@@ -25,15 +25,15 @@ export function ask(subject: Subject, name: string, given: Given, another: Given
   const asked = `${name}()`;
   const copyOf = (trace: Given): GivenLine[] => subject.handOver(linesOf(trace));
   const handed = copyOf(given);
-  const answerOf = (guest: unknown, lines: GivenLine[]) => {
+  const answerOf = (program: unknown, lines: GivenLine[]) => {
     const most = 2 * lines.length ** 2 + 16;
-    const answer = subject.call(asked, () => (guest as (trace: unknown) => unknown)(lines));
+    const answer = subject.call(asked, () => (program as (trace: unknown) => unknown)(lines));
     return readPairs(subject, answer, most);
   };
 
-  const guest = loadFunction(subject, name);
-  const first = answerOf(guest, handed);
-  const second = answerOf(guest, copyOf(given));
+  const program = loadFunction(subject, name);
+  const first = answerOf(program, handed);
+  const second = answerOf(program, copyOf(given));
   const changed = changedLine(subject, handed, linesOf(given));
 
   const other = loadFunction(subject, name);
@@ -41,7 +41,7 @@ export function ask(subject: Subject, name: string, given: Given, another: Given
   const again = answerOf(other, copyOf(another));
   // If the answers for the other trace differ, skip this check: the schedule for that trace reports it.
   const afterAnother = sameAnswer(once, again) ? answerOf(other, copyOf(given)) : second;
-  return { given, asked, function: guest, right, first, second, afterAnother, changedLine: changed };
+  return { given, asked, function: program, right, first, second, afterAnother, changedLine: changed };
 }
 
 const sameAnswer = (a: ReadPairs, b: ReadPairs): boolean =>
@@ -49,7 +49,7 @@ const sameAnswer = (a: ReadPairs, b: ReadPairs): boolean =>
   a.pairs.length === b.pairs.length &&
   a.pairs.every(([i, j], index) => i === b.pairs[index]![0] && j === b.pairs[index]![1]);
 
-/** Treats the lines as hostile, because the guest has had access to them. */
+/** Treats the lines as hostile, because the program has had access to them. */
 function changedLine(subject: Subject, handed: readonly GivenLine[], original: readonly GivenLine[]): number | null {
   const index = subject.touch(() => {
     const longer = Math.max(handed.length, original.length);

@@ -26,7 +26,7 @@ export interface Difference {
 }
 
 interface Repeated {
-  /** The guest function that was called first. */
+  /** The program function that was called first. */
   simulate: unknown;
   trace: ReadTrace;
   difference: Difference | null;
@@ -57,8 +57,8 @@ export function repeated(subject: Subject, call: Call): Repeated {
 /** `again` is the error if the second call crashed. */
 function trial(subject: Subject, { processes, ticks, draws, seed, between }: Call) {
   const simulate = loadFunction(subject, 'simulate');
-  const callOn = (guest: unknown) =>
-    callSimulate(subject, guest, { processes, ticks, fraction: sequence(draws, seed) });
+  const callOn = (program: unknown) =>
+    callSimulate(subject, program, { processes, ticks, fraction: sequence(draws, seed) });
   const trace = callOn(simulate);
   const used = between === null ? simulate : loadFunction(subject, 'simulate');
   if (between !== null)

@@ -14,5 +14,5 @@ export default defineSuite({
   reset: forgetExecution,
   stages: [stage],
   scenarios: stage.scenarios,
-  invariants: processRules,
+  rules: processRules,
 });

@@ -31,7 +31,7 @@ export const concurrency = scenario<Schedule, Answer>({
   share: 10,
   seeded: (random) => seededSchedule(random, size),
   play: (schedule, subject, log) => put('concurrentPairs', schedule, subject, log, concurrentPairs),
-  invariants: [
+  rules: [
     rule.traceLeftAsGiven,
     rule.answersWellFormed,
     rule.concurrentPairsAreConcurrent,
@@ -55,7 +55,7 @@ export const verification = scenario<Schedule, Answer>({
     return random.chance(0.3) ? schedule : tampered(random, schedule);
   },
   play: (schedule, subject, log) => put('verify', schedule, subject, log, deniedPairs),
-  invariants: [
+  rules: [
     rule.traceLeftAsGiven,
     rule.answersWellFormed,
     rule.verifyReportsOnlyFaults,

@@ -24,7 +24,7 @@ export const drivenProcesses = scenario<Schedule, Driven>({
   share: 60,
   seeded: (random) => seededSchedule(random, { processes: [1, 6], events: [3, 32] }),
   play: drive,
-  invariants: [
+  rules: [
     own.clocksStartAtZero,
     own.stampsWellFormed,
     own.messageNamesBothEnds,

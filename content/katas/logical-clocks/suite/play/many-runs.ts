@@ -59,7 +59,7 @@ export const manyRuns = scenario<Batch, Runs>({
   title: 'Many simulations, looked at together',
   // Enough runs that a simulation with half the equal odds everywhere misses a pair about once in 100,000 solutions.
   directed: [batch(1, 5), batch(2, 60), batch(3, 100), batch(4, 160), batch(5, 240), batch(2, 60, 4)],
-  invariants: [
+  rules: [
     rule.randomnessDecides,
     rule.everyKindOccurs,
     rule.everyPairExchangesMessages,
@@ -78,7 +78,7 @@ export const shortRuns = scenario<Batch, Runs>({
     { ...batch(2, 500), ticks: 16 },
     { ...batch(3, 120), ticks: 3 },
   ],
-  invariants: [rule.everyTickIsRandom],
+  rules: [rule.everyTickIsRandom],
 });
 
 /** A few long runs show a scripted stretch of about a dozen ticks, or an ending that delivers the queued messages. */
@@ -87,7 +87,7 @@ export const longRuns = scenario<Batch, Runs>({
   id: 'long-runs',
   title: 'A few long simulations, looked at stretch by stretch',
   directed: [2, 3, 4, 5].map((processes) => ({ ...batch(processes, 4), ticks: 400 })),
-  invariants: [rule.everyTickIsRandom],
+  rules: [rule.everyTickIsRandom],
 });
 
 /** Runs that start like the first. A few are enough, because each is almost certain to differ. */

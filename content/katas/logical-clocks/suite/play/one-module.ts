@@ -2,7 +2,7 @@
  * Scenario: the judge drives processes that all come from one module instance, so clocks in a module-level or static
  * variable get mixed up. Only the part `process` needs it: in the whole kata, `simulate` puts them together.
  */
-import type { Invariant } from '#grader/kit/invariant.ts';
+import type { Rule } from '#grader/kit/rule.ts';
 import { type Log, silent } from '#grader/kit/log.ts';
 import { scenario } from '#grader/kit/scenario.ts';
 import type { Subject } from '#grader/kit/subject.ts';
@@ -32,7 +32,7 @@ interface Shared {
 
 const ordinary = directedSchedules[0]!;
 
-const ofSharing = (rule: Invariant<Driven>): Invariant<Shared> => ({
+const ofSharing = (rule: Rule<Driven>): Rule<Shared> => ({
   ...rule,
   reached: ({ execution, isRightApart }) => isRightApart && (rule.reached?.(execution) ?? true),
   check({ execution, earlier, isRightApart }) {
@@ -54,7 +54,7 @@ export const oneModule = scenario<Sharing, Shared>({
   share: 0,
   seeded: () => ({ schedule: ordinary, earlier: 2 }),
   play,
-  invariants: processRules.map(ofSharing),
+  rules: processRules.map(ofSharing),
   *smaller({ schedule, earlier }) {
     for (const smaller of smallerSchedules(schedule)) yield { schedule: smaller, earlier };
   },

@@ -38,7 +38,7 @@ export const simulatedRuns = scenario<Call, own.Simulated>({
     between: random.chance(0.2) ? random.between(1, 5) : null,
   }),
   play,
-  invariants: [
+  rules: [
     own.ofSimulate(own.traceWellFormed),
     own.ofSimulate(own.oneEventPerTick),
     own.ofSimulate(own.messageNumbersAreUnique),

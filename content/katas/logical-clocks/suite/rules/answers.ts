@@ -1,12 +1,12 @@
 /** Rules for the two functions that take a trace: `concurrentPairs` and `verify`. */
 import { counted } from '#contract/text/counted.ts';
-import { Citation, finding, type Finding, theEvent } from '#grader/check/finding.ts';
-import { invariant, type Invariant } from '#grader/kit/invariant.ts';
+import { Citation, finding, theEvent, type Finding } from '#grader/check/finding.ts';
 import type { Pair, ReadPairs } from '../../world/pairs.ts';
 import { listText, stampText } from '../../world/stamp.ts';
 import type { Answer } from '../books/answer.ts';
 import { framed } from './framed.ts';
 import { corruptedIn } from '../schedules/given-trace.ts';
+import { defineRule, type Rule } from '#grader/kit/rule.ts';
 
 const key = ([a, b]: Pair) => `${a} ${b}`;
 const nowhere = (answer: Answer, words: string) => new Citation(Math.max(0, answer.given.history.length - 1), words);
@@ -49,7 +49,7 @@ function eventsOf({ given: { history } }: Answer, [a, b]: Pair): [Citation, Cita
   return [new Citation(a, `the ${first!}`), new Citation(b, `the ${second!}`)];
 }
 
-export const traceLeftAsGiven = invariant<Answer>({
+export const traceLeftAsGiven = defineRule<Answer>({
   id: 'trace-left-as-given',
   title: 'The input trace is not modified',
   explanation: 'The caller still needs the trace afterwards, and the pairs that you return are indices into it.',
@@ -61,7 +61,7 @@ export const traceLeftAsGiven = invariant<Answer>({
       : finding`${corruption(answer)}${answer.asked} modified the trace it was given, starting with ${theEvent(answer.changedLine)}.`,
 });
 
-export const answersWellFormed = invariant<Answer>({
+export const answersWellFormed = defineRule<Answer>({
   id: 'answers-well-formed',
   title: 'The result is a list of index pairs',
   explanation: 'The caller looks up both events of each pair in the trace, so each pair must hold two valid indices.',
@@ -77,7 +77,7 @@ export const answersWellFormed = invariant<Answer>({
   }),
 });
 
-export const concurrentPairsAreConcurrent = invariant<Answer>({
+export const concurrentPairsAreConcurrent = defineRule<Answer>({
   id: 'concurrent-pairs-are-concurrent',
   title: 'No ordered pair is reported as concurrent',
   explanation:
@@ -94,7 +94,7 @@ export const concurrentPairsAreConcurrent = invariant<Answer>({
   }),
 });
 
-export const concurrentPairsComplete = invariant<Answer>({
+export const concurrentPairsComplete = defineRule<Answer>({
   id: 'concurrent-pairs-complete',
   title: 'Every concurrent pair is found',
   explanation:
@@ -110,7 +110,7 @@ export const concurrentPairsComplete = invariant<Answer>({
   }),
 });
 
-export const verifyReportsOnlyFaults = invariant<Answer>({
+export const verifyReportsOnlyFaults = defineRule<Answer>({
   id: 'verify-reports-only-faults',
   title: 'verify() reports only pairs whose stamps contradict their order',
   explanation:
@@ -131,7 +131,7 @@ export const verifyReportsOnlyFaults = invariant<Answer>({
   }),
 });
 
-export const verifyReportsEveryFault = invariant<Answer>({
+export const verifyReportsEveryFault = defineRule<Answer>({
   id: 'verify-reports-every-fault',
   title: 'verify() reports every pair whose stamps contradict its order',
   explanation:
@@ -147,7 +147,7 @@ export const verifyReportsEveryFault = invariant<Answer>({
   }),
 });
 
-export const pairsInOrderOnce: Invariant<Answer> = invariant({
+export const pairsInOrderOnce: Rule<Answer> = defineRule({
   id: 'pairs-in-order-once',
   title: 'Pairs are sorted, unique and the right way round',
   explanation: 'With one fixed order and no repeats, a caller can count the pairs and compare two results directly.',

@@ -3,11 +3,11 @@
  * that went wrong, not a later one that inherited the error. The last rule is the property that the clocks exist to
  * provide.
  */
-import { at, type Finding, finding } from '#grader/check/finding.ts';
+import { at, finding, type Finding } from '#grader/check/finding.ts';
 import { vectorOrder } from '#grader/check/vector-order.ts';
-import { invariant } from '#grader/kit/invariant.ts';
 import { listText, sameVector } from '../../world/stamp.ts';
 import { clockBefore, type Clocked } from '../books/clocked.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 
 /** Checks the events in order, and returns the first finding. */
 function firstOf(execution: Clocked, check: (tick: number) => Finding | null): Finding | null {
@@ -21,7 +21,7 @@ function firstOf(execution: Clocked, check: (tick: number) => Finding | null): F
 /** Whether any message arrived. Without one, the rules for merging are not tested. */
 export const hasReceive = ({ events }: Clocked): boolean => events.some(({ sentAt }) => sentAt !== undefined);
 
-export const ownEntryCountsEvents = invariant<Clocked>({
+export const ownEntryCountsEvents = defineRule<Clocked>({
   id: 'own-entry-counts-events',
   title: 'A process’s own entry counts its events',
   explanation:
@@ -38,7 +38,7 @@ export const ownEntryCountsEvents = invariant<Clocked>({
     }),
 });
 
-export const onlyOwnEntryMoves = invariant<Clocked>({
+export const onlyOwnEntryMoves = defineRule<Clocked>({
   id: 'only-own-entry-moves',
   title: 'A process learns about others only through messages',
   explanation:
@@ -56,7 +56,7 @@ export const onlyOwnEntryMoves = invariant<Clocked>({
     }),
 });
 
-export const mergeTakesMaximum = invariant<Clocked>({
+export const mergeTakesMaximum = defineRule<Clocked>({
   id: 'merge-takes-maximum',
   title: 'A receive takes the larger of each entry',
   explanation:
@@ -76,7 +76,7 @@ export const mergeTakesMaximum = invariant<Clocked>({
     }),
 });
 
-export const lamportAdvancesByOne = invariant<Clocked>({
+export const lamportAdvancesByOne = defineRule<Clocked>({
   id: 'lamport-advances-by-one',
   title: 'A local event or a send adds one to the Lamport counter',
   explanation: 'The counter orders a process’s own events, so each of them must move it on.',
@@ -91,7 +91,7 @@ export const lamportAdvancesByOne = invariant<Clocked>({
     }),
 });
 
-export const lamportExceedsBoth = invariant<Clocked>({
+export const lamportExceedsBoth = defineRule<Clocked>({
   id: 'lamport-exceeds-both',
   title: 'A receive is later than its send and the process’s earlier events',
   explanation:
@@ -110,7 +110,7 @@ export const lamportExceedsBoth = invariant<Clocked>({
     }),
 });
 
-export const vectorOrderIsCausality = invariant<Clocked>({
+export const vectorOrderIsCausality = defineRule<Clocked>({
   id: 'vector-order-is-causality',
   title: 'One vector is less than another exactly when its event happened before',
   // Cites no line: either stamp may be the wrong one.

@@ -1,13 +1,13 @@
 /** Rules for `Process` that the judge can check only by driving it directly. */
 import { at, finding } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
 import { startedWrongly, unreadable } from '../../world/early-end.ts';
 import { sameStamp, stampText } from '../../world/stamp.ts';
 import { hasReceive } from './clocks.ts';
 import { previousOf } from '../books/clocked.ts';
 import type { Driven } from '../books/driven.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 
-export const clocksStartAtZero = invariant<Driven>({
+export const clocksStartAtZero = defineRule<Driven>({
   id: 'clocks-start-at-zero',
   title: 'Both clocks start at zero',
   explanation: 'Each counter counts events, and a new process knows of none. Any other start shifts every later stamp.',
@@ -16,7 +16,7 @@ export const clocksStartAtZero = invariant<Driven>({
   check: startedWrongly,
 });
 
-export const stampsWellFormed = invariant<Driven>({
+export const stampsWellFormed = defineRule<Driven>({
   id: 'stamps-well-formed',
   title: 'Stamps match the contract',
   explanation:
@@ -26,7 +26,7 @@ export const stampsWellFormed = invariant<Driven>({
   check: unreadable,
 });
 
-export const messageNamesBothEnds = invariant<Driven>({
+export const messageNamesBothEnds = defineRule<Driven>({
   id: 'message-names-both-ends',
   title: 'A message names its sender and receiver',
   explanation: 'The caller delivers a message by its `from` and `to`, so wrong ones send it to the wrong process.',
@@ -42,7 +42,7 @@ export const messageNamesBothEnds = invariant<Driven>({
   },
 });
 
-export const stampsNeverChange = invariant<Driven>({
+export const stampsNeverChange = defineRule<Driven>({
   id: 'stamps-never-change',
   title: 'Returned stamps and messages never change',
   // Cites no line, because one event returns the stamp and another changes it.
@@ -66,7 +66,7 @@ export const stampsNeverChange = invariant<Driven>({
   },
 });
 
-export const messageLeftAsReceived = invariant<Driven>({
+export const messageLeftAsReceived = defineRule<Driven>({
   id: 'message-left-as-received',
   title: 'A received message is not modified',
   explanation:
@@ -85,7 +85,7 @@ export const messageLeftAsReceived = invariant<Driven>({
   },
 });
 
-export const stampIsClockAfterEvent = invariant<Driven>({
+export const stampIsClockAfterEvent = defineRule<Driven>({
   id: 'stamp-is-clock-after-event',
   title: 'An event is stamped with the updated clocks',
   explanation:

@@ -1,12 +1,12 @@
 /** Rules over many traces: randomness must really decide, and must reach every possibility. */
 import { at, Citation, finding } from '#grader/check/finding.ts';
-import { invariant } from '#grader/kit/invariant.ts';
 import { kinds } from '../../world/kinds.ts';
-import { type Line, sendsOf } from '../../world/simulated.ts';
+import { sendsOf, type Line } from '../../world/simulated.ts';
 import type { ScriptedTick } from './scripted-tick.ts';
+import { defineRule } from '#grader/kit/rule.ts';
 
 export interface Runs {
-  /** The guest function that was called. */
+  /** The program function that was called. */
   simulate: unknown;
   ticks: number;
   processes: number;
@@ -27,7 +27,7 @@ const beginning = new Citation(shown - 1, 'the start of one run is shown');
 /** A lone process has nothing to choose. */
 const hasChoices = ({ processes, traces }: Runs): boolean => processes > 1 && traces.length > 0;
 
-export const everyKindOccurs = invariant<Runs>({
+export const everyKindOccurs = defineRule<Runs>({
   id: 'every-kind-occurs',
   title: 'Every process has every kind of event',
   explanation:
@@ -53,7 +53,7 @@ const linksUsed = (lines: readonly Line[]): string[] =>
     sentAt === undefined ? [] : [`${lines[sentAt]!.process} ${lines[index]!.process}`],
   );
 
-export const everyPairExchangesMessages = invariant<Runs>({
+export const everyPairExchangesMessages = defineRule<Runs>({
   id: 'every-pair-exchanges-messages',
   title: 'Every process gets messages from every other',
   explanation:
@@ -76,7 +76,7 @@ export const everyPairExchangesMessages = invariant<Runs>({
  */
 const leastShare = 0.3;
 
-export const anyProcessMayComeNext = invariant<Runs>({
+export const anyProcessMayComeNext = defineRule<Runs>({
   id: 'any-process-may-come-next',
   title: 'Each tick picks a random process',
   explanation: 'Real processes don’t take turns. Any of them can act next, including the one that just did.',
@@ -104,7 +104,7 @@ export const anyProcessMayComeNext = invariant<Runs>({
 const choicesIn = (lines: readonly Line[]): string =>
   lines.map(({ process, kind, message = '' }) => `${process}${kind[0]!}${message}`).join();
 
-export const randomnessDecides = invariant<Runs>({
+export const randomnessDecides = defineRule<Runs>({
   id: 'randomness-decides',
   title: 'Different random sequences give different traces',
   explanation:
@@ -126,7 +126,7 @@ export const randomnessDecides = invariant<Runs>({
   },
 });
 
-export const queuedMessagesArrive = invariant<Runs>({
+export const queuedMessagesArrive = defineRule<Runs>({
   id: 'queued-messages-arrive',
   title: 'Any queued message can be received',
   explanation:
@@ -168,7 +168,7 @@ export const queuedMessagesArrive = invariant<Runs>({
   },
 });
 
-export const everyTickIsRandom = invariant<Runs>({
+export const everyTickIsRandom = defineRule<Runs>({
   id: 'every-tick-is-random',
   title: 'Every tick is left to chance',
   explanation:

@@ -1,14 +1,14 @@
 /** Rules for a single trace from `simulate`, other than the clock rules. */
 import { counted } from '#contract/text/counted.ts';
 import { at, Citation, finding } from '#grader/check/finding.ts';
-import { invariant, type Invariant } from '#grader/kit/invariant.ts';
-import { type Line, type ReadTrace, sendsOf } from '../../world/simulated.ts';
+import { sendsOf, type Line, type ReadTrace } from '../../world/simulated.ts';
 import type { Clocked } from '../books/clocked.ts';
 import { framed } from './framed.ts';
 import type { Difference } from '../books/repeated.ts';
+import { defineRule, type Rule } from '#grader/kit/rule.ts';
 
 export interface Simulated {
-  /** The guest function that was called. */
+  /** The program function that was called. */
   simulate: unknown;
   processes: number;
   ticks: number;
@@ -20,7 +20,7 @@ export interface Simulated {
 }
 
 /** Applies a clock rule to a simulated trace, provided that its messages are consistent. */
-export const ofTrace = (rule: Invariant<Clocked>, advice = ''): Invariant<Simulated> => ({
+export const ofTrace = (rule: Rule<Clocked>, advice = ''): Rule<Simulated> => ({
   ...rule,
   reached: ({ books }) => books !== null && (rule.reached?.(books) ?? true),
   check({ books }) {
@@ -31,7 +31,7 @@ export const ofTrace = (rule: Invariant<Clocked>, advice = ''): Invariant<Simula
 });
 
 /** Blames `simulate` for a breach of a rule that only it can break. */
-export const ofSimulate = (rule: Invariant<Simulated>): Invariant<Simulated> => ({
+export const ofSimulate = (rule: Rule<Simulated>): Rule<Simulated> => ({
   ...rule,
   check(run) {
     const found = rule.check(run);
@@ -48,7 +48,7 @@ const hasReceive = ({ trace }: Simulated): boolean => trace.lines.some(({ kind }
 /** Cites the end of a trace that is too short to cite a particular event. */
 const lastOf = ({ trace }: Simulated) => new Citation(Math.max(0, trace.lines.length - 1), 'when it ends');
 
-export const traceWellFormed = invariant<Simulated>({
+export const traceWellFormed = defineRule<Simulated>({
   id: 'trace-well-formed',
   title: 'The trace matches the contract',
   explanation:
@@ -61,7 +61,7 @@ export const traceWellFormed = invariant<Simulated>({
       : finding`In the trace of simulate() with processes = ${processes}, the event ${at(trace.lines.length)} cannot be read: ${trace.malformed}.`,
 });
 
-export const oneEventPerTick = invariant<Simulated>({
+export const oneEventPerTick = defineRule<Simulated>({
   id: 'one-event-per-tick',
   title: 'Every tick yields exactly one event',
   explanation:
@@ -75,7 +75,7 @@ export const oneEventPerTick = invariant<Simulated>({
   },
 });
 
-export const messageNumbersAreUnique = invariant<Simulated>({
+export const messageNumbersAreUnique = defineRule<Simulated>({
   id: 'message-numbers-are-unique',
   title: 'A message number belongs to one message',
   explanation:
@@ -91,7 +91,7 @@ export const messageNumbersAreUnique = invariant<Simulated>({
   },
 });
 
-export const receiveFollowsSend = invariant<Simulated>({
+export const receiveFollowsSend = defineRule<Simulated>({
   id: 'receive-follows-send',
   title: 'Nothing is received before it was sent',
   explanation:
@@ -107,7 +107,7 @@ export const receiveFollowsSend = invariant<Simulated>({
   },
 });
 
-export const deliveredOnce = invariant<Simulated>({
+export const deliveredOnce = defineRule<Simulated>({
   id: 'delivered-once',
   title: 'A message is received at most once',
   explanation: 'This network never duplicates a message, so a receive must take it out of the queue.',
@@ -122,7 +122,7 @@ export const deliveredOnce = invariant<Simulated>({
   },
 });
 
-export const neverToItsSender = invariant<Simulated>({
+export const neverToItsSender = defineRule<Simulated>({
   id: 'never-to-its-sender',
   title: 'No process sends to itself',
   explanation: 'A message to oneself orders nothing that the process’s own order does not, so it tests no merge.',
@@ -139,7 +139,7 @@ export const neverToItsSender = invariant<Simulated>({
   },
 });
 
-export const sameSequenceSameTrace = invariant<Simulated>({
+export const sameSequenceSameTrace = defineRule<Simulated>({
   id: 'same-sequence-same-trace',
   title: 'The same random sequence gives the same trace',
   explanation:

@@ -2,20 +2,20 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import { Entry } from '#grader/kit/schedule-data.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
 import { expectToReplay, verdictSeed } from '#grader/kit/testing/replaying.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { mutantOf } from '#content/testing/mutants.ts';
 import { directedLies } from './directed-lies.ts';
 import { directedSchedules } from './directed.ts';
 import { fromData } from './from-data.ts';
-import suite from '../index.ts';
 import { seededSchedule } from './seeded.ts';
 import { tampered } from './tampering.ts';
 import { asData, writtenOut } from './written-out.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
+import suite from '../index.ts';
 
 const solution = readFileSync(new URL('../../solutions/array-subclass.ts', import.meta.url), 'utf8');
-const mended = inProcessGuest(solution);
+const mended = inProcessProgram(solution);
 /** A sample that covers each kind of schedule. All mutants would take too long. */
 const sample = [
   'a-thousand-seeds',
@@ -27,7 +27,7 @@ const sample = [
 
 test.each(sample)('the counterexamples of %s replay', async (name) => {
   const { source } = await mutantOf('logical-clocks', name);
-  await expectToReplay(suite, inProcessGuest(source), mended);
+  await expectToReplay(suite, inProcessProgram(source), mended);
 });
 
 test('every directed schedule, and a hundred seeded ones with false stamps, come back from their data', () => {

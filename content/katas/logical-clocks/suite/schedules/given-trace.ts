@@ -38,7 +38,7 @@ const trueStamp = (truth: HappensBefore, index: number) =>
   plain({ lamport: truth.lamport[index]!, vector: truth.vectors[index]! });
 
 /**
- * Draws the trace as the guest received it. A falsified stamp is marked, so that nobody takes it for the learner's
+ * Draws the trace as the program received it. A falsified stamp is marked, so that nobody takes it for the learner's
  * mistake, and the ledger has the true one.
  */
 export function drawGiven({ processes, history, truth, stamps }: Given): Trace {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { silent } from '#grader/kit/log.ts';
 import { subjectOf } from '#grader/kit/subject.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { Player } from './player.ts';
 import type { RaftSchedule } from '../schedules/schedule.ts';
 
@@ -36,7 +36,7 @@ function found(start: string) {
     follow() { this.state = 'Follower'; }
     receive() {}
   }`;
-  const { findings } = new Player([]).play(alone, subjectOf(inProcessGuest(source)), silent);
+  const { findings } = new Player([]).play(alone, subjectOf(inProcessProgram(source)), silent);
   return Object.fromEntries([...findings].map(([id, { message }]) => [id, message]));
 }
 

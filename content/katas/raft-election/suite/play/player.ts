@@ -85,7 +85,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
   #foundAtEnd = false;
   #idleTicksLeft = Infinity;
   /**
-   * The crash from constructing a node. It is kept here because the judge must not inspect a value that the guest may
+   * The crash from constructing a node. It is kept here because the judge must not inspect a value that the program may
    * have thrown.
    */
   #crash: Crash | null = null;
@@ -232,7 +232,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
   /** Adds the execution so far to a crash. The last event of its trace is the one that did not finish. */
   #told(thrown: unknown): unknown {
     if (!(thrown instanceof Crash)) return thrown;
-    // If the environment refused a call from a getter that the judge was reading, report that misuse, not the guest's
+    // If the environment refused a call from a getter that the judge was reading, report that misuse, not the program's
     // error.
     const { misuse } = this.#world.guard;
     const crash = misuse === null ? thrown : this.#subject.misuse(misuse.message, misuse.by);

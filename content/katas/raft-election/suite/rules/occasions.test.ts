@@ -4,10 +4,10 @@
  */
 import { expect, test } from 'vitest';
 import { byDepth } from '#contract/testing/depth.ts';
-import type { Guest } from '#contract/judge/judge-session.ts';
+import type { Program } from '#contract/judge/judge-session.ts';
 import { silent } from '#grader/kit/log.ts';
 import { Crash, subjectOf } from '#grader/kit/subject.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { mutantsOf } from '#content/testing/mutants.ts';
 import { directedClusters } from '../schedules/directed-clusters.ts';
@@ -40,10 +40,10 @@ const schedules: RaftSchedule[] = [
   ...[1, 2, 3, 4, 5, 6].flatMap((seed) => [seededNode(randomOf(seed)), seededCluster(randomOf(seed))]),
 ];
 
-function foundIn(player: Player, schedule: RaftSchedule, guest: Guest): unknown {
-  guest.reseed(0);
+function foundIn(player: Player, schedule: RaftSchedule, program: Program): unknown {
+  program.reseed(0);
   try {
-    return [...player.play(schedule, subjectOf(guest), silent).findings];
+    return [...player.play(schedule, subjectOf(program), silent).findings];
   } catch (error) {
     if (error instanceof Crash) return error.message;
     throw error;
@@ -55,10 +55,10 @@ test('rules find the same in the turns that they ask for as in all of them', () 
   const thorough = new Player(shownEverything);
   let broken = 0;
   for (const { file, source } of mutants) {
-    const guest = inProcessGuest(source);
+    const program = inProcessProgram(source);
     for (const schedule of schedules) {
-      const found = foundIn(sparing, schedule, guest);
-      expect(found, file).toEqual(foundIn(thorough, schedule, guest));
+      const found = foundIn(sparing, schedule, program);
+      expect(found, file).toEqual(foundIn(thorough, schedule, program));
       if (Array.isArray(found) && found.length > 0) broken++;
     }
   }

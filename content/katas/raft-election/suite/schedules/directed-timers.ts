@@ -37,7 +37,7 @@ const guestSeeds = new Map([
 ]);
 
 /** It follows from the world's seed, which shrinking and replays keep. */
-export const guestSeedOf = ({ world }: RaftSchedule): number | undefined => guestSeeds.get(world.seed);
+export const programSeedOf = ({ world }: RaftSchedule): number | undefined => guestSeeds.get(world.seed);
 
 /**
  * A node that polls its clock is latest if its deadline falls just after a tick. So its timer is reset at every phase

@@ -3,10 +3,9 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { silent } from '#grader/kit/log.ts';
 import { subjectOf } from '#grader/kit/subject.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
 import { applied, mutantOf } from '#content/testing/mutants.ts';
 import { directedNodes, node } from './directed-nodes.ts';
-import { directedTimers, extremeSeeds, guestSeedOf, spreadSeed } from './directed-timers.ts';
+import { directedTimers, extremeSeeds, spreadSeed, programSeedOf } from './directed-timers.ts';
 import { Player } from '../play/player.ts';
 import { electionNotLate, timeoutDrawnAnew } from '../rules/elections.ts';
 import { heartbeatInterval, singleLeaderPerTerm } from '../rules/leaders.ts';
@@ -17,14 +16,15 @@ import { leaderHasMajority, voteKeptWithinTerm } from '../rules/votes.ts';
 import type { RaftSchedule } from './schedule.ts';
 import { range } from './seeded.ts';
 import { twoLeaders } from './two-leaders.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 
 const solution = readFileSync(new URL('../../solutions/class-with-fields.ts', import.meta.url), 'utf8');
 
 function played(source: string, rules: readonly Rule[], schedules: readonly RaftSchedule[]) {
-  const guest = inProcessGuest(source);
-  const subject = subjectOf(guest);
+  const program = inProcessProgram(source);
+  const subject = subjectOf(program);
   return schedules.map((schedule) => {
-    guest.reseed(guestSeedOf(schedule) ?? 0);
+    program.reseed(programSeedOf(schedule) ?? 0);
     return new Player(rules).play(schedule, subject, silent);
   });
 }
@@ -115,7 +115,7 @@ test('timeouts are compared only where the draws are known', () => {
   const observed = played(fixed, [timeoutDrawnAnew], schedules);
   const broken = schedules.filter((_, index) => observed[index]!.findings.size > 0);
   expect(new Set(broken.map(({ world }) => world.seed))).toEqual(new Set([spreadSeed]));
-  for (const schedule of schedules) if (schedule.comparesTimeouts) expect(guestSeedOf(schedule)).toBeDefined();
+  for (const schedule of schedules) if (schedule.comparesTimeouts) expect(programSeedOf(schedule)).toBeDefined();
 });
 
 test.each(['this.environment', 'Math'])('timeouts that %s spreads over only 8 ms do not count as fixed', (from) => {

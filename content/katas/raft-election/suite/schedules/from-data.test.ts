@@ -1,16 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
 import { expectToReplay, judged, verdictSeed } from '#grader/kit/testing/replaying.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { mutantOf } from '#content/testing/mutants.ts';
 import { asData } from './as-data.ts';
 import { directedNodes } from './directed-nodes.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import suite from '../index.ts';
 
 const solution = readFileSync(new URL('../../solutions/class-with-fields.ts', import.meta.url), 'utf8');
-const mended = inProcessGuest(solution);
+const mended = inProcessProgram(solution);
 /** A sample that covers each kind of schedule. All mutants would take too long. */
 const sample = [
   'vote-forgotten-at-restart',
@@ -25,13 +25,13 @@ const sample = [
 
 test.each(sample)('the counterexamples of %s replay', async (name) => {
   const { source } = await mutantOf('raft-election', name);
-  await expectToReplay(suite, inProcessGuest(source), mended);
+  await expectToReplay(suite, inProcessProgram(source), mended);
 });
 
 test.each(['from === 2', 'this.id > 0 && this.state === "Leader"'])('a crash if %s replays', (condition) => {
   const receive = '  receive(from: number, message: Message): void {';
   const source = solution.replace(receive, `${receive} if (${condition}) throw new Error('boom');`);
-  return expectToReplay(suite, inProcessGuest(source), mended);
+  return expectToReplay(suite, inProcessProgram(source), mended);
 });
 
 test('a schedule that was never written out gets its scripted moves back from the seeds', async () => {

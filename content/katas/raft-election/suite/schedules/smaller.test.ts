@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { silent } from '#grader/kit/log.ts';
 import { subjectOf } from '#grader/kit/subject.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { directedClusters } from './directed-clusters.ts';
 import { laterStart } from './later-start.ts';
 import { oneNodesView } from './one-nodes-view.ts';
@@ -17,7 +17,7 @@ import { toldOf } from '../play/told.ts';
 const play = (schedule: RaftSchedule, solution = 'class-with-fields') => {
   const source = readFileSync(join(import.meta.dirname, `../solutions/${solution}.ts`), 'utf8');
   const player = new Player([]);
-  const { happened, written } = player.play(schedule, subjectOf(inProcessGuest(source)), silent);
+  const { happened, written } = player.play(schedule, subjectOf(inProcessProgram(source)), silent);
   return { happened, written: written() };
 };
 const three = directedClusters.find(({ world }) => world.ids.length === 3) as RaftSchedule;

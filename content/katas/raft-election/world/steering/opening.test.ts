@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { offeredIn, steeredSchema } from '#contract/game/steering.ts';
 import { sample } from '#contract/testing/depth.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
-import { inProcessGuest } from '#grader/kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { judged } from '#grader/kit/testing/replaying.ts';
 import { playerOf } from '#content/levels/testing/games.ts';
 import { mutantOf, mutantsOf } from '#content/testing/mutants.ts';
@@ -12,7 +12,7 @@ import suite from '../../suite/index.ts';
 import steer from './index.ts';
 
 async function counterexamplesOf(source: string): Promise<Counterexample[]> {
-  const result = await judged(suite, inProcessGuest(source, { inSteps: true }));
+  const result = await judged(suite, inProcessProgram(source, { inSteps: true }));
   return (result.kind === 'explored' ? result.violations : [result]).flatMap((one) => one.counterexample ?? []);
 }
 

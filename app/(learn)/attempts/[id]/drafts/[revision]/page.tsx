@@ -2,7 +2,6 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { languageRecords } from '#contract/language/languages.ts';
 import { requireActor } from '#server/session/session.ts';
 import { listDrafts, selectOptionalDraft } from '#server/history/attempts.ts';
 import { sightOfAttempt } from '#server/visibility/sight.ts';
@@ -19,6 +18,7 @@ import { PrintedText } from '#ui/text/printed-text.tsx';
 import { attemptTitle } from '#app/(learn)/attempts/_history/attempt-title.ts';
 import { HiddenPage } from '#app/(learn)/attempts/_history/hidden-page.tsx';
 import { HistoryPageFrame } from '#app/(learn)/attempts/_history/page-frame.tsx';
+import { languageTraits } from '#contract/language/languages.ts';
 
 interface DraftPageProps {
   params: Promise<{ id: string; revision: string }>;
@@ -74,7 +74,7 @@ export default async function DraftPage({ params }: DraftPageProps) {
           <Moment ms={draft.savedAt.getTime()} />
         </Fact>
         <Fact name="Time elapsed">{spanText(draft.savedAt.getTime() - attempt.startedAt.getTime())}</Fact>
-        {draft.language && <Fact name="Language">{languageRecords[draft.language].name}</Fact>}
+        {draft.language && <Fact name="Language">{languageTraits[draft.language].name}</Fact>}
       </dl>
       {draft.language && (
         <SourceView

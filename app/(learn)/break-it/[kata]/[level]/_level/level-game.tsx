@@ -3,7 +3,6 @@
 import { Lightbulb, Presentation } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { useDeferredValue, useEffect, useRef, useState } from 'react';
-import type { Puzzle } from '#contract/game/level.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
@@ -13,11 +12,12 @@ import { Trouble } from '#ui/execution/steering/notes.tsx';
 import { Onward, onwardPath, Trail, type ShownLevel } from './level-links.tsx';
 import { Result } from './result.tsx';
 import { useLevel } from './use-level.ts';
+import type { PlayableLevel } from '#contract/game/level.ts';
 
 interface LevelGameProps {
   account: string;
   level: ShownLevel;
-  puzzle: Puzzle;
+  puzzle: PlayableLevel;
   inClass: boolean;
   toggleClass(): void;
 }

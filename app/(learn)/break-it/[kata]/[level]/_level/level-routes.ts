@@ -1,6 +1,6 @@
 /** A level's routes, as the page calls them. */
 import { z } from 'zod';
-import { type Puzzle, puzzleSchema, winSchema } from '#contract/game/level.ts';
+import { type PlayableLevel, playableLevelSchema, winSchema } from '#contract/game/level.ts';
 import { steeredSchema } from '#contract/game/steering.ts';
 import { openSteering } from '#ui/runner/steering.ts';
 import type { Engine } from '#ui/execution/steering/game.ts';
@@ -37,13 +37,13 @@ async function ask<Value>(path: string, schema: z.ZodType<Value>, moves?: readon
   }
 }
 
-export const fetchPuzzle = ({ kata, number }: LevelName) => ask(`${kata}/${number}`, puzzleSchema);
+export const fetchPuzzle = ({ kata, number }: LevelName) => ask(`${kata}/${number}`, playableLevelSchema);
 
 export const sendWin = ({ kata, number }: LevelName, moves: readonly string[]) =>
   ask(`${kata}/${number}/wins`, winSchema, moves);
 
 /** Plays in this browser. A level's program is ours, so once the worker fails in any way, the server plays instead. */
-export function openLevel({ kata, number }: LevelName, { source, setup }: Puzzle): Engine {
+export function openLevel({ kata, number }: LevelName, { source, setup }: PlayableLevel): Engine {
   const steering = openSteering({ kata, language: 'javascript', source });
   const playHere = lookingAhead((moves) =>
     steering.play({ opening: { kind: 'level', setup }, moves }).catch(() => null),

@@ -1,7 +1,7 @@
 'use client';
 /** Fetches a level's puzzle. The page never carries it, so a page that Back restores asks the policy again. */
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { Puzzle } from '#contract/game/level.ts';
+import type { PlayableLevel } from '#contract/game/level.ts';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
 import { Goal } from '#ui/execution/steering/goal.tsx';
 import { Trouble } from '#ui/execution/steering/notes.tsx';
@@ -12,7 +12,7 @@ import { type Answer, fetchPuzzle } from './level-routes.ts';
 
 export function LevelScreen({ account, level }: { account: string; level: ShownLevel }) {
   const { kata, number, title, role, par } = level;
-  const [answer, setAnswer] = useState<Answer<Puzzle> | null>(null);
+  const [answer, setAnswer] = useState<Answer<PlayableLevel> | null>(null);
   useEffect(() => {
     if (answer === null) void fetchPuzzle({ kata, number }).then(setAnswer);
   }, [answer, kata, number]);

@@ -3,7 +3,7 @@
 import { ChevronDown, Info, RotateCcw } from 'lucide-react';
 import { useState, type Ref } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { languageSchema, fileNameIn, languageRecords, type Language } from '#contract/language/languages.ts';
+import { languageSchema, fileNameIn, languageTraits, type Language } from '#contract/language/languages.ts';
 import { ArgumentEditor } from './argument-editor.tsx';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { CodeEditor } from '#ui/editor/code-editor.tsx';
@@ -142,7 +142,7 @@ function LanguageSelect({ languages, solution }: { languages: readonly Language[
       >
         {languages.map((name) => (
           <option key={name} value={name}>
-            {languageRecords[name].name}
+            {languageTraits[name].name}
           </option>
         ))}
       </select>

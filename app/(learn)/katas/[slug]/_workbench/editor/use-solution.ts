@@ -4,7 +4,7 @@ import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react
 import { limitedFunctionIn, lineLimitOf } from '#content/source/line-limit.ts';
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
-import { languageRecords, type Language } from '#contract/language/languages.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { DraftContent, ServerDraft } from '#ui/draft/draft-sync.ts';
 import type { CopyOwner } from '#ui/draft/local-copy.ts';
@@ -191,7 +191,7 @@ export function useSolution({ owner, kata, server, work, materials, pasteOff, on
   };
 }
 
-const startingIn = (language: Language): TypeState => ({ kind: 'starting', checker: languageRecords[language].name });
+const startingIn = (language: Language): TypeState => ({ kind: 'starting', checker: languageTraits[language].name });
 
 /** The argument in a draft's prose; empty if there is none. */
 export function argumentOf(prose: Prose | null): string {

@@ -2,7 +2,7 @@
 /** A learner's submissions to this kata, newest first; each opens its verdict in this pane. */
 import { z } from 'zod';
 import { visibleText } from '#content/words/visible-text.ts';
-import { languageRecords } from '#contract/language/languages.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import { resources } from '#contract/verdict/verdict.ts';
 import type { SubmissionRow } from '#server/submission/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
@@ -50,7 +50,7 @@ export function SubmissionsList({ submissions, shown, onOpen }: SubmissionsListP
                 ) : headline && outcome !== 'exhausted' ? (
                   visibleText(headline)
                 ) : (
-                  languageRecords[language].name
+                  languageTraits[language].name
                 )}
               </span>
               <Link href={`/submissions/${id}`}>view</Link>

@@ -3,7 +3,7 @@
 import { useEffect, useEffectEvent, useRef } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
-import { languageRecords } from '#contract/language/languages.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import type { RunState } from '#contract/job/progress.ts';
 import { savesData } from '#ui/editor/files/fetch-ahead.ts';
 import { openRuns, type Runs } from '#ui/runner/runs.ts';
@@ -22,7 +22,7 @@ export function useRunHere(
   const runs = useRef<Runs | null>(null);
   const part = mode === 'from-memory' ? fromMemory?.part : undefined;
   // The worker starts on its own thread while the editor loads, so that the first run need not wait for it.
-  const isWanted = mode !== undefined && languageRecords[language].engine.kind === 'javascript';
+  const isWanted = mode !== undefined && languageTraits[language].engine.kind === 'javascript';
   // A worker's first run takes several times as long as its next, so the starter goes first.
   const rehearse = useEffectEvent(() => void runs.current?.play({ language, source: starter }));
   useEffect(() => {

@@ -1,7 +1,7 @@
 /** Gathers a kata's texts for the languages that a page needs, and renders them in those languages' words. */
 import { textsIn, type KataTexts } from '#content/kata-files/read-kata.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { languageRecords, type Language } from '#contract/language/languages.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { SeenTexts } from '#server/attempt/queries.ts';
 import { Markdown } from '#app/(learn)/katas/_prompt/markdown.tsx';
 import { promptParts } from '#app/(learn)/katas/_prompt/prompt.tsx';
@@ -23,7 +23,7 @@ export function renderTexts(kata: Kata, seen: SeenTexts, { languages, fromMemory
     contract: shown?.contracts[first] ?? null,
     starters: Object.fromEntries(family.map((language) => [language, starters[language]])),
   });
-  const families = Map.groupBy(kata.languages, (language) => languageRecords[language].family);
+  const families = Map.groupBy(kata.languages, (language) => languageTraits[language].family);
   return Object.fromEntries(
     [...families.values()].flatMap((family) => {
       if (!family.some((language) => languages.includes(language))) return [];
@@ -35,6 +35,6 @@ export function renderTexts(kata: Kata, seen: SeenTexts, { languages, fromMemory
 
 const render = ({ prompt, contracts, hints }: KataTexts, language: Language): RenderedTexts => ({
   prompt: promptParts(prompt),
-  contract: <Markdown text={`~~~~${languageRecords[language].grammar}\n${contracts[language]}\n~~~~`} />,
+  contract: <Markdown text={`~~~~${languageTraits[language].grammar}\n${contracts[language]}\n~~~~`} />,
   hints: hints.map((hint, index) => <Markdown key={index} text={hint} />),
 });

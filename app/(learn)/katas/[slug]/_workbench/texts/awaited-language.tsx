@@ -1,8 +1,8 @@
-import { languageRecords, type Language } from '#contract/language/languages.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
 
 /** Stands in for the editor or the contract until a language's texts and script arrive. */
 export function AwaitedLanguage({ language, failed }: { language: Language; failed: boolean }) {
-  const { name } = languageRecords[language];
+  const { name } = languageTraits[language];
   return (
     <p className={failed ? 'note note-ochre' : 'text-ink-2'} role="status">
       {failed ? (

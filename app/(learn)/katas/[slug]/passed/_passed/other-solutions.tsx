@@ -1,6 +1,6 @@
 /** One of the kata's solutions under the sentence that sets it apart, and beside the reader's own if they have one. */
 import { visibleText } from '#content/words/visible-text.ts';
-import { languageRecords } from '#contract/language/languages.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { KataSolution } from '#server/solution/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
@@ -21,9 +21,9 @@ const excerptLines = 16;
 
 export function OtherSolutions({ solutions: listed, own, chosen, whole }: OtherSolutionsProps) {
   const nearest = own?.language ?? 'typescript';
-  const { family } = languageRecords[nearest];
+  const { family } = languageTraits[nearest];
   const nearness = ({ language }: KataSolution) =>
-    Number(language === nearest) + Number(languageRecords[language].family === family);
+    Number(language === nearest) + Number(languageTraits[language].family === family);
   const solutions = listed.toSorted((a, b) => nearness(b) - nearness(a));
   const other = solutions.find(({ id }) => id === chosen) ?? solutions[0];
   if (other === undefined) return null;
@@ -31,7 +31,7 @@ export function OtherSolutions({ solutions: listed, own, chosen, whole }: OtherS
   const items = solutions.map((one) => ({
     href: hrefOf(one, whole),
     title: one.title,
-    about: `${one.style}, ${languageRecords[one.language].name}`,
+    about: `${one.style}, ${languageTraits[one.language].name}`,
   }));
   const ownLines = linesOf(visibleText(own?.source ?? ''));
   const sides = [
@@ -66,7 +66,7 @@ export function OtherSolutions({ solutions: listed, own, chosen, whole }: OtherS
         {sides.map(({ name, language, lines, marked }, index) => (
           <figure key={index}>
             <figcaption>
-              <b>{name}</b>, {languageRecords[language].name}, {counted(lines.length, 'line')}
+              <b>{name}</b>, {languageTraits[language].name}, {counted(lines.length, 'line')}
             </figcaption>
             <Listing
               lines={lines}

@@ -1,7 +1,7 @@
 'use client';
 /** The languages that earn a cohort's points. */
 import { useId } from 'react';
-import { languageRecords, type Language } from '#contract/language/languages.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { Fault } from '#content/course/plan-faults.ts';
 import { Tick } from './tick.tsx';
 import type { Edits } from './use-edits.ts';
@@ -33,7 +33,7 @@ export function LanguagesField({ languages, edits, fault }: LanguagesFieldProps)
             describedBy={hint}
             onChange={edits.change}
           >
-            {languageRecords[language].name}
+            {languageTraits[language].name}
             {!offered && <span className="text-13 text-ochre"> not available now</span>}
           </Tick>
         ))}

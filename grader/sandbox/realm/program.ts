@@ -1,13 +1,13 @@
-/** The guest's module as the suite sees it. */
-import type { ExportKind, Guest } from '#contract/judge/judge-session.ts';
-import { isPromising } from '../guest-module.ts';
+/** The program's module as the suite sees it. */
+import type { ExportKind, Program } from '#contract/judge/judge-session.ts';
+import { isPromising } from '../module-wrapper.ts';
 import type { Output } from './console.ts';
 import type { Errors } from './errors.ts';
-import type { OwnRealm, GuestModule } from './own-realm.ts';
+import type { OwnRealm, ProgramModule } from './own-realm.ts';
 import type { VirtualWorld } from './virtual-world.ts';
 
-/** Creates a guest whose instances share nothing with each other. */
-export function createGuest(evaluate: GuestModule, world: VirtualWorld, output: Output, errors: Errors): Guest {
+/** Creates a program whose instances share nothing with each other. */
+export function createProgram(evaluate: ProgramModule, world: VirtualWorld, output: Output, errors: Errors): Program {
   return {
     promising: isPromising(sourceOf.call(evaluate)),
     instantiate: () => Object.freeze(evaluate()),
@@ -20,7 +20,7 @@ export function createGuest(evaluate: GuestModule, world: VirtualWorld, output: 
         : Error.isError(seen)
           ? errors.calledFrom(seen)
           : undefined,
-    // Only a proxy could notice being inspected, and the guest cannot create one without using one of these names.
+    // Only a proxy could notice being inspected, and the program cannot create one without using one of these names.
     listen: (on) => output.listen(on, !/\b(?:Proxy|globalThis)\b/.test(sourceOf.call(evaluate))),
     printed: output.overheard,
     discardOutput: output.discard,
@@ -32,10 +32,10 @@ export function createGuest(evaluate: GuestModule, world: VirtualWorld, output: 
 }
 
 /** The same for a module that lives in a realm of its own. */
-export function createWarmGuest(realm: OwnRealm): Guest {
+export function createWarmProgram(realm: OwnRealm): Program {
   const { module, instantiate, handOver, world, output, errors, alarm } = realm;
   return {
-    ...createGuest(module, world, output, errors),
+    ...createProgram(module, world, output, errors),
     instantiate,
     handOver,
     Error: realm.Error,
@@ -85,7 +85,7 @@ const nameUnitsMax = 100;
 const sourceOf = Function.prototype.toString;
 
 /** Finds a function's name, and by its text where it begins in its module. Undefined if that text occurs twice. */
-function beginningOf(made: object, module: string): ReturnType<Guest['locate']> {
+function beginningOf(made: object, module: string): ReturnType<Program['locate']> {
   const text = attemptText(made);
   const at = module.indexOf(text);
   // Native functions, bound functions and proxies have no text of their own.

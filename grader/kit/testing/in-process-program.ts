@@ -1,11 +1,11 @@
 /**
- * An unsandboxed guest for testing suites. The module becomes a function in this process, and each call evaluates it
+ * An unsandboxed program for testing suites. The module becomes a function in this process, and each call evaluates it
  * anew.
  */
 import { format } from 'node:util';
 import { transformSync } from 'esbuild';
-import type { Guest } from '#contract/judge/judge-session.ts';
-import { isPromising } from '#grader/sandbox/guest-module.ts';
+import type { Program } from '#contract/judge/judge-session.ts';
+import { isPromising } from '#grader/sandbox/module-wrapper.ts';
 import { createRandomness } from '#grader/sandbox/realm/randomness.ts';
 import { unhandled } from './in-time.ts';
 
@@ -18,7 +18,7 @@ const returningExports = (code: string): string =>
     (_, list: string) => `return ${list.replace(/(\S+) as ([\w$]+)/g, '$2: $1')};`,
   );
 
-const describe: Guest['describe'] = (thrown) => ({
+const describe: Program['describe'] = (thrown) => ({
   error: thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : 'something else',
 });
 
@@ -26,7 +26,7 @@ const describe: Guest['describe'] = (thrown) => ({
  * Use it only for trusted sources, and not for benchmarks: unlike the sandbox, it does not freeze intrinsics. Set
  * `inSteps` if the caller runs microtasks between steps, so that the suite may wait for a handler's promises.
  */
-export function inProcessGuest(source: string, { inSteps = false } = {}): Guest {
+export function inProcessProgram(source: string, { inSteps = false } = {}): Program {
   const { code } = transformSync(source, { loader: 'ts', format: 'esm', target: 'es2024' });
   const evaluate = new Function('Math', 'console', `${returningExports(code)}\nreturn {};`) as Evaluate;
   const virtualMath = Object.create(Math) as Math;

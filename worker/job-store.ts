@@ -5,12 +5,12 @@
 import { findKata } from '#content/catalogue.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
-import { judgingQueue, pagesChannel, type JudgingJob, type PieceOfNews } from '#contract/job/queue.ts';
+import { jobQueue, pagesChannel, type Job, type PieceOfNews } from '#contract/job/queue.ts';
 import type { RunOutcome } from '#contract/verdict/run-report.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { tell } from '#domain/queue.ts';
 
-export interface JobInput extends JudgingJob {
+export interface JobInput extends Job {
   kata: string;
   /** Set if its attempt asks for only a part of the kata. */
   part?: string;
@@ -24,18 +24,18 @@ export type Finished =
   | { kind: 'submission'; id: string; verdict: Verdict }
   | { kind: 'run'; id: string; report: RunOutcome };
 
-export interface Records {
+export interface JobStore {
   /** Marks the job's row as being judged by this worker. Returns null if the row is already done or was swept. */
-  take(job: JudgingJob): Promise<JobInput | null>;
-  /** Records a job's progress. Does nothing once the submission is done or another worker has it. */
-  progress(job: JudgingJob, schedules: number, of: number): Promise<void>;
+  take(job: Job): Promise<JobInput | null>;
+  /** JobStore a job's progress. Does nothing once the submission is done or another worker has it. */
+  progress(job: Job, schedules: number, of: number): Promise<void>;
   /**
    * Writes the outcome unless there already is one, and returns whether it did. Only then is the CPU time charged to
    * the job's owner. Our own failures cost them nothing. Either way, the job leaves the queue.
    */
   finish(finished: Finished, cpuMs?: number): Promise<boolean>;
   /** Requeues the jobs that `workerId` holds, or only `job` if it is given. Returns the requeued jobs. */
-  handBack(workerId: string, job?: JudgingJob): Promise<JudgingJob[]>;
+  handBack(workerId: string, job?: Job): Promise<Job[]>;
   /** The ids of the other workers that hold a job. */
   othersAtWork(): Promise<string[]>;
   /** Deletes runs and worker rows that are an hour old. */
@@ -60,7 +60,7 @@ const attemptMode = {
 };
 
 /** A statement that gives the unfinished row `id` to a worker, and returns a `TakenRow`. */
-export const takingRow = (kind: JudgingJob['kind'], id: Prisma.Sql, workerId: string): Prisma.Sql => Prisma.sql`
+export const takingRow = (kind: Job['kind'], id: Prisma.Sql, workerId: string): Prisma.Sql => Prisma.sql`
   update ${tables[kind]} set state = 'running', "workerId" = ${workerId}::uuid
     ${kind === 'submission' ? Prisma.sql`, "schedulesExplored" = 0, "schedulesPlanned" = 0` : Prisma.empty}
   where id = ${id} and state <> 'done'
@@ -102,11 +102,11 @@ const finishing = (finished: Finished, cpuMs: number): Prisma.Sql => Prisma.sql`
       "minuteFrom" = case when share."minuteFrom" > now() - interval '1 minute' then share."minuteFrom" else now() end
   ), completed as (
     update pgboss.job set state = 'completed', completed_on = now()
-    where name = ${Prisma.raw(`'${judgingQueue}'`)} and id = ${finished.id}::uuid and state = 'active'
+    where name = ${Prisma.raw(`'${jobQueue}'`)} and id = ${finished.id}::uuid and state = 'active'
   )
   select ${telling({ kind: finished.kind, id: finished.id })} from done`;
 
-export function createRecords(database: PrismaClient, ownId: string): Records {
+export function createJobStore(database: PrismaClient, ownId: string): JobStore {
   return {
     async take({ kind, id }) {
       const [row] = await database.$queryRaw<TakenRow[]>(takingRow(kind, Prisma.sql`${id}::uuid`, ownId));
@@ -132,7 +132,7 @@ export function createRecords(database: PrismaClient, ownId: string): Records {
           job?.kind === 'run' ? [] : await transaction.submission.updateManyAndReturn({ where, data, select });
         const runs =
           job?.kind === 'submission' ? [] : await transaction.run.updateManyAndReturn({ where, data, select });
-        const jobs: JudgingJob[] = [
+        const jobs: Job[] = [
           ...submissions.map(({ id }) => ({ kind: 'submission' as const, id })),
           ...runs.map(({ id }) => ({ kind: 'run' as const, id })),
         ];

@@ -4,9 +4,9 @@
  */
 
 /** The name under which a submission's code is compiled, and so the name of its stack frames. */
-export const guestFile = 'solution';
+export const programFile = 'solution';
 
-/** How many lines `wrapGuest` puts above the learner's code. */
+/** How many lines `wrapModule` puts above the learner's code. */
 export const wrapperLines = 1;
 
 /**
@@ -20,7 +20,7 @@ export const wrapperLines = 1;
  * @param body the module's statements without their exports; modules are strict, so the wrapper adds "use strict"
  * @param locals the local name of each export
  */
-export const wrapGuest = (body: string, locals: Readonly<Record<string, string>>): string =>
+export const wrapModule = (body: string, locals: Readonly<Record<string, string>>): string =>
   `(function(){"use strict";\n${body}\nreturn {${Object.entries(locals)
     .map(([name, local]) => `${name}:${local}`)
     .join(',')}}})`;
@@ -40,5 +40,5 @@ export const rewriting =
   (text: string): string =>
     text.replace(/\bsolution:(\d{1,7}):(\d{1,7})/g, (whole, line, column) => {
       const at = original(Number(line), Number(column));
-      return at ? `${guestFile}:${at.line}:${at.column}` : whole;
+      return at ? `${programFile}:${at.line}:${at.column}` : whole;
     });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { foreignValue, type Frame, type Listener, type Transport } from '#contract/judge/program-protocol.ts';
-import { inProcessGuest } from '../kit/testing/in-process-guest.ts';
+import { inProcessProgram } from '../kit/testing/in-process-program.ts';
 import { described } from '../sim/described.ts';
 import { defineFacade } from './facade.ts';
 import { type Host, unknownCall } from './life.ts';
@@ -28,16 +28,16 @@ function programOf(reply: (event: Frame, call: Listener) => void, host: Partial<
   const facade = defineFacade((launch) => ({
     instantiate: () => ({ poke: () => launch({ now: () => 7, epochMs: 1, hear, ...host }).turn(['poke', 7]) }),
   }));
-  const guest = facade.guestOf(transport, inProcessGuest(''), false);
-  const poke = guest.instantiate()['poke'] as () => void;
+  const program = facade.programOf(transport, inProcessProgram(''), false);
+  const poke = program.instantiate()['poke'] as () => void;
   const crash = () => {
     try {
       return poke();
     } catch (thrown) {
-      return guest.describe(thrown);
+      return program.describe(thrown);
     }
   };
-  return { guest, events, poke, crash };
+  return { program, events, poke, crash };
 }
 
 test('a program’s error keeps its text and line', () => {
@@ -66,29 +66,29 @@ test('a program crashes if it does not end its event', () => {
 test('a line belongs to the next call only', () => {
   const seen: object[] = [];
   const calls: Frame[] = [['line', 4], ['send'], ['send'], ['done']];
-  const { guest, poke } = programOf((_, call) => calls.forEach((one) => call(one)), {
-    hear: () => void seen.push(new guest.Error()),
+  const { program, poke } = programOf((_, call) => calls.forEach((one) => call(one)), {
+    hear: () => void seen.push(new program.Error()),
   });
   poke();
-  expect(seen.map((error) => guest.locate(error)?.line)).toEqual([4, undefined]);
+  expect(seen.map((error) => program.locate(error)?.line)).toEqual([4, undefined]);
 });
 
 test('a timer comes back under the id that the program chose, and names its function', () => {
   const timers: (() => void)[] = [];
-  const { guest, events, poke } = programOf(
+  const { program, events, poke } = programOf(
     ([name], call) => [name === 'poke' && call(['setTimer', 9, 50, 'beat']), call(['done'])],
     { setTimer: (_, fire) => timers.push(fire) },
   );
   poke();
   timers[0]!();
   expect(events.at(-1)).toEqual(['timer', 7, 9]);
-  expect(guest.locate(timers[0])?.within).toBe('beat');
+  expect(program.locate(timers[0])?.within).toBe('beat');
 });
 
 test('a life is watched only if it starts while the judge listens', () => {
-  const { guest, events, poke } = programOf((_, call) => call(['done']));
+  const { program, events, poke } = programOf((_, call) => call(['done']));
   for (const on of [false, true, false]) {
-    guest.listen(on);
+    program.listen(on);
     poke();
   }
   expect(events.filter(([name]) => name === 'start').map((event) => event[4])).toEqual([false, true, false]);

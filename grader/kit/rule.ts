@@ -1,7 +1,7 @@
 import type { Finding } from '../check/finding.ts';
 
 /** A rule that every execution of a scenario must keep. */
-export interface Invariant<Observed> {
+export interface Rule<Observed> {
   /** Its name everywhere, in kebab case: `merge-takes-maximum`. */
   id: string;
   /** The rule in a few words. */
@@ -22,6 +22,6 @@ export interface Invariant<Observed> {
 }
 
 /** Returns the rule unchanged. It exists so that `check` and `reached` get their types. */
-export function invariant<Observed>(rule: Invariant<Observed>): Invariant<Observed> {
+export function defineRule<Observed>(rule: Rule<Observed>): Rule<Observed> {
   return rule;
 }

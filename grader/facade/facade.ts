@@ -12,7 +12,7 @@ export interface FacadeModule {
 
 /** `open` is called once per submission. `launch` starts a life. */
 export const defineFacade = (open: (launch: (host: Host) => Life) => FacadeModule): Facade => ({
-  guestOf(transport, realm, watchAll) {
+  programOf(transport, realm, watchAll) {
     const watch: Watch = { on: watchAll, line: undefined, lines: new WeakMap() };
     const module = open((host) => new Life(transport, watch, host));
     const positionOf = (seen: unknown): Position | undefined => {
