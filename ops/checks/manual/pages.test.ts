@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { addresses as served } from '#contract/access/addresses.ts';
 import { commandsOf, excused } from './testing/commands.ts';
-import { anchorsOf, captures, codeIn, pages, proseOf, textOf } from './testing/pages.ts';
+import { anchorsOf, captures, codeIn, pages, proseOf, tableOf, textOf } from './testing/pages.ts';
 import { root } from '#ops/build/root.ts';
 
 const scripts = Object.keys(JSON.parse(textOf('package.json')).scripts);
@@ -14,7 +14,7 @@ const routes = Object.keys(served)
   .map((route) => new RegExp(`^${route.replace(/\[.+?\]/g, '[^/]+')}$`));
 
 describe.each(pages)('%s', (page) => {
-  test('links only to files and headings that exist', () => {
+  test('the page links only to files and headings that exist', () => {
     const targets = captures(proseOf(page), /(?:\]\(|(?:src|href)=")(?!https?:)([^)"\s]+)/g);
     const broken = targets.filter((target) => {
       const [path, anchor] = target.split('#');
@@ -24,7 +24,7 @@ describe.each(pages)('%s', (page) => {
     expect(broken).toEqual([]);
   });
 
-  test('names only files that exist', () => {
+  test('the page names only files that exist', () => {
     const paths = codeIn(proseOf(page)).filter((code) => /^(app|content|docs|e2e|grader|ops|prisma)\/\S*$/.test(code));
     // Capitals are placeholders, such as SLUG.
     const exists = (path: string) =>
@@ -32,17 +32,17 @@ describe.each(pages)('%s', (page) => {
     expect(paths.filter((path) => !exists(path))).toEqual([]);
   });
 
-  test('names only npm scripts that exist', () => {
+  test('the page names only npm scripts that exist', () => {
     const named = captures(textOf(page), /npm run (?:--silent )?([a-z0-9:-]+)/g);
     expect(named.filter((name) => !scripts.includes(name))).toEqual([]);
   });
 
-  test('names only addresses that the site serves', () => {
+  test('the page names only addresses that the site serves', () => {
     const addresses = codeIn(proseOf(page)).filter((code) => /^\/(?!etc\/|var\/|proc\b)\S*\w$/.test(code));
     expect(addresses.filter((address) => !routes.some((route) => route.test(address)))).toEqual([]);
   });
 
-  test('quotes only labels that the interface has', () => {
+  test('the page quotes only labels that the interface has', () => {
     // Bold text that ends in a full stop heads a paragraph.
     const labels = captures(proseOf(page), /\*\*(.+?)\*\*/g).filter((label) => !label.endsWith('.'));
     const isShown = (label: string) =>
@@ -50,15 +50,25 @@ describe.each(pages)('%s', (page) => {
     expect(labels.filter((label) => !isShown(label))).toEqual([]);
   });
 
-  test('leaves no placeholder to fill in', () => {
+  test('the page leaves no placeholder to fill in', () => {
     expect(proseOf(page)).not.toMatch(/(^|^- |` )[A-Z]{4,}$/m);
   });
 
-  test('has at most 200 lines, no date and no issue number', () => {
+  test('the page has at most 200 lines, no date and no issue number', () => {
     expect(textOf(page).trimEnd().split('\n').length).toBeLessThanOrEqual(200);
     // An incident's slug may end in its date.
     expect(textOf(page)).not.toMatch(/(?<![\w-])20\d\d-\d\d-\d\d|\bissue #?\d|\s#\d/i);
   });
+});
+
+test('only the table of formats names commits, and each of them once', () => {
+  // A link may pin another project's source. A hash mixes digits and letters, unlike a number or a word.
+  const commitsIn = (text: string) =>
+    captures(text.replace(/https:\/\/\S+/g, ''), /\b(?=[a-f]*\d)(?=\d*[a-f])([\da-f]{7,40})\b/g);
+  const released = tableOf('docs/formats.md', 'Formats').flatMap(([, commit]) => codeIn(commit));
+  expect(pages.flatMap((page) => commitsIn(textOf(page)).map((commit) => [page, commit]))).toEqual(
+    [...new Set(released)].map((commit) => ['docs/formats.md', commit]),
+  );
 });
 
 test('the README is short and links to every page', () => {
@@ -72,7 +82,7 @@ test('the manual mentions every npm script', () => {
   expect(scripts.filter((name) => !named.includes(name))).toEqual([]);
 });
 
-test('every excuse for not running a command is still needed', () => {
+test('the list of skipped commands names only commands that the manual has', () => {
   const commands = pages.flatMap(commandsOf);
   expect(excused.filter(({ command }) => !commands.some(({ line }) => command.test(line)))).toEqual([]);
 });

@@ -7,7 +7,7 @@ import { root } from '#ops/build/root.ts';
 
 const taken = pictureNames.map((name) => `docs/pictures/${name}.png`).sort();
 
-test('the manual shows exactly the pictures that the command takes', () => {
+test('the manual shows exactly the pictures that `npm run pictures` takes', () => {
   const shown = pages.flatMap((page) =>
     captures(proseOf(page), /(?:!\[.*?\]\(|src=")([^)"]+)/g).map((file) => join(dirname(page), file)),
   );
@@ -15,7 +15,7 @@ test('the manual shows exactly the pictures that the command takes', () => {
   expect(globSync('docs/**/*.png', { cwd: root }).sort()).toEqual(taken);
 });
 
-test('every picture has a description, and at most 120 kB', () => {
+test('every picture has a description and takes at most 120 kB', () => {
   expect(pages.filter((page) => proseOf(page).includes('![]'))).toEqual([]);
   expect(taken.filter((file) => statSync(join(root, file)).size > 120_000)).toEqual([]);
 });

@@ -48,7 +48,7 @@ test('the settings table has every setting, with its default', () => {
   });
 });
 
-test('the limits are those that the judge enforces', () => {
+test('the manual states the limits that the judge enforces', () => {
   const { cpuMs, memoryMib, answerKib, consoleKib } = defaultLimits;
   expect(pairsOf('docs/judge.md', 'Limits')).toEqual({
     source: kib(sourceLimitBytes),
@@ -66,7 +66,7 @@ test('the limits are those that the judge enforces', () => {
   );
 });
 
-test('the quotas and the grace period are those that the site enforces', () => {
+test('the manual states the quotas and the grace period that the site enforces', () => {
   expect(Object.values(pairsOf('docs/capacity.md', 'Disk space'))).toEqual([
     kib(sourceLimitBytes),
     kib(draftLimitBytes),
@@ -103,14 +103,14 @@ test('the table of verdicts has every kind, resource and reason for rejection', 
 });
 
 test('the verdict format lists every field of every kind', () => {
-  const common = namesOf('docs/records.md', 'Verdict');
-  const rows = tableOf('docs/records.md', 'Verdict', 1);
+  const common = namesOf('docs/formats.md', 'Verdict');
+  const rows = tableOf('docs/formats.md', 'Verdict', 1);
   expect(rows.map(([kind, fields]) => [...codeIn(kind), new Set([...common, ...codeIn(fields)])])).toEqual(
     verdictSchema.options.map(({ shape }) => [shape.kind.value, new Set(Object.keys(shape))]),
   );
 });
 
-test('the exit codes are those of grade', () => {
+test('the manual lists every exit code of grade', () => {
   const rows = tableOf('docs/solutions.md', 'Working in your own editor', 1);
   expect(rows.map(([code]) => Number(code))).toEqual(Object.values(exitCodes));
 });
@@ -122,7 +122,7 @@ test('the sandbox has the globals that the manual promises, and lacks those it w
   );
 });
 
-test('the required katas and their variants are listed with their time limits and schedules', () => {
+test('the manual lists each kata and variant with its time limit and schedules', () => {
   const katas = catalogue.filter(({ required, variantOf }) => required || variantOf !== undefined);
   const [limits, counts] = [pairsOf('docs/learning.md', 'The katas'), pairsOf('docs/judge.md', 'Schedules')];
   expect(katas.map(({ slug }) => [slug, limits[slug], counts[slug] ?? '0'])).toEqual(
@@ -130,14 +130,14 @@ test('the required katas and their variants are listed with their time limits an
   );
 });
 
-test('the requirements and the signs of being stuck read as they do on the site', () => {
+test('the manual words the requirements and the signs of being stuck as the site does', () => {
   expect(captures(sectionOf('docs/learning.md', 'The completion standard'), /^\d\. (.+)$/gm)).toEqual(
     standard.map(({ sentence }) => sentence),
   );
   expect(captures(sectionOf('docs/teaching.md', 'Who is stuck'), /^- (.+)$/gm)).toEqual(stuckRules);
 });
 
-test('every database table is described', () => {
+test('the manual describes every database table', () => {
   const models = captures(textOf('prisma/schema.prisma'), /^model (\w+)/gm);
-  expect(namesOf('docs/records.md', 'Tables').toSorted()).toEqual(models.toSorted());
+  expect(namesOf('docs/formats.md', 'Tables').toSorted()).toEqual(models.toSorted());
 });
