@@ -1,7 +1,9 @@
 /** The frame of the sign-in and sign-up pages: the form, and beside it a drawing of a successful election. */
 import type { ReactNode } from 'react';
 import { Mark } from '#ui/shell/brand.tsx';
-import { ElectionArt } from './election-art.tsx';
+import { Drawing } from '#ui/execution/diagram/svg/drawing.tsx';
+import { election } from './election.ts';
+import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
 
 export function EnterPage({ children, foot }: { children: ReactNode; foot?: ReactNode }) {
   return (
@@ -23,5 +25,23 @@ export function EnterPage({ children, foot }: { children: ReactNode; foot?: Reac
         <ElectionArt />
       </aside>
     </div>
+  );
+}
+
+const width = 620;
+const height = 900;
+
+/** Draws the election in election.ts to fill the available space. It is decoration, so screen readers skip it. */
+function ElectionArt() {
+  const layout = layoutSpaceTime(election, { size: 'art', width, height });
+  return (
+    <svg
+      className="st st-art absolute inset-0 size-full"
+      viewBox={`0 0 ${width} ${height}`}
+      preserveAspectRatio="xMidYMin slice"
+      aria-hidden="true"
+    >
+      <Drawing layout={layout} id="election" />
+    </svg>
   );
 }

@@ -7,8 +7,8 @@ import { selectStanding } from '#server/standing/queries.ts';
 import { Hashes } from './_standing/hashes.tsx';
 import { RequirementSection } from './_standing/requirement-section.tsx';
 import { SpottingSection } from './_standing/spotting-section.tsx';
-import { StandingFrame } from './_standing/standing-frame.tsx';
 import { StandingSide } from './_standing/standing-side.tsx';
+import type { ReactNode } from 'react';
 
 export const metadata: Metadata = { title: 'Standing' };
 
@@ -30,5 +30,22 @@ export default async function StandingPage() {
       <SpottingSection accuracy={accuracy} />
       <Hashes standing={standing} />
     </StandingFrame>
+  );
+}
+
+/** The standing page's two columns. */
+function StandingFrame({ aside, children }: { aside: ReactNode; children: ReactNode }) {
+  return (
+    <main
+      id="main"
+      tabIndex={-1}
+      className="page grid grid-cols-[276px_minmax(0,1fr)] gap-16 outline-none max-wide:grid-cols-1 max-wide:gap-8"
+    >
+      <div>
+        <h1>Standing</h1>
+        {aside}
+      </div>
+      <div>{children}</div>
+    </main>
   );
 }

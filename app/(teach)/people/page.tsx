@@ -8,7 +8,6 @@ import { TopBar } from '#ui/shell/top-bar.tsx';
 import { AccountTable } from './_people/account-table.tsx';
 import { Erasures } from './_people/erasures.tsx';
 import { FindField } from './_people/find-field.tsx';
-import { countWords } from './_people/count-words.ts';
 import { peopleHref, readView } from './_people/view.ts';
 
 export const metadata: Metadata = { title: 'People' };
@@ -51,4 +50,10 @@ export default async function PeoplePage({ searchParams }: Props) {
       </main>
     </>
   );
+}
+
+/** How many there are, in words. */
+function countWords({ accounts, removed }: { accounts: number; removed: number }): string {
+  const present = `${accounts.toLocaleString('en-GB')} ${accounts === 1 ? 'account' : 'accounts'}`;
+  return removed === 0 ? `${present}.` : `${present}, plus ${removed.toLocaleString('en-GB')} removed.`;
 }

@@ -4,11 +4,23 @@ import { useRouter } from 'next/navigation';
 import { useRef, useState, useTransition } from 'react';
 import { removePublication, undoPublication } from '#server/publication/actions.ts';
 import type { PublicationRow } from '#server/publication/queries.ts';
-import { refused } from '#domain/publication/reading/report.ts';
+import { refused, fileLimitBytes, fileTooLarge } from '#domain/publication/reading/report.ts';
 import type { Uploaded } from '#server/publication/upload.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { DoubtDialog } from './doubt-dialog.tsx';
-import { sendFile } from './send-file.ts';
+
+/** Uploads a saved report. Rejects if the site does not answer. */
+async function sendFile(incident: string, file: File, confirmed: boolean): Promise<Uploaded> {
+  if (file.size > fileLimitBytes) return fileTooLarge;
+  const query = new URLSearchParams({ name: file.name, confirmed: String(confirmed) });
+  const response = await fetch(`/api/publications/${incident}?${query}`, { method: 'POST', body: file });
+  if (response.status === 413)
+    return refused(
+      'The file is too large for the proxy in front of this site. Save the page as “Webpage, Complete” and upload only the .html file, or raise the proxy’s limit.',
+    );
+  if (response.status >= 500) throw new Error(`The upload failed with status ${response.status}.`);
+  return (await response.json()) as Uploaded;
+}
 
 const unanswered = refused('The server didn’t answer. Reload the page to see what is stored, then try again.');
 

@@ -10,13 +10,17 @@ import { listInstallationSteps } from './installation-steps.ts';
 import { KataLists } from './kata-lists.tsx';
 import { loadHome } from './load-home.ts';
 import { NextPanel } from './next/next-panel.tsx';
-import { Notices } from './notices.tsx';
 import { Recent } from './recent.tsx';
 import { RepetitionLine } from './repetition-line.tsx';
 import { selectChores } from './select-chores.ts';
 import { ShareQuestion } from './share-question.tsx';
 import { StandingPanel } from './standing-panel.tsx';
-import { Unread } from './unread.tsx';
+import { noticeOf } from '#server/announcement/heard-cohorts.ts';
+import { listOwnCohorts } from '#server/cohort/own-memberships.ts';
+import { NoticeLine } from '#ui/announcement/notice-line.tsx';
+import { listUnread } from '#server/conversation/lists.ts';
+import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
+import { UnreadNote } from '#ui/conversation/unread-note.tsx';
 
 export async function Home() {
   const actor = await requireActor();
@@ -53,5 +57,39 @@ export async function Home() {
         {repetition && <RepetitionLine {...repetition} now={now} />}
       </HomeFrame>
     </>
+  );
+}
+
+/** The notices of the learner's open cohorts. */
+async function Notices({ account }: { account: string }) {
+  const posted = (await listOwnCohorts(account)).flatMap((cohort) => {
+    const notice = noticeOf(cohort);
+    return notice ? <NoticeLine key={cohort.id} from={cohort.name} notice={notice} /> : [];
+  });
+  return (
+    posted.length > 0 && (
+      <section aria-label="Notices" className="mt-4 grid grid-cols-1 gap-2">
+        {posted}
+      </section>
+    )
+  );
+}
+
+/** The others move up as these are read. */
+const shownMax = 3;
+
+/** Instructors' comments, each until the learner has seen it. */
+async function Unread({ account }: { account: string }) {
+  const unread = await listUnread(account);
+  return (
+    unread.length > 0 && (
+      <section aria-label="New comments" className="mt-4 grid grid-cols-1 gap-2">
+        <KeepFresh />
+        {unread.slice(0, shownMax).map((one) => (
+          <UnreadNote key={one.id} unread={one} />
+        ))}
+        {unread.length > shownMax && <p className="text-12 text-ink-3">More follow once you have read these.</p>}
+      </section>
+    )
   );
 }

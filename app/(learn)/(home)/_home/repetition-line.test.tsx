@@ -1,8 +1,8 @@
+import { dueWords, RepetitionLine } from './repetition-line.tsx';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { catalogue, findKata } from '#content/catalogue.ts';
 import { variantsOf } from '#content/kata-definition/variants.ts';
-import { RepetitionLine } from './repetition-line.tsx';
 
 const kata = findKata('raft-election')!;
 const variants = variantsOf(kata, catalogue);
@@ -20,4 +20,12 @@ test.each([
   const html = renderToStaticMarkup(<RepetitionLine {...{ kata, second }} dueAt={0} now={new Date(0)} />);
   expect(html.replaceAll(/<.*?>/g, '')).toBe(`To make it stick, repeat Raft leader election ${words}`);
   expect([...html.matchAll(/href="(.*?)"/g)].map(([, href]) => href)).toEqual(links);
+});
+
+const dayMs = 86_400_000;
+const inDays = (days: number) => dueWords(1e12 + days * dayMs, 1e12);
+
+test('says in how many days something is due, and never scolds once it is', () => {
+  expect([6, 5.5, 1, 0.01].map(inDays)).toEqual(['in 6 days', 'in 6 days', 'in 1 day', 'in 1 day']);
+  expect([0, -3.5].map(inDays)).toEqual(['today', 'today']);
 });

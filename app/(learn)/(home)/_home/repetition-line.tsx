@@ -5,9 +5,15 @@ import type { SecondWay } from '#content/standing/distinctions.ts';
 import { wayInto } from '#content/standing/next-best-step.ts';
 import { onService } from '#content/kata-definition/variants.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { dueWords } from './due-words.ts';
 import type { Home } from './load-home.ts';
 import { languageTraits } from '#contract/language/languages.ts';
+import { counted } from '#contract/text/counted.ts';
+
+const dayMs = 86_400_000;
+
+/** "in 6 days", or "today" once it is due. Counts 24-hour days, because the server doesn't know the reader's zone. */
+export const dueWords = (dueAt: number, now: number): string =>
+  dueAt > now ? `in ${counted(Math.ceil((dueAt - now) / dayMs), 'day')}` : 'today';
 
 export function RepetitionLine({ kata, dueAt, second, now }: NonNullable<Home['repetition']> & { now: Date }) {
   const ways = waysToRepeat(kata, second);

@@ -9,7 +9,8 @@ import { Brand } from '#ui/shell/brand.tsx';
 import { titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Invited } from './_invited/invited.tsx';
-import { LinkRefused } from './_invited/link-refused.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
 
 interface InvitedPageProps {
   params: Promise<{ code: string }>;
@@ -50,5 +51,20 @@ export default async function InvitedPage({ params }: InvitedPageProps) {
         )}
       </main>
     </>
+  );
+}
+
+/** Explains why a link is not valid, and what to do next. */
+function LinkRefused({ message, signedIn }: { message: string; signedIn: boolean }) {
+  return (
+    <div className="mx-auto max-w-[30rem]">
+      <h1>Invitation</h1>
+      <p className="note mt-4 mb-4" role="alert">
+        {message}
+      </p>
+      <Link href={signedIn ? '/' : '/sign-in'} className={buttonClass()}>
+        {signedIn ? 'Go to katas' : 'Sign in'}
+      </Link>
+    </div>
   );
 }

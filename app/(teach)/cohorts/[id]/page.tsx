@@ -18,9 +18,9 @@ import { cohortTitle } from '../_cohort/cohort-title.ts';
 import { CohortWork } from '../_activity/cohort-work.tsx';
 import { listFirstSteps } from '../_cohort/first-steps.ts';
 import { LiveCohort } from '../_cohort/live-cohort.tsx';
-import { NoBoard } from '../_cohort/no-board.tsx';
 import { packRows } from '../_board/packed-rows.ts';
 import { selectSide } from '../_activity/select-side.ts';
+import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 
 interface CohortPageProps {
   params: Promise<{ id: string }>;
@@ -79,5 +79,18 @@ export default async function CohortPage({ params }: CohortPageProps) {
       </main>
       {!cohort.archived && <LiveCohort cohort={id} pulse={pulse} />}
     </>
+  );
+}
+
+/** Replaces the board of an archived cohort. */
+function NoBoard() {
+  return (
+    <section className="flex items-start gap-6 py-6 max-wide:flex-col">
+      <EmptyRing />
+      <div>
+        <h2>This cohort is archived</h2>
+        <p className="mt-1 text-ink-2">Restore it to see learners’ work.</p>
+      </div>
+    </section>
   );
 }

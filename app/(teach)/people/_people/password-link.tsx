@@ -3,12 +3,26 @@
 import { Copy } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { startTransition, useActionState, useState } from 'react';
-import { type FormState, idle } from '#contract/site/form-state.ts';
+import { idle, type FormState } from '#contract/site/form-state.ts';
 import { makePasswordLinkByForm } from '#server/account/people-actions.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { copyText } from '#ui/browser/copy-text.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
-import { untilLabel } from './until-label.ts';
+
+/**
+ * "today at 18:40", "tomorrow at 18:40" for the next two days; the date after. Time zone: the given one, or the
+ * machine's.
+ */
+export function untilLabel(at: Date, now: Date, timeZone?: string): string {
+  const format = (date: Date, options: Intl.DateTimeFormatOptions) =>
+    new Intl.DateTimeFormat('en-GB', { ...options, timeZone }).format(date);
+  const dayOf = (date: Date) => Date.parse(`${new Intl.DateTimeFormat('en-CA', { timeZone }).format(date)}T00:00Z`);
+  const time = format(at, { hour: '2-digit', minute: '2-digit' });
+  const days = (dayOf(at) - dayOf(now)) / 86_400_000;
+  if (days === 0) return `today at ${time}`;
+  if (days === 1) return `tomorrow at ${time}`;
+  return `${format(at, { day: 'numeric', month: 'short' })} at ${time}`;
+}
 
 export type PasswordLink = ReturnType<typeof usePasswordLink>;
 

@@ -3,8 +3,24 @@
 import { use, useState, type KeyboardEvent, type RefObject } from 'react';
 import type { SavedRemark } from '#server/review/saved-remarks.ts';
 import { shortcutOf } from '#ui/keyboard/shortcut.ts';
-import { matching, slashAt } from './slash.ts';
 import { SavedRemarksContext } from './use-saved-remarks.ts';
+
+/** `start`: the slash's index. `words`: what follows it, up to the caret. */
+export type Slash = { start: number; words: string };
+
+/** A slash asks only at the start of a word, so “and/or” and “this / that” are just text. */
+export function slashAt(text: string, caret: number): Slash | null {
+  const [asked, words] = /(?<=^|\s)\/((?:[^\s/][^\n/]{0,59})?)$/.exec(text.slice(0, caret)) ?? [];
+  return asked === undefined ? null : { start: caret - asked.length, words: words! };
+}
+
+const folded = (text: string): string => text.normalize('NFKD').replaceAll(/\p{M}/gu, '').toLowerCase();
+
+/** The remarks that hold every word, in any order and regardless of case and accents. */
+export function matching<Remark extends { text: string }>(remarks: readonly Remark[], words: string): Remark[] {
+  const wanted = folded(words).split(/\s+/);
+  return remarks.filter(({ text }) => wanted.every((word) => folded(text).includes(word)));
+}
 
 /** The result of the last save or removal. Typing clears it. */
 type Said = { kind: 'saved' } | { kind: 'removed'; text: string } | { kind: 'refused'; message: string };

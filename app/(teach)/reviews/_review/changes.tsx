@@ -2,7 +2,28 @@
 import { questions } from '#content/katas/outage-postmortem/questions.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { WrittenText } from '#ui/prose/writing-text.tsx';
-import { isChanged, wordDiff, type Piece } from './word-diff.ts';
+import { diffWordsWithSpace } from 'diff';
+
+export type Piece = { kind: 'kept' | 'added' | 'removed'; text: string };
+
+/** Unrelated texts take long to compare, and their diff is useless. */
+const timeoutMs = 300;
+
+/**
+ * Compares two versions of a text word by word. Returns the pieces in reading order, each removal before its
+ * replacement.
+ */
+export function wordDiff(before: string, after: string): Piece[] {
+  const changes = diffWordsWithSpace(before, after, { timeout: timeoutMs }) ?? [
+    { value: before, removed: true, added: false },
+    { value: after, removed: false, added: true },
+  ];
+  return changes
+    .filter(({ value }) => value !== '')
+    .map(({ value, added, removed }) => ({ kind: added ? 'added' : removed ? 'removed' : 'kept', text: value }));
+}
+
+export const isChanged = (pieces: readonly Piece[]): boolean => pieces.some(({ kind }) => kind !== 'kept');
 
 interface Part {
   heading: string;

@@ -14,8 +14,10 @@ import { QueuePane } from '../_queue/queue.tsx';
 import { ReturnDialog } from './return-dialog.tsx';
 import type { ReviewDeskProps } from './review-desk-props.ts';
 import { TextPane } from './text-pane.tsx';
-import { useReviewKeys } from './use-review-keys.ts';
 import { useReview, type ReviewState } from './use-review.ts';
+import { useRouter } from 'next/navigation';
+import { useKeys } from '#ui/keyboard/use-keys.ts';
+import type { QueueView } from '../_queue/queue-view.ts';
 
 const closed = 'This review is closed. It was completed elsewhere, or the author has submitted a newer version.';
 
@@ -89,4 +91,25 @@ function ReviewPanes({ page, review }: { page: ReviewDeskProps; review: ReviewSt
       </KeyPane>
     </>
   );
+}
+
+/**
+ * J and K move through the queue, N writes a remark, A accepts and R returns. Calls `onRemark` before it opens a
+ * remark's field, so that the desk can show the right pane.
+ */
+function useReviewKeys(review: ReviewState, queue: QueueView, onRemark: () => void): void {
+  const router = useRouter();
+  const go = (href: string | null) => href !== null && router.push(href);
+  useKeys({
+    j: () => go(queue.next),
+    k: () => go(queue.previous),
+    ...(review.work.open && {
+      n: () => {
+        onRemark();
+        review.remarks.begin(review.line ?? '');
+      },
+      a: () => void review.send('accepted'),
+      r: () => review.askReasons(true),
+    }),
+  });
 }

@@ -2,12 +2,31 @@
 /** The review in progress: its draft, the current line of the key, and the decision to accept or return. */
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
-import { proseOfReview, reviewOf, type ReviewDraft } from '#ui/prose/review/review-prose.ts';
+import { proseOfReview, reviewOf, remarksOf, type ReviewDraft } from '#ui/prose/review/review-prose.ts';
 import { useStandaloneDraft } from '#ui/prose/drafting/use-standalone-draft.ts';
 import { useMarkKeys } from '#ui/prose/review/use-mark-keys.ts';
 import type { ReviewDeskProps } from './review-desk-props.ts';
-import { sendReview } from './send-review.ts';
 import { useRemarks } from '../_remarks/use-remarks.tsx';
+import { submitReview } from '#server/review/actions.ts';
+import type { ReviewGiven } from '#server/review/record-review.ts';
+
+interface ReviewToSend {
+  writing: string;
+  outcome: 'accepted' | 'returned';
+  draft: ReviewDraft;
+  /** The latest review that the page shows. */
+  seen: string | null;
+  /** The revision of the draft being sent. */
+  revision: number;
+}
+
+/** Sends a review to the server. Resolves to the reason for a refusal, or to null once the review is recorded. */
+async function sendReview({ draft, ...review }: ReviewToSend): Promise<string | null> {
+  const { marks, reasons } = draft;
+  const given: ReviewGiven = { ...review, marks, remarks: remarksOf(draft), reasons };
+  const answer = await submitReview(given);
+  return answer.kind === 'refused' ? answer.message : null;
+}
 
 export function useReview({ account, unsent, queue, writing, rubric }: ReviewDeskProps) {
   const router = useRouter();

@@ -5,7 +5,9 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { EntryCheck, RecordEntry, RecordWriting } from '#server/record/queries.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
-import { modeWords } from './mode-words.ts';
+
+/** An attempt's mode, worded for use inside a sentence. */
+const modeWords = { practice: 'practice', timed: 'timed', 'from-memory': 'from memory' } as const;
 
 const day = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', year: 'numeric', timeZone: 'UTC' });
 const dayOf = (iso: string): string => day.format(new Date(iso));

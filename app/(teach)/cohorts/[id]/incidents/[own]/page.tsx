@@ -9,7 +9,8 @@ import { Link } from '#ui/controls/link.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '#app/(teach)/cohorts/_cohort/cohort-title.ts';
 import { OwnForm } from '../_incidents/own-form.tsx';
-import { Withdrawal } from '../_incidents/withdrawal.tsx';
+import { withdrawIncidentByForm } from '#server/incident/actions.ts';
+import { AskFirst } from '#ui/controls/ask-first.tsx';
 
 interface OwnIncidentPageProps {
   params: Promise<{ id: string; own: string }>;
@@ -52,5 +53,26 @@ export default async function OwnIncidentPage({ params }: OwnIncidentPageProps) 
         </div>
       </main>
     </>
+  );
+}
+
+/** Withdraws an own incident, or offers it again. */
+function Withdrawal({ id, withdrawn }: { id: string; withdrawn: boolean }) {
+  const label = withdrawn ? 'Offer again' : 'Withdraw';
+  return (
+    <AskFirst
+      label={label}
+      question={withdrawn ? 'Offer this incident again?' : 'Withdraw this incident?'}
+      yes={label}
+      no="Cancel"
+      action={withdrawIncidentByForm}
+      fields={{ incident: id, withdrawn: withdrawn ? 'no' : 'yes' }}
+    >
+      <p>
+        {withdrawn
+          ? 'It returns to your learners’ list, and they can start new attempts.'
+          : 'Nobody can start a new attempt. Learners who have started one keep the report and can finish, and their analyses keep their points. You can offer it again later.'}
+      </p>
+    </AskFirst>
   );
 }

@@ -1,12 +1,14 @@
 'use client';
 /** Takes a roster as a file, or as pasted or typed lines. */
 import { Upload } from 'lucide-react';
-import { type KeyboardEvent, useId, useRef } from 'react';
+import { useId, useRef, type KeyboardEvent } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { icon } from '#ui/signs/icon.ts';
 import { isShortcut } from '#ui/keyboard/shortcut.ts';
-import { exampleList } from './example-list.ts';
 import { useGiven } from './use-given.ts';
+
+/** What the empty box shows. People paste it to see what happens, so it has to read cleanly. */
+export const exampleList = 'Ada Lovelace <ada@example.org>\nGrace Hopper, grace@example.org\nalan@example.org';
 
 interface IntakeProps {
   typed: string;

@@ -1,13 +1,55 @@
 'use client';
 /** Takes a list from its reading to its import. The list and its edits survive errors and reloads. */
-import { useCallback, useLayoutEffect, useRef, useState } from 'react';
+import { useCallback, useLayoutEffect, useRef, useState, useEffect } from 'react';
 import { bodyTooLarge, isTooLarge } from '#contract/access/body-limits.ts';
 import { inviteRoster, readRoster } from '#server/roster/actions.ts';
 import { fileBytesMax, fileTooLarge, textTooLarge, type Choice, type GivenList } from '#contract/roster/row.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
-import { importedWords } from './imported-words.ts';
 import { openSheet, type Review, type Sheet } from './sheet.ts';
-import { useKept } from './use-kept.ts';
+
+/** State that survives a reload but ends with the tab, because it names people. */
+function useKept<Value>(name: string, initial: Value): [Value, (value: Value) => void] {
+  const [value, setValue] = useState(initial);
+  useEffect(() => {
+    const kept = sessionStorage.getItem(name);
+    if (kept !== null) setValue(JSON.parse(kept) as Value);
+  }, [name]);
+  const keep = useCallback(
+    (next: Value) => {
+      setValue(next);
+      try {
+        sessionStorage.setItem(name, JSON.stringify(next));
+      } catch {
+        // If storage is full or forbidden, the state lasts only while the page is open.
+      }
+    },
+    [name],
+  );
+  return [value, keep];
+}
+
+/** What an import did, in a sentence or two. */
+function importedWords({
+  added,
+  updated,
+  unlisted,
+  mailed = 0,
+}: {
+  added: number;
+  updated: number;
+  unlisted: number;
+  mailed?: number;
+}): string {
+  const people = (count: number) => (count === 1 ? '1 person' : `${count} people`);
+  const parts = [
+    ...(added > 0 ? [`${people(added)} added`] : []),
+    ...(updated > 0 ? [`${people(updated)} updated`] : []),
+    ...(unlisted > 0 ? [`${people(unlisted)} no longer on the list`] : []),
+  ];
+  if (parts.length === 0) return 'No changes. Everyone was already on the list.';
+  if (mailed > 0) return `${parts.join(', ')}. Emailing ${people(mailed)}.`;
+  return `${parts.join(', ')}.${added > 0 ? ' Copy their links and send them out.' : ''}`;
+}
 
 type Phase =
   | { kind: 'idle' }

@@ -6,19 +6,24 @@ import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { crashName, executionOf, sampleName } from '#contract/verdict/execution.ts';
-import { requireActor } from '#server/session/session.ts';
+import { requireActor, type Actor } from '#server/session/session.ts';
 import { sightOfSubmission } from '#server/visibility/sight.ts';
-import { selectWorkOwner } from '#server/cohort/sharing.ts';
+import { selectWorkOwner, type WorkOwner } from '#server/cohort/sharing.ts';
 import { selectDiscussion } from '#server/conversation/discussion.ts';
 import { selectOptionalSubmissionName } from '#server/history/names.ts';
 import { mayTakeOver } from '#server/submission/policy.ts';
-import { selectOptionalSubmission } from '#server/submission/queries.ts';
+import { selectOptionalSubmission, type SubmissionDetail } from '#server/submission/queries.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { HiddenPage } from '#app/(learn)/attempts/_history/hidden-page.tsx';
 import { executionTitle } from '#app/(learn)/submissions/titles.ts';
-import { crumbsOf } from './crumbs.ts';
 import { OpenedViewer } from './opened-viewer.tsx';
-import { selectRunning } from './select-running.ts';
+import { findKata } from '#content/catalogue.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Crumb } from '#ui/execution/viewer/viewer-bar.tsx';
+import { learnerHref } from '#app/(learn)/attempts/_history/page-frame.tsx';
+import { selectOpenAttempt } from '#server/attempt/queries.ts';
+import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
+import { pageAttemptOf } from '#app/(learn)/katas/[slug]/_workbench/props/page-attempt-of.ts';
 
 type Params = Promise<{ id: string; name: string }>;
 
@@ -80,4 +85,32 @@ export default async function ExecutionPage({ params, searchParams }: ExecutionP
       discussion={discussion}
     />
   );
+}
+
+/**
+ * Breadcrumbs for an execution. They start at the workbench for its author, and at the learner's page for an
+ * instructor.
+ */
+
+function crumbsOf({ id, kata, attempt }: SubmissionDetail, learner: WorkOwner | null): Crumb[] {
+  const title = findKata(kata)?.title ?? kata;
+  const submission = { title: 'Submission', href: `/submissions/${id}` };
+  if (!learner) return [{ title, href: `/katas/${kata}` }, submission];
+  return [
+    { title: visibleText(learner.name), href: learnerHref(learner) },
+    { title: `${title}, attempt ${attempt.number}`, href: `/attempts/${attempt.id}` },
+    submission,
+  ];
+}
+
+/**
+ * Finds the attempt whose clock the viewer's own page shows. Null unless the reader wrote the submission, and is in a
+ * timed attempt at its kata.
+ */
+async function selectRunning(actor: Actor, submission: SubmissionDetail): Promise<PageAttempt | null> {
+  const kata = findKata(submission.kata);
+  if (!kata || submission.owner !== actor.id) return null;
+  const attempt = await selectOpenAttempt(actor, kata.slug);
+  if (attempt?.state.kind !== 'open' || attempt.deadlineAt === null) return null;
+  return { ...pageAttemptOf(kata, attempt), draft: null };
 }

@@ -3,8 +3,32 @@ import type { Actor } from '#server/session/session.ts';
 import { listLearnerNames } from '#server/cohort/learner-names.ts';
 import { selectOptionalTable } from '#server/board/select-board.ts';
 import { rowsOf, viewOf } from '#app/(teach)/cohorts/_board/board-view.ts';
-import { neighboursIn, type Neighbours } from './neighbours.ts';
 import type { SheetQuery } from './attempts/sheet-address.ts';
+
+interface Listed {
+  id: string;
+  name: string;
+}
+
+export interface Neighbours {
+  previous: Listed | null;
+  next: Listed | null;
+  /** "2 of 4" */
+  place: string;
+}
+
+/**
+ * Finds the previous and next learner in a list. A learner who has left the list, for example because they are no
+ * longer stuck, counts as before its first entry.
+ */
+export function neighboursIn(list: readonly Listed[], id: string): Neighbours {
+  const at = list.findIndex((one) => one.id === id);
+  return {
+    previous: list[at - 1] ?? null,
+    next: list[at + 1] ?? null,
+    place: at < 0 ? `${list.length} in the list` : `${at + 1} of ${list.length}`,
+  };
+}
 
 interface Place {
   id: string;

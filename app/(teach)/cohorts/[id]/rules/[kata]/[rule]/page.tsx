@@ -7,7 +7,7 @@ import { notFound } from 'next/navigation';
 import { medianOf } from '#content/trouble/broken-rules.ts';
 import { counted } from '#contract/text/counted.ts';
 import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
-import { selectOptionalClearest } from '#server/board/rule.ts';
+import { selectOptionalClearest, type CohortRule } from '#server/board/rule.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
 import { needsNoPass } from '#server/solution/policy.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
@@ -15,12 +15,12 @@ import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Breakers } from './_rule/breakers.tsx';
 import { ClassLink } from './_rule/class-link.tsx';
 import { Example } from './_rule/example.tsx';
-import { NobodyBrokeIt } from './_rule/nobody-broke-it.tsx';
 import { RuleFigures } from './_rule/rule-figures.tsx';
 import { RuleHead } from './_rule/rule-head.tsx';
 import { RuleNote } from './_rule/rule-note.tsx';
-import { type RulePageProps, selectOptionalAsked } from './_rule/select-asked.ts';
+import { selectOptionalAsked, type RulePageProps } from './_rule/select-asked.ts';
 import { TriesChart } from './_rule/tries-chart.tsx';
+import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 
 export async function generateMetadata(props: RulePageProps): Promise<Metadata> {
   const asked = await selectOptionalAsked(props);
@@ -83,4 +83,21 @@ export default async function RulePage(props: RulePageProps) {
       </main>
     </>
   );
+}
+
+/**
+ * Replaces the figures when there is nothing to count, and says why. `learners` counts those who have submitted the
+ * kata.
+ */
+const NobodyBrokeIt = (props: CohortRule & { learners: number }) => (
+  <p className="rule-nobody">
+    <EmptyRing size={48} /> {reasonFor(props)}
+  </p>
+);
+
+function reasonFor({ cohort, kata, rule, learners }: CohortRule & { learners: number }): string {
+  if (cohort.archived) return 'This cohort is archived. Restore it to see learners’ work.';
+  if (rule.bonus) return 'This is a bonus rule. Breaking it doesn’t fail a submission, so no one is counted here.';
+  if (learners === 0) return `No submissions for ${kata.title} yet from learners who share their work.`;
+  return `No one has broken this rule. ${counted(learners, 'learner')} submitted ${kata.title}.`;
 }

@@ -4,7 +4,9 @@ import { describeEvent, outcomeOf } from '#ui/execution/story/describe.ts';
 import { momentOf } from '#ui/execution/story/moment-of.ts';
 import type { Told } from '#ui/execution/story/up-to.ts';
 import type { Frame } from './frames.ts';
-import { ToldMessage } from './told-message.tsx';
+import { CauseNumber } from '#ui/execution/story/cause-number.tsx';
+import { citedParts } from '#ui/execution/story/citations.ts';
+import { withCode } from '#ui/execution/story/cited-sentence.tsx';
 
 export function StageWords({ frame, told, message }: { frame: Frame; told: Told; message: string }) {
   switch (frame.kind) {
@@ -28,3 +30,16 @@ export function StageWords({ frame, told, message }: { frame: Frame; told: Told;
       );
   }
 }
+
+/** A violation's sentence, with the numbers that its events have in the diagram. */
+const ToldMessage = ({ message, told }: { message: string; told: Told }) =>
+  citedParts(message, told).map((part, index) =>
+    part.kind === 'text' ? (
+      <span key={index}>{withCode(part.text)}</span>
+    ) : (
+      <span key={index} className="whitespace-nowrap">
+        {visibleText(part.word)}
+        <CauseNumber number={part.number} broken={part.broken} />
+      </span>
+    ),
+  );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { neighboursIn } from './neighbours.ts';
+import { neighboursIn } from './select-neighbours.ts';
 
 const list = ['a', 'b', 'c'].map((id) => ({ id, name: id.toUpperCase() }));
 const around = (id: string) => {

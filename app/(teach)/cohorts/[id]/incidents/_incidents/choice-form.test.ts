@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lossWords } from './loss-words.ts';
+import { lossWords } from './choice-form.tsx';
 
 const rows = (...ticks: boolean[]) => ticks.map((ticked, analysedBy) => ({ ticked, analysedBy }));
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ageText } from './age-text.ts';
+import { ageText } from './queue-view.ts';
 
 test.each([
   [-5, 'now'],

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { readText } from '#server/roster/reading/read-roster.ts';
-import { exampleList } from './example-list.ts';
+import { exampleList } from './intake.tsx';
 import { openSheet, reviewSheet } from './sheet.ts';
 
 it('has nothing to mend in the list that the page shows as an example', () => {

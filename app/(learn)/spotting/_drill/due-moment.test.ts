@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { dueWords } from './due-words.ts';
+import { dueWords } from './due-moment.tsx';
 
 const now = new Date('2026-11-23T19:00:00Z');
 const said = (at: string, zone = 'UTC') => dueWords(new Date(at), now, zone);

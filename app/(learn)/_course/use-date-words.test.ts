@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { dateWords } from './date-words.ts';
+import { dateWords } from './use-date-words.ts';
 
 const due = { atMs: 0, wall: '2027-03-13T23:59', zone: 'America/New_York', cohort: 'Spring' };
 const today = '2027-03-01T08:00';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { matching, slashAt } from './slash.ts';
+import { matching, slashAt } from './use-remark-box.ts';
 
 const atEnd = (text: string) => slashAt(text, text.length);
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isChanged, wordDiff } from './word-diff.ts';
+import { isChanged, wordDiff } from './changes.tsx';
 
 const said = (before: string, after: string) =>
   wordDiff(before, after)

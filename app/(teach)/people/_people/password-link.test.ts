@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { untilLabel } from './until-label.ts';
+import { untilLabel } from './password-link.tsx';
 
 it.each([
   ['2026-11-22T23:10Z', 'today at 23:10'],
