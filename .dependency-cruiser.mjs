@@ -21,13 +21,13 @@ const world = `${kata}world/`;
 const facade = `${kata}facade/`;
 /** What a page may know of the katas. */
 const publicContent =
-  '^content/(?!testing/|spotting/|levels/(?!counts)|(generated|katas/[^/]+)/wild[.]ts$|solution-files/|[^/]+/[^/]+-key[.]|(katas|families|examples)/[^/]+/((suite|world|levels|facade|solutions|mutants|keys|samples|testing)/|[^/]*-key[.]))';
+  '^content/(?!testing/|spotting/|levels/(?!counts)|level-sets|(generated|katas/[^/]+)/wild[.]ts$|solution-files/|[^/]+/[^/]+-key[.]|(katas|families|examples)/[^/]+/((suite|world|levels|facade|solutions|mutants|keys|samples|testing)/|[^/]*-key[.]))';
 /** What prose and stories are judged by. Only the server reads them, and its policy says who sees them and when. */
 const keys =
   '^content/(spotting/|(generated|katas/[^/]+)/wild[.]ts$|[^/]+/[^/]+-key[.]ts$|(katas|examples)/[^/]+/(keys/|[^/]+-key[.]ts$))';
 const solutionFiles = '^content/solution-files/';
 /** Break it. A level's program is nearly a solution. */
-const levels = `(^content/levels/(?!counts)|${kata}levels/)`;
+const levels = `(^content/(levels/(?!counts)|level-sets)|${kata}levels/)`;
 const samples = `${kata}samples/`;
 const domain = '^domain/';
 const worker = '^worker/';

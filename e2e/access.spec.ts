@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { someToken } from '#server/token/testing/some-token.ts';
 import { findRule } from '#content/kata-files/read-rules.ts';
-import { levelSets } from '#content/levels/sets.ts';
+import { levelSets } from '#content/level-sets.ts';
 import { addresses, type Answer } from '#contract/access/addresses.ts';
 import { roles } from '#contract/access/roles.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';

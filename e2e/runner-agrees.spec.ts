@@ -3,7 +3,7 @@ import type { JSHandle } from '@playwright/test';
 import type { InPage } from '#ui/runner/testing/in-page.ts';
 import { judgedKatas } from '#content/catalogue.ts';
 import { playLevel } from '#content/levels/play.ts';
-import { levelSets } from '#content/levels/sets.ts';
+import { levelSets } from '#content/level-sets.ts';
 import { wrongProgram } from '#content/levels/texts.ts';
 import type { Program } from '#content/testing/solutions.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';

@@ -1,4 +1,4 @@
-import { levelSets } from '#content/levels/sets.ts';
+import { levelSets } from '#content/level-sets.ts';
 import { waysToWin } from '#ops/commands/demo/wins.ts';
 import { signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';

@@ -4,7 +4,7 @@ import { playableLevelSchema } from '#contract/game/level.ts';
 import { solutionsOf } from '../testing/solutions.ts';
 import { levelCounts } from './counts.ts';
 import { playLevel } from './play.ts';
-import { levelSets } from './sets.ts';
+import { levelSets } from '../level-sets.ts';
 import { playerOf, positionIn } from './testing/games.ts';
 import { lessonOf, puzzleOf } from './texts.ts';
 

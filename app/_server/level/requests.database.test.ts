@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { levelSets } from '#content/levels/sets.ts';
+import { levelSets } from '#content/level-sets.ts';
 import { playableLevelSchema, winSchema } from '#contract/game/level.ts';
 import { movesMax, steeredSchema, offeredIn, type Position } from '#contract/game/steering.ts';
 import { waysToWin } from '#ops/commands/demo/wins.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { levelSets } from '#content/levels/sets.ts';
+import { levelSets } from '#content/level-sets.ts';
 import { distinctionForWins } from '#content/standing/level-scores.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { withClock } from '#domain/clock.ts';

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import type { Level, LevelSet } from '#content/levels/level.ts';
 import { playLevel } from '#content/levels/play.ts';
-import { levelSets } from '#content/levels/sets.ts';
+import { levelSets } from '#content/level-sets.ts';
 import { summaryOf, timeKey, type WaitFigures } from './time-key.ts';
 import type { Visit } from './visit.ts';
 

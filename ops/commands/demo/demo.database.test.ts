@@ -8,7 +8,7 @@ import { database } from '#server/database.ts';
 import { claim } from '#server/level/testing/player.ts';
 import { submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { levelSets } from '#content/levels/sets.ts';
+import { levelSets } from '#content/level-sets.ts';
 import { removeDemo } from './remove.ts';
 import { seedDemo } from './seed.ts';
 import { someApproaches } from './testing/some-approaches.ts';

@@ -15,7 +15,7 @@ import { smallerSchedules } from './smaller.ts';
 import { toldOf } from '../play/told.ts';
 
 const play = (schedule: RaftSchedule, solution = 'class-with-fields') => {
-  const source = readFileSync(join(import.meta.dirname, `../solutions/${solution}.ts`), 'utf8');
+  const source = readFileSync(join(import.meta.dirname, `../../solutions/${solution}.ts`), 'utf8');
   const player = new Player([]);
   const { happened, written } = player.play(schedule, subjectOf(inProcessProgram(source)), silent);
   return { happened, written: written() };
