@@ -3,7 +3,7 @@
  * neither answers nor hangs up, and pg waits for ever by default.
  */
 import pg from 'pg';
-import { withPatience } from './patience.ts';
+import { withIdleTimeout } from './idle-timeout.ts';
 
 /**
  * Not counting this process's own work: a cold site under load can compute for longer than this between two packets.
@@ -38,7 +38,7 @@ export class Connection extends pg.Client {
     super({ ...config, connectionTimeoutMillis: 0, keepAlive: true, keepAliveInitialDelayMillis: probeMs });
     // Every caller connects at once, so the wait starts here.
     const settled = new Promise((resolve) => this.once('connect', resolve).once('end', resolve));
-    withPatience(settled, connectMs, `the database did not accept a connection within ${connectMs / 1000} s`).catch(
+    withIdleTimeout(settled, connectMs, `the database did not accept a connection within ${connectMs / 1000} s`).catch(
       (error: Error) => this.connection.stream.destroy(error),
     );
     const limitMs = answerMs[program];

@@ -24,16 +24,16 @@ export const ownSchemaVersion = async (): Promise<SchemaVersion & { queue: numbe
 
 /** `unfinished` names a migration that failed or was cut off. */
 export async function readSchemaVersion(client: pg.Client): Promise<SchemaVersion & { unfinished?: string }> {
-  const records = await rowsIfThere<{ name: string; finished: boolean }>(
+  const rows = await rowsIfThere<{ name: string; finished: boolean }>(
     client,
     'public._prisma_migrations',
     'migration_name as name, finished_at is not null as finished',
     'rolled_back_at is null',
   );
   const [boss] = await rowsIfThere<{ version: number }>(client, 'pgboss.version', 'version', 'true');
-  const unfinished = records.find(({ finished }) => !finished)?.name;
+  const unfinished = rows.find(({ finished }) => !finished)?.name;
   return {
-    migrations: records.flatMap(({ name, finished }) => (finished ? [name] : [])).sort(),
+    migrations: rows.flatMap(({ name, finished }) => (finished ? [name] : [])).sort(),
     queue: boss?.version ?? null,
     ...(unfinished !== undefined && { unfinished }),
   };

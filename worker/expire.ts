@@ -1,5 +1,5 @@
 /** Ends an attempt whose time is up. It submits the last draft that was saved in time, even if the browser is gone. */
-import { handInRest } from '#domain/attempt/hand-in-rest.ts';
+import { submitRest } from '#domain/attempt/submit-rest.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { closesAt, settleMs } from '#contract/attempt/attempt.ts';
 import type { Deadline } from '#contract/job/queue.ts';
@@ -43,7 +43,7 @@ export async function expire({ attempt: id }: Deadline, { database, boss, now, l
         return { kind: 'not-yet', closesAt: upTo };
       }
       const { deadlineAt } = attempt;
-      const rest = await handInRest(transaction, attempt, { by: 'deadline', at: deadlineAt, upTo, enqueue: sendJob });
+      const rest = await submitRest(transaction, attempt, { by: 'deadline', at: deadlineAt, upTo, enqueue: sendJob });
       if (rest.kind === 'incomplete')
         throw new Error(`written work should be accepted as is at the deadline, but was refused: ${rest.message}`);
       if (rest.refused !== null) log(`worker: attempt ${id}: written work left as a draft: ${rest.refused}`);

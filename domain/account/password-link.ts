@@ -10,7 +10,7 @@ import { now } from '../clock.ts';
 import { mayBeEntrusted } from './entrust.ts';
 import { hashPassword } from './password.ts';
 import { endPasswordLinks, replacePassword } from './set-password.ts';
-import { hashToken } from './set-up-link.ts';
+import { hashToken } from '../hash-token.ts';
 
 const validMs = 24 * 3_600_000;
 const mailedValidMs = 3_600_000;

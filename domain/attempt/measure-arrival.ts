@@ -1,5 +1,5 @@
 /**
- * Measures how much of a source arrived at once, from its attempt's records. Both the site and the worker call this.
+ * Measures how much of a source arrived at once, from its attempt's drafts. Both the site and the worker call this.
  */
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
@@ -12,15 +12,15 @@ type Transaction = Prisma.TransactionClient;
 /** Practice may go on for weeks, and its latest texts are enough. An hour leaves about 120 drafts. */
 const textsMax = 300;
 
-/** Returns a percentage for `Submission.pastedPercent`. `handedIn` is the text about to be submitted in `attempt`. */
+/** Returns a percentage for `Submission.pastedPercent`. `arrived` is the text about to be submitted in `attempt`. */
 export async function measureArrival(
   transaction: Transaction,
   attempt: Attempt,
-  handedIn: ArrivedText,
+  arrived: ArrivedText,
 ): Promise<number> {
   const { prompt, contracts, hints, starters, signatures } = await readKataTexts(attempt.kata);
   const given = [prompt, ...hints, ...[contracts, starters, signatures].flatMap((texts) => Object.values(texts))];
-  const last = { ...handedIn, text: handedIn.text.slice(0, sourceLimitBytes) };
+  const last = { ...arrived, text: arrived.text.slice(0, sourceLimitBytes) };
   const earlier = attempt.mode === 'practice' ? await readEarlierWork(transaction, attempt) : [];
   return pastedPercentOf(last.text, given, [...earlier, ...(await readTexts(transaction, attempt)), last]);
 }

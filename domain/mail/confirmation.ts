@@ -4,7 +4,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import { hashToken } from '../account/set-up-link.ts';
+import { hashToken } from '../hash-token.ts';
 import { now } from '../clock.ts';
 
 export const confirmationDays = 3;

@@ -70,7 +70,7 @@ export const site = (distDir = process.env.NEXT_DIST_DIR ?? '.next'): Product =>
     'ops/build/runner-bundle.ts',
     'prisma/client.ts',
     'prisma/connection.ts',
-    'prisma/patience.ts',
+    'prisma/idle-timeout.ts',
     'prisma/schema.prisma',
     'public',
     'domain',

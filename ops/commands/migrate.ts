@@ -6,7 +6,7 @@
  *     node ops/commands/migrate.ts check         exits 1 if schema.prisma and the migrations disagree
  */
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
-import { applyMigrations, pendingSql } from '#prisma/migrate.ts';
+import { applyMigrations, pendingSql } from '#prisma/upgrade/migrate.ts';
 import { writeMigration } from '#prisma/migration-files.ts';
 import { readSettings } from '../server/settings.ts';
 
@@ -31,7 +31,7 @@ async function main(): Promise<void> {
       if (sql === '') console.log('schema.prisma and the migrations are in sync; nothing to write.');
       else
         console.log(
-          `Wrote prisma/migrations/${await writeMigration(label, sql, new Date())}. Review it, and say what it does in prisma/migration-purposes.ts.`,
+          `Wrote prisma/migrations/${await writeMigration(label, sql, new Date())}. Review it, and say what it does in prisma/upgrade/migration-purposes.ts.`,
         );
       return;
     }

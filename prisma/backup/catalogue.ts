@@ -28,7 +28,7 @@ export async function listSequences(client: pg.Client): Promise<Manifest['sequen
 }
 
 /** Whether there is anything to lose. */
-export async function holdsRecords(client: pg.Client): Promise<boolean> {
+export async function holdsData(client: pg.Client): Promise<boolean> {
   for (const table of await listTables(client)) {
     if (table.schema !== 'public' || table.name === '_prisma_migrations') continue;
     if ((await client.query(`select from ${qualified(table)} limit 1`)).rowCount === 1) return true;

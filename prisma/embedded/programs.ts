@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { OperatorError } from '#contract/command/failure.ts';
 import { type Build, chooseBuild, thisMachine } from './builds/choose-build.ts';
 import { serverEnvironment, type User } from './builds/probe.ts';
-import { programsOfOtherMajor } from './version.ts';
+import { programsOfOtherMajor } from './builds/version.ts';
 
 export interface Programs {
   build: Build;

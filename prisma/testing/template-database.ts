@@ -4,7 +4,7 @@
  */
 import { once } from 'node:events';
 import { withScratchPostgres } from '../embedded/server.ts';
-import { applyMigrations } from '../migrate.ts';
+import { applyMigrations } from '../upgrade/migrate.ts';
 
 await withScratchPostgres(
   async (databaseUrl) => {

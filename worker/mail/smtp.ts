@@ -3,8 +3,8 @@ import { createTransport } from 'nodemailer';
 import { withoutInvisibleMarks } from '#content/prose/invisible-marks.ts';
 import { withoutSecrets } from '#contract/log/log-text.ts';
 import type { MailSettings } from '#contract/installation/mail-settings.ts';
-import { withPatience } from '#prisma/patience.ts';
 import type { Letter } from './letters.ts';
+import { withIdleTimeout } from '#prisma/idle-timeout.ts';
 
 export interface Failure {
   /** `refused` for good, or `deferred` for now. `unavailable`: no other mail would get through either. */
@@ -31,7 +31,11 @@ export function createSend({ host, port, tls, credentials, from }: MailSettings)
   const headers = { 'Auto-Submitted': 'auto-generated' };
   return async (address, { name, subject, text }) => {
     try {
-      await withPatience(transport.sendMail({ from, to: { name, address }, subject, text, headers }), tryMs, 'Timeout');
+      await withIdleTimeout(
+        transport.sendMail({ from, to: { name, address }, subject, text, headers }),
+        tryMs,
+        'Timeout',
+      );
       return { kind: 'sent' };
     } catch (error) {
       return failureOf(error as SmtpError);

@@ -12,7 +12,7 @@ import { listPeople } from './people.ts';
 import { installationIsNew, selectOptionalSetUpLink } from './queries.ts';
 import { restoreAccount } from '#domain/account/restore-account.ts';
 import { setPassword } from '#domain/account/set-password.ts';
-import { hashToken } from '#domain/account/set-up-link.ts';
+import { hashToken } from '#domain/hash-token.ts';
 
 withServerDatabase();
 

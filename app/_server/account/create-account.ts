@@ -1,7 +1,7 @@
 /** The only module that creates accounts. */
 import type { Account, PrismaClient } from '#prisma/generated/client.ts';
 import { hashPassword } from '#domain/account/password.ts';
-import { hashToken } from '#domain/account/set-up-link.ts';
+import { hashToken } from '#domain/hash-token.ts';
 import { queueConfirmation } from '#domain/mail/outbox.ts';
 
 export type NewAccount = { name: string; email: string; password: string };

@@ -13,7 +13,7 @@ import { enqueue } from './deadline-queue.ts';
 import { lockAttempt } from './current.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
 import { mayEndWithoutArgument, mayGiveUp, type Stake } from './policy.ts';
-import { handInRest, leavesCode } from '#domain/attempt/hand-in-rest.ts';
+import { submitRest, leavesCode } from '#domain/attempt/submit-rest.ts';
 import { attemptState } from '#domain/attempt/state.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
 
@@ -46,7 +46,7 @@ async function endNow(actor: Actor, { attempt: id, as }: EndRequest): Promise<En
       await tell(transaction, { kind: 'attempt', id });
       return nothing;
     }
-    const rest = await handInRest(transaction, attempt, { by: 'learner', at, upTo: at, enqueue });
+    const rest = await submitRest(transaction, attempt, { by: 'learner', at, upTo: at, enqueue });
     if (rest.kind === 'incomplete') return refused(rest.message);
     if (
       findKata(attempt.kata)?.prose === 'analysis' &&
@@ -82,7 +82,7 @@ async function stakeOf(transaction: Transaction, { id }: Attempt): Promise<Stake
   return rows.some(({ outcome }) => outcome === 'passed') ? 'pass' : 'awaited-verdict';
 }
 
-/** `handInRest` refuses an argument that is too short, but skips a blank one. */
+/** `submitRest` refuses an argument that is too short, but skips a blank one. */
 async function hasBegunArgument(transaction: Transaction, { id }: Attempt, at: Date): Promise<boolean> {
   const draft = await transaction.draft.findFirst({
     where: { attemptId: id, savedAt: { lte: at } },

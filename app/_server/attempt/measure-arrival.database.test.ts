@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { after, saved, started, startedAt, submitted } from '../testing/attempt.ts';
-import { handInRest } from '#domain/attempt/hand-in-rest.ts';
+import { submitRest } from '#domain/attempt/submit-rest.ts';
 
 withServerDatabase();
 
@@ -70,6 +70,6 @@ it('ending an attempt submits its draft with that draft’s paste measurement', 
   await saved(actor, id, at(60), { source: solution, unsavedMs: 1000 });
   const attempt = await database().attempt.findUniqueOrThrow({ where: { id } });
   const ending = { by: 'deadline', at: at(1200), upTo: at(1203), enqueue: () => Promise.resolve() } as const;
-  const rest = await database().$transaction((transaction) => handInRest(transaction, attempt, ending));
+  const rest = await database().$transaction((transaction) => submitRest(transaction, attempt, ending));
   expect(await percentOf({ id: rest.kind === 'handed-in' ? rest.submission! : '' })).toBeGreaterThan(90);
 });

@@ -3,7 +3,7 @@ import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDailyBackup } from '#contract/installation/backup-status.ts';
 import { readRowIds } from '#prisma/backup/row-ids.ts';
-import { withPatience } from '#prisma/patience.ts';
+import { withIdleTimeout } from '#prisma/idle-timeout.ts';
 import { backupDirectory, dataDirectory, isDatabaseBuiltIn } from '../settings.ts';
 
 /** We cannot look into an `unreadable` file or a `set-aside` database, so either may hold anyone. */
@@ -22,7 +22,7 @@ let searching: Promise<unknown> = Promise.resolve();
 export function listCopies(people: readonly Sought[]): Promise<Copy[] | null> {
   const found = searching.then(() => search(people)).catch(() => null);
   searching = found;
-  return withPatience(found, 2000, 'the backup folder does not answer').catch(() => null);
+  return withIdleTimeout(found, 2000, 'the backup folder does not answer').catch(() => null);
 }
 
 const within = (folder: string, name: string): string => join(/* turbopackIgnore: true */ folder, name);

@@ -1,14 +1,9 @@
 /** Reads the status that this machine's daily backup last reported. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import {
-  backupStatusFile,
-  backupStatusSchema,
-  strayStatusFile,
-  type BackupStatus,
-} from '#contract/installation/backup-status.ts';
-import { withPatience } from '#prisma/patience.ts';
+import { backupStatusFile, backupStatusSchema, strayStatusFile, type BackupStatus } from '#contract/installation/backup-status.ts';
 import { backupDirectory, dataDirectory, makesDailyBackups } from '../settings.ts';
+import { withIdleTimeout } from '#prisma/idle-timeout.ts';
 
 export interface Backup extends BackupStatus {
   daily: boolean;
@@ -31,7 +26,7 @@ export async function readBackup(): Promise<Backup> {
     reading ??= readFile(/* turbopackIgnore: true */ stray, 'utf8')
       .catch(() => readFile(/* turbopackIgnore: true */ file, 'utf8'))
       .finally(() => (reading = null));
-    const text = await withPatience(reading, 1000, 'the backup folder does not answer');
+    const text = await withIdleTimeout(reading, 1000, 'the backup folder does not answer');
     return { ...backupStatusSchema.parse(JSON.parse(text)), daily, unreadable: false };
   } catch (error) {
     return { last: null, failure: null, daily, unreadable: (error as NodeJS.ErrnoException).code !== 'ENOENT' };

@@ -7,10 +7,9 @@ import { availableParallelism, loadavg } from 'node:os';
 import { join } from 'node:path';
 import { readAddedLanguages } from '#contract/command/added-languages.ts';
 import type { Language } from '#contract/language/languages.ts';
-import { withPatience } from '#prisma/patience.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { type MailFigures, readMailFigures } from '../mail/queries.ts';
+import { readMailFigures, type MailFigures } from '../mail/queries.ts';
 import { isDatabaseBuiltIn, choicePlace, siteUpSeconds } from '../settings.ts';
 import { readBackup, type Backup } from './backup.ts';
 import { databaseBytes, readDisk, type Disk } from './disk.ts';
@@ -19,6 +18,7 @@ import { readMigrationGap, type MigrationGap } from './migrations.ts';
 import { installationStatus, type Wall } from './queries.ts';
 import { readQueue, readRecentJobs, type Queue, type RecentJobs } from './queue-figures.ts';
 import { readVerdicts, type Verdicts } from './verdict-figures.ts';
+import { withIdleTimeout } from '#prisma/idle-timeout.ts';
 
 export interface Figures {
   atMs: number;
@@ -51,7 +51,7 @@ export interface Figures {
 /** Returns null, and logs why, if the database does not answer within 3 s. */
 export async function readFigures(): Promise<Figures | null> {
   try {
-    return await withPatience(gather(), patienceMs, `the database did not answer within ${patienceMs / 1000} s`);
+    return await withIdleTimeout(gather(), patienceMs, `the database did not answer within ${patienceMs / 1000} s`);
   } catch (error) {
     console.error(`figures: ${messageOf(error)}`);
     return null;

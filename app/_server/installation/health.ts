@@ -1,5 +1,5 @@
 /** Whether the site can do its work, for load balancers and monitors. */
-import { withPatience } from '#prisma/patience.ts';
+import { withIdleTimeout } from '#prisma/idle-timeout.ts';
 import { database } from '../database.ts';
 
 export type Health =
@@ -19,7 +19,11 @@ export const patienceMs = 3000;
 /** Never throws. Returns `unavailable`, and logs why, if the database fails or takes more than 3 s. */
 export async function selectHealth(): Promise<Health> {
   try {
-    return await withPatience(askDatabase(), patienceMs, `the database did not answer within ${patienceMs / 1000} s`);
+    return await withIdleTimeout(
+      askDatabase(),
+      patienceMs,
+      `the database did not answer within ${patienceMs / 1000} s`,
+    );
   } catch (error) {
     probed = null;
     console.error(`health: ${messageOf(error)}`);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import type { Actor } from '../session/actor.ts';
 import { end } from '../attempt/end.ts';
-import { handInRest } from '#domain/attempt/hand-in-rest.ts';
+import { submitRest } from '#domain/attempt/submit-rest.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { quotedIn } from './queries.ts';
@@ -65,7 +65,7 @@ it('a deadline hands it in as finished, too', async () => {
   const actor = await someActor();
   const id = await written(actor);
   const rest = await database().$transaction(async (transaction) =>
-    handInRest(transaction, await transaction.attempt.findUniqueOrThrow({ where: { id } }), {
+    submitRest(transaction, await transaction.attempt.findUniqueOrThrow({ where: { id } }), {
       by: 'deadline',
       at: deadlineAt,
       upTo: deadlineAt,

@@ -1,20 +1,20 @@
 'use server';
 /** The server actions for prose. Refusals are values, so that a redirect never loses a user's text. */
 import { currentActor } from '../session/session.ts';
-import type { WritingHandedIn } from '#domain/writing/hand-in.ts';
 import { acceptExplanations, type PageAccepted } from './accept-explanations.ts';
 import { handInExplanation, handInRevision } from '../writing/submit.ts';
 import type { Reviewed } from './record-judgement.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 import { dropRemark, keepRemark, type RemarksKept } from './saved-remarks.ts';
+import type { WritingResult } from '#domain/writing/submit.ts';
 
 /** Submits a one-sentence explanation of a kata. */
-export async function submitExplanation(given: unknown): Promise<WritingHandedIn> {
+export async function submitExplanation(given: unknown): Promise<WritingResult> {
   return handInExplanation(await currentActor(), given);
 }
 
 /** Submits a new version of returned work. */
-export async function submitRevision(given: unknown): Promise<WritingHandedIn> {
+export async function submitRevision(given: unknown): Promise<WritingResult> {
   return handInRevision(await currentActor(), given);
 }
 

@@ -2,7 +2,7 @@
 import type { Account, Prisma } from '#prisma/generated/client.ts';
 import { selectPasswordLink } from '#domain/account/password-link.ts';
 import { replacePassword } from '#domain/account/set-password.ts';
-import { hashToken } from '#domain/account/set-up-link.ts';
+import { hashToken } from '#domain/hash-token.ts';
 import { now } from '#domain/clock.ts';
 import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
 import { insertAccount } from '../account/create-account.ts';

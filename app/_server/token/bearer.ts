@@ -1,6 +1,6 @@
 /** Finds out who sent a token. They become the same `Actor` as in a browser, so the same policies apply. */
 import { isToken, type Scope } from '#contract/api/token.ts';
-import { hashToken } from '#domain/account/set-up-link.ts';
+import { hashToken } from '#domain/hash-token.ts';
 import { now } from '#domain/clock.ts';
 import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { type Scope, tokenPrefix, tokensMax } from '#contract/api/token.ts';
 import type { Account, PrismaClient } from '#prisma/generated/client.ts';
-import { hashToken } from '#domain/account/set-up-link.ts';
+import { hashToken } from '#domain/hash-token.ts';
 import { now } from '#domain/clock.ts';
 import { database as siteDatabase } from '../database.ts';
 import { refused, signedOut, type Refused } from '../refusal.ts';

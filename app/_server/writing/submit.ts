@@ -6,17 +6,17 @@ import type { Actor } from '../session/actor.ts';
 import { handInRefusal } from '../limit/quota.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { handInWriting, type WritingHandedIn } from '#domain/writing/hand-in.ts';
 import { answerJson } from '../request/json-action.ts';
 import { refused, changedElsewhere, missing } from '../refusal.ts';
 import { dropLeisureDraft, leisureRevision, revisionField } from './standalone-drafts.ts';
 import { explanationOf, nextText, selectLatest, type About } from './next-version.ts';
 import { mayHandInAgain } from './policy.ts';
+import { submitWriting, type WritingResult } from '#domain/writing/submit.ts';
 
 const explanationSchema = z.object({ kata: z.string().max(100), sentence: z.string(), revision: revisionField });
 
 /** Submits the actor's explanation of a kata, either the first or a new one after a return. `given` may be anything. */
-export const handInExplanation = (actor: Actor | null, given: unknown): Promise<WritingHandedIn> =>
+export const handInExplanation = (actor: Actor | null, given: unknown): Promise<WritingResult> =>
   answerJson(
     {
       schema: explanationSchema,
@@ -33,7 +33,7 @@ export const handInExplanation = (actor: Actor | null, given: unknown): Promise<
 const againSchema = z.object({ writing: z.uuid(), prose: z.unknown(), revision: revisionField });
 
 /** Submits a new version of returned work. It keeps the original's kind, subject and attempt. */
-export const handInRevision = (actor: Actor | null, given: unknown): Promise<WritingHandedIn> =>
+export const handInRevision = (actor: Actor | null, given: unknown): Promise<WritingResult> =>
   answerJson(
     {
       schema: againSchema,
@@ -58,7 +58,7 @@ async function handInLater(
   prose: unknown,
   revision: number,
   when: 'first-or-after-return' | 'after-return',
-): Promise<WritingHandedIn> {
+): Promise<WritingResult> {
   const refusal = await handInRefusal(database(), actor.id, now());
   if (refusal !== null) return refused(refusal);
   return database().$transaction(async (transaction) => {
@@ -76,7 +76,7 @@ async function handInLater(
     if (decision.kind === 'denied') return refused(decision.message);
     const text = nextText(about, latest);
     if ((await leisureRevision(transaction, actor.id, text)) > revision) return changedElsewhere;
-    const handedIn = await handInWriting(transaction, { ...about, by: 'learner', prose, at: now() });
+    const handedIn = await submitWriting(transaction, { ...about, by: 'learner', prose, at: now() });
     if (handedIn.kind !== 'accepted') return handedIn;
     await dropLeisureDraft(transaction, actor.id, text);
     await tell(transaction, { kind: 'writing', id: handedIn.id });

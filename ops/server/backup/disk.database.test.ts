@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { writeBackup } from '#prisma/backup/write.ts';
 import { withConnection } from '#prisma/connect.ts';
-import { applyMigrations } from '#prisma/migrate.ts';
+import { applyMigrations } from '#prisma/upgrade/migrate.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { scratchDatabase, scratchFolder } from '#prisma/testing/scratch.ts';
 import { query } from '#prisma/testing/tables.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { readRowIds } from '#prisma/backup/row-ids.ts';
 import { writeBackup } from '#prisma/backup/write.ts';
-import { applyMigrations } from '#prisma/migrate.ts';
+import { applyMigrations } from '#prisma/upgrade/migrate.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { runModule, scratchDatabase, scratchFolder } from '#prisma/testing/scratch.ts';
 import { allRows, backupOfRelease, query } from '#prisma/testing/tables.ts';

@@ -7,7 +7,7 @@ import { OperatorError } from '#contract/command/failure.ts';
 import { counted } from '#contract/text/counted.ts';
 import { reasonOf } from '#prisma/backup/reason.ts';
 import { withConnection } from '#prisma/connect.ts';
-import { withPatience } from '#prisma/patience.ts';
+import { withIdleTimeout } from '#prisma/idle-timeout.ts';
 import { addToLedger, readLedger } from '#domain/erasure/ledger.ts';
 import type { Settings } from '../settings.ts';
 import { accountsAmong, ledgersOf, noteErased, readErased } from './erased-ids.ts';
@@ -49,7 +49,7 @@ async function askFolder<T>(ledger: string, ask: (ledger: string) => Promise<T>)
   const silence = 'the folder does not answer';
   if (unanswered.has(ledger)) throw new Error(silence);
   unanswered.add(ledger);
-  return withPatience(
+  return withIdleTimeout(
     ask(ledger).finally(() => unanswered.delete(ledger)),
     10_000,
     silence,

@@ -6,7 +6,7 @@ import { withConnection } from '#prisma/connect.ts';
 import { role } from '#prisma/embedded/cluster.ts';
 import { findHolder } from '#prisma/embedded/orphan.ts';
 import { readPidFile } from '#prisma/embedded/pid-file.ts';
-import { applyMigrations } from '#prisma/migrate.ts';
+import { applyMigrations } from '#prisma/upgrade/migrate.ts';
 import { readSchemaVersion, refuseNewerDatabase } from '#prisma/schema-version.ts';
 import { precautions } from '../backup/precautions.ts';
 import { readNote } from '../data-directory.ts';

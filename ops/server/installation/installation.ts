@@ -6,7 +6,7 @@ import { availableParallelism, totalmem } from 'node:os';
 import { createLog } from '#contract/log/log.ts';
 import { whyNoJudge } from '#grader/sandbox/why-no-judge.ts';
 import { tryPort } from '#prisma/free-port.ts';
-import { applyMigrations, requireDatabase } from '#prisma/migrate.ts';
+import { applyMigrations, requireDatabase } from '#prisma/upgrade/migrate.ts';
 import { startDailyBackups } from '../backup/daily.ts';
 import { keepErased } from '../backup/keep-erased.ts';
 import { precautions } from '../backup/precautions.ts';

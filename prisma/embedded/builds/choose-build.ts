@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { OperatorError } from '#contract/command/failure.ts';
-import { builtInMajor } from '../version.ts';
+import { builtInMajor } from './version.ts';
 import { condaForge } from './conda-forge.ts';
 import { failedLately, fetchBuild, type Fetcher } from './fetch-build.ts';
 import { npmCopy } from './npm-copy.ts';

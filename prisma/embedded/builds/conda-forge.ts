@@ -1,6 +1,6 @@
 /** conda-forge's build, fetched with the machine's micromamba. We never install micromamba ourselves. */
 import { join } from 'node:path';
-import { builtInMajor } from '../version.ts';
+import { builtInMajor } from './version.ts';
 import { foldersWith, runQuietly, type Environment, type Fetching, type Source } from './source.ts';
 
 /** These could choose other channels, packages or folders. A proxy's settings and certificates still apply. */

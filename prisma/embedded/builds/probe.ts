@@ -1,7 +1,7 @@
 /** Tells whether a folder holds a PostgreSQL that can serve as the built-in one. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { builtInMajor } from '../version.ts';
+import { builtInMajor } from './version.ts';
 
 export interface User {
   uid: number;

@@ -3,15 +3,15 @@ import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import pg from 'pg';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { queues } from '#contract/job/queue.ts';
-import { readMigrations } from './migration-files.ts';
+import { readMigrations, readMigrationSql, schemaFile } from '../migration-files.ts';
 import { differenceSql, withSchemaEngine } from './schema-engine.ts';
-import { withTestDatabase } from './testing/database.ts';
+import { withTestDatabase } from '../testing/database.ts';
+import pg from 'pg';
 
 const run = promisify(execFile);
-const migrate = join(import.meta.dirname, '../ops/commands/migrate.ts');
+const migrate = join(import.meta.dirname, '../../ops/commands/migrate.ts');
 let databaseUrl: string;
 let client: pg.Client;
 
@@ -30,7 +30,7 @@ describe('the migrations', () => {
   });
 
   it('are told apart from a schema that is ahead of them', async () => {
-    const ahead = (await readFile(join(import.meta.dirname, 'schema.prisma'), 'utf8')).replace(
+    const ahead = (await readFile(schemaFile, 'utf8')).replace(
       'model Account {',
       'model Account {\n  nickname String?',
     );
@@ -62,9 +62,7 @@ describe('the migrations', () => {
     const before = new pg.Client({ connectionString: url.href });
     await before.connect();
     try {
-      const migration = (folder: string): Promise<string> =>
-        readFile(join(import.meta.dirname, 'migrations', folder, 'migration.sql'), 'utf8');
-      await before.query(await migration('20261123062913_records'));
+      await before.query(await readMigrationSql('20261123062913_records'));
       await before.query(`
         insert into "Account" (id, email, name, "passwordHash") values
           ('00000000-0000-7000-8000-00000000000a', 'ada@example.test', 'Ada', ''),
@@ -73,7 +71,7 @@ describe('the migrations', () => {
         select gen_random_uuid(), ('00000000-0000-7000-8000-00000000000' || who)::uuid, kata, 'typescript', '', day::timestamptz
         from (values ('a', 'one', '2026-01-03Z'), ('a', 'one', '2026-01-01Z'), ('a', 'two', '2026-01-02Z'), ('b', 'one', '2026-01-04Z'))
           as handed_in (who, kata, day)`);
-      await before.query(await migration('20261123091829_sittings_and_prose'));
+      await before.query(await readMigrationSql('20261123091829_sittings_and_prose'));
       const { rows } = await before.query(`
         select right(a."accountId"::text, 1) as who, a.kata, a.number, a.mode::text, a."end"::text,
           a."startedAt" = min(s."createdAt") and a."endedAt" = max(s."createdAt") as spans,

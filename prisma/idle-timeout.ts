@@ -7,8 +7,8 @@ import { performance } from 'node:perf_hooks';
 /** Less computing than this does not extend the wait. */
 const negligibleMs = 100;
 
-/** Settles as `answer` does, or rejects with `message` once this process has waited idle for `patienceMs`. */
-export async function withPatience<T>(answer: Promise<T>, patienceMs: number, message: string): Promise<T> {
+/** Settles as `answer` does, or rejects with `message` once this process has waited idle for `timeoutMs`. */
+export async function withIdleTimeout<T>(answer: Promise<T>, timeoutMs: number, message: string): Promise<T> {
   const overdue = Promise.withResolvers<never>();
   let timer: NodeJS.Timeout | undefined;
   const wait = (ms: number): void => {
@@ -19,7 +19,7 @@ export async function withPatience<T>(answer: Promise<T>, patienceMs: number, me
       else wait(Math.min(busyMs, ms));
     }, ms);
   };
-  wait(patienceMs);
+  wait(timeoutMs);
   try {
     return await Promise.race([answer, overdue.promise]);
   } finally {

@@ -3,12 +3,12 @@
  */
 import { readFile } from 'node:fs/promises';
 import { beforeMigrating, type Precautions } from './before-migrating.ts';
-import { withConnection } from './connect.ts';
-import { withScratchPostgres } from './embedded/server.ts';
+import { withConnection } from '../connect.ts';
+import { withScratchPostgres } from '../embedded/server.ts';
 import { installQueues } from './install-queues.ts';
-import { readMigrations, schemaFile } from './migration-files.ts';
+import { readMigrations, schemaFile } from '../migration-files.ts';
 import { differenceSql, noFilter, withSchemaEngine } from './schema-engine.ts';
-import { migrationLock } from './schema-version.ts';
+import { migrationLock } from '../schema-version.ts';
 
 /**
  * Backs up if there is anything to lose, applies the missing migrations, installs the queues, and returns the names of

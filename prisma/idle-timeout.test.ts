@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { withPatience } from './patience.ts';
+import { withIdleTimeout } from './idle-timeout.ts';
 
 let active: number;
 beforeEach(() => {
@@ -18,7 +18,7 @@ it.each([
   ['a busy site does not blame the database for its own 2.5 s of work', 2500, 5500],
 ])('%s', async (_, busyMs, givesUpMs) => {
   const gaveUp = vi.fn();
-  withPatience(new Promise(() => {}), 3000, 'no answer').catch(gaveUp);
+  withIdleTimeout(new Promise(() => {}), 3000, 'no answer').catch(gaveUp);
   active += busyMs;
   await vi.advanceTimersByTimeAsync(givesUpMs - 1);
   expect(gaveUp).not.toHaveBeenCalled();
@@ -27,6 +27,6 @@ it.each([
 });
 
 it('an answer in time is passed on and leaves no timer behind', async () => {
-  expect(await withPatience(Promise.resolve('ok'), 3000, 'no answer')).toBe('ok');
+  expect(await withIdleTimeout(Promise.resolve('ok'), 3000, 'no answer')).toBe('ok');
   expect(vi.getTimerCount()).toBe(0);
 });

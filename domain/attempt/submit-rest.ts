@@ -8,16 +8,14 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import type { Job } from '#contract/job/queue.ts';
-import { decodeText, encodeText } from '#contract/text/codec.ts';
+import { decodeText, encodeText, byteLength } from '#contract/text/codec.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
-import { handInWriting } from '../writing/hand-in.ts';
-import { withinLimits } from '../writing/within-limits.ts';
-import { isFormerStarter } from './former-starters.ts';
+import { withinLimits, submitWriting } from '../writing/submit.ts';
+import { isFormerStarter, untouched } from './untouched.ts';
 import { measureArrival } from './measure-arrival.ts';
 import { modeOf } from './mode.ts';
-import { isOversized, lastFittingRevision, oversizedWords } from './oversized.ts';
 import { decodeProse } from './stored-prose.ts';
-import { untouched } from './untouched.ts';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
 
 type Transaction = Prisma.TransactionClient;
 
@@ -31,7 +29,7 @@ export interface Ending {
   enqueue(transaction: Transaction, job: Job): Promise<void>;
 }
 
-export type HandedInRest =
+export type SubmittedRest =
   /**
    * The ids of the new submission and writing, each null if nothing was left. `refused` says why the prose could not be
    * stored even unfinished; the draft still holds it.
@@ -40,24 +38,27 @@ export type HandedInRest =
   /** The learner's prose is not complete yet, or their code is too large, so nothing was submitted. */
   | { kind: 'incomplete'; message: string };
 
+const oversizedWords = `Your code is over the ${sourceLimitBytes / 1024} KiB limit, so nothing was submitted. Shorten it and try again.`;
+
 /** Call it with the attempt's row locked in `transaction`. Submits nothing if the kata has left the catalogue. */
-export async function handInRest(transaction: Transaction, attempt: Attempt, ending: Ending): Promise<HandedInRest> {
+export async function submitRest(transaction: Transaction, attempt: Attempt, ending: Ending): Promise<SubmittedRest> {
   const kata = findKata(attempt.kata);
   const left = kata ? await whatIsLeft(transaction, attempt, kata, ending.upTo) : { code: null, prose: null };
-  if (kata && isOversized(left.code)) {
+  // A draft may hold more code than a submission, and the judge would only reject it.
+  if (kata && left.code && byteLength(left.code.source) > sourceLimitBytes) {
     if (ending.by === 'learner') return { kind: 'incomplete', message: oversizedWords };
     const revision = await lastFittingRevision(transaction, attempt.id, ending.upTo);
     left.code = (await whatIsLeft(transaction, attempt, kata, ending.upTo, revision)).code;
   }
   // Prose goes first: if it is refused, nothing has been written yet.
-  const written = left.prose === null ? null : await handInProse(transaction, attempt, left.prose, ending);
+  const written = left.prose === null ? null : await submitProse(transaction, attempt, left.prose, ending);
   if (ending.by === 'learner') {
     if (written?.kind === 'incomplete') return { kind: 'incomplete', message: written.lacks.join(' ') };
     if (written?.kind === 'refused') return { kind: 'incomplete', message: written.message };
   }
   return {
     kind: 'handed-in',
-    submission: left.code === null ? null : await handInCode(transaction, attempt, left.code, ending),
+    submission: left.code === null ? null : await submitCode(transaction, attempt, left.code, ending),
     writing: written?.kind === 'accepted' ? written.id : null,
     refused: written?.kind === 'refused' ? written.message : null,
   };
@@ -66,6 +67,14 @@ export async function handInRest(transaction: Transaction, attempt: Attempt, end
 /** Whether ending the attempt at `at` would send code to the judge. */
 export const leavesCode = async (transaction: Transaction, attempt: Attempt, kata: Kata, at: Date): Promise<boolean> =>
   (await whatIsLeft(transaction, attempt, kata, at)).code !== null;
+
+/** The last revision saved by `upTo` that can be submitted, or 0 if there is none. */
+async function lastFittingRevision(transaction: Transaction, attemptId: string, upTo: Date): Promise<number> {
+  const [row] = await transaction.$queryRaw<{ revision: number | null }[]>`
+    select max(revision) as revision from "Draft"
+    where "attemptId" = ${attemptId}::uuid and "savedAt" <= ${upTo} and octet_length(source) <= ${sourceLimitBytes}`;
+  return row?.revision ?? 0;
+}
 
 /** Looks at the last draft, or at `revision` if it is given. */
 async function whatIsLeft(
@@ -108,7 +117,7 @@ async function whatIsLeft(
   return left.code !== null && isFormerStarter(left.code.source) ? { ...left, code: null } : left;
 }
 
-function handInProse(
+function submitProse(
   transaction: Transaction,
   { id, accountId, kata, incident }: Attempt,
   { kind, prose }: NonNullable<LeftToHandIn['prose']>,
@@ -117,10 +126,10 @@ function handInProse(
   const fitted = by === 'deadline' ? withinLimits(prose) : prose;
   // An analysis is about the incident chosen at the start, even if the draft names another.
   const text = kind === 'analysis' ? { ...fitted, incident } : fitted;
-  return handInWriting(transaction, { accountId, kind, kata, incident, attemptId: id, by, prose: text, at });
+  return submitWriting(transaction, { accountId, kind, kata, incident, attemptId: id, by, prose: text, at });
 }
 
-async function handInCode(
+async function submitCode(
   transaction: Transaction,
   attempt: Attempt,
   { language, source }: NonNullable<LeftToHandIn['code']>,

@@ -6,11 +6,11 @@ import { access, constants, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type pg from 'pg';
 import { OperatorError } from '#contract/command/failure.ts';
-import { holdsRecords } from './backup/catalogue.ts';
-import { reasonOf } from './backup/reason.ts';
-import { writeBackup } from './backup/write.ts';
+import { holdsData } from '../backup/catalogue.ts';
+import { reasonOf } from '../backup/reason.ts';
+import { writeBackup } from '../backup/write.ts';
 import { migrationPurposes } from './migration-purposes.ts';
-import { ownSchemaVersion, readSchemaVersion, refuseNewerDatabase } from './schema-version.ts';
+import { ownSchemaVersion, readSchemaVersion, refuseNewerDatabase } from '../schema-version.ts';
 
 export interface Precautions {
   backupDir: string;
@@ -36,7 +36,7 @@ export async function beforeMigrating(lock: pg.Client, databaseUrl: string, prec
     steps.push(`pg-boss: Brings the job queue from version ${found.queue} to ${own.queue}.`);
   // A first start has nothing to explain.
   if (steps.length === 0 || found.migrations.length === 0) return;
-  if (await holdsRecords(lock)) await backUp(databaseUrl, precautions);
+  if (await holdsData(lock)) await backUp(databaseUrl, precautions);
   precautions.log('Migrating the database:');
   for (const step of steps) precautions.log(`  ${step}`);
 }

@@ -9,7 +9,7 @@ import { bindMigrationAwareSqlAdapterFactory, ColumnTypeEnum } from '@prisma/dri
 import type { MigrationList, SchemaEngine, SchemaFilter } from '@prisma/schema-engine-wasm';
 import pg from 'pg';
 import * as bindings from '@prisma/schema-engine-wasm/schema_engine_bg';
-import { schemaFile } from './migration-files.ts';
+import { schemaFile } from '../migration-files.ts';
 
 /** No table is hidden from the engine: pg-boss keeps to a schema of its own, which Prisma does not look at. */
 export const noFilter: SchemaFilter = { externalTables: [], externalEnums: [] };

@@ -4,8 +4,12 @@
 import { leastWordsForReview } from '#content/katas/outage-postmortem/findings.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { parseText, encodeWriting, type WritingKind } from './texts.ts';
+import { fieldLimits } from '#content/katas/outage-postmortem/structure.ts';
+import { argumentLimit } from '#content/prose/argument.ts';
+import { cutToLimit } from '#content/prose/cut-to-limit.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
 
-export type WritingHandIn = {
+export type SentWriting = {
   accountId: string;
   kind: WritingKind;
   kata: string;
@@ -18,7 +22,7 @@ export type WritingHandIn = {
   at: Date;
 };
 
-export type WritingHandedIn =
+export type WritingResult =
   | { kind: 'accepted'; id: string; complete: boolean }
   /**
    * It failed the structural checks, so nothing was submitted and the writer continues. Never returned if the deadline
@@ -31,10 +35,10 @@ export type WritingHandedIn =
  * Writes the row as part of `transaction`. A learner's submission must be complete. A deadline's submission is kept as
  * it is. The row's `complete` says whether it goes to review, which an analysis of enough words does whatever it lacks.
  */
-export async function handInWriting(
+export async function submitWriting(
   transaction: Prisma.TransactionClient,
-  { prose, ...given }: WritingHandIn,
-): Promise<WritingHandedIn> {
+  { prose, ...given }: SentWriting,
+): Promise<WritingResult> {
   const parsed = parseText(given.kind, prose);
   if (parsed.kind === 'refused') return parsed;
   const { text, words, lacks } = parsed;
@@ -48,4 +52,17 @@ export async function handInWriting(
     select: { id: true },
   });
   return { kind: 'accepted', id: row.id, complete };
+}
+
+const limits = { answers: fieldLimits.answer, quotation: fieldLimits.quotation, argument: argumentLimit };
+
+/** Fits a draft's prose to its limits at the deadline, so that one long field cannot void the rest. */
+export function withinLimits(prose: Prose): Prose {
+  const fitted = { ...prose };
+  for (const [field, limit] of Object.entries(limits)) {
+    const value = prose[field];
+    if (typeof value === 'string') fitted[field] = cutToLimit(value, limit);
+    else if (value) fitted[field] = value.map((text) => cutToLimit(text, limit));
+  }
+  return fitted;
 }

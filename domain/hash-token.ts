@@ -1,7 +1,4 @@
-/**
- * The one-time link through which the first account is made. The database holds only the token's SHA-256
- * (ops/server/installation/set-up-link.ts writes it).
- */
+/** Links and tokens are stored only as their SHA-256, so a stolen database opens none of them. */
 import { createHash } from 'node:crypto';
 
 /** The token is 256 random bits, so that no salt and no slow hash is needed. */

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { PgBoss } from 'pg-boss';
 import { queues } from '#contract/job/queue.ts';
-import { withConnection } from './connect.ts';
+import { withConnection } from '../connect.ts';
 
 /**
  * pg-boss stores in each job how long it may wait. This gives jobs that were sent under an older queue definition the

@@ -1,11 +1,11 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { restoreBackup } from './backup/restore.ts';
+import { restoreBackup } from '../backup/restore.ts';
 import { beforeMigrating } from './before-migrating.ts';
-import { withConnection } from './connect.ts';
-import { scratchDatabase, scratchFolder } from './testing/scratch.ts';
-import { releasedBackup } from './testing/tables.ts';
+import { withConnection } from '../connect.ts';
+import { scratchDatabase, scratchFolder } from '../testing/scratch.ts';
+import { releasedBackup } from '../testing/tables.ts';
 
 test('another program’s BACKUP_DIR does not stop an upgrade: the backup goes to the spare folder', async () => {
   const [url, spareDir, backupDir] = [await scratchDatabase('empty'), scratchFolder(), join(scratchFolder(), 'file')];

@@ -4,8 +4,8 @@ import { beforeEach, expect, it } from 'vitest';
 import { queues } from '#contract/job/queue.ts';
 import { installQueues } from './install-queues.ts';
 import { applyMigrations } from './migrate.ts';
-import { withTestDatabase } from './testing/database.ts';
-import { scratchFolder } from './testing/scratch.ts';
+import { withTestDatabase } from '../testing/database.ts';
+import { scratchFolder } from '../testing/scratch.ts';
 
 let url: string;
 let boss: PgBoss;
