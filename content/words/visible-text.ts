@@ -3,7 +3,7 @@
  * reorder or hide text. React escapes markup to protect the page; this protects the reader ("Trojan Source",
  * CVE-2021-42574).
  */
-import { joinerInUse } from '../prose/invisible-marks.ts';
+import { joinerInUse } from '#contract/text/invisible-marks.ts';
 
 /** CSI and OSC sequences and the two-character escapes of ECMA-48. */
 // eslint-disable-next-line no-control-regex -- these are what is looked for

@@ -1,5 +1,5 @@
 /** Finds a code in what a learner typed or pasted. */
-import { withoutInvisibleMarks } from '#content/prose/invisible-marks.ts';
+import { withoutInvisibleMarks } from '#contract/text/invisible-marks.ts';
 
 /** 40 random bits, which is enough for a code that instructors replace once it has spread too far. */
 export const usualLength = 8;

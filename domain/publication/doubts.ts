@@ -1,7 +1,14 @@
 /** Reasons to ask the operator before a text is stored. Pure. */
 import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import { inWords, leastWords, openingOf, type Report, saveAsPage, saveWhenLoaded } from './reading/report.ts';
+import {
+  inWords,
+  leastWords,
+  openingOf,
+  type Report,
+  saveAsPage,
+  saveWhenLoaded,
+} from '#contract/text/saved-report.ts';
 
 export interface Doubt {
   kind: 'frame-only' | 'short' | 'much-shorter' | 'other-incident' | 'title-lost' | 'garbled';

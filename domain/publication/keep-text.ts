@@ -5,7 +5,7 @@ import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { keepChange } from '../change/keep-change.ts';
 import { now } from '../clock.ts';
 import { type Doubt, doubtsAbout } from './doubts.ts';
-import { openingOf, type Refused, refused, type Report, summaryOf } from './reading/report.ts';
+import { openingOf, type Refused, refused, type Report, summaryOf } from '#contract/text/saved-report.ts';
 import { selectOptionalText } from './stored-text.ts';
 
 /** How many changes per incident can be undone. */

@@ -2,7 +2,7 @@
 import { countWords } from '#content/prose/prose.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { printable, type Report } from './reading/report.ts';
+import { printable, type Report } from '#contract/text/saved-report.ts';
 
 export type StoredText = Pick<Report, 'title' | 'text' | 'words'>;
 

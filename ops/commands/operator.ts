@@ -9,7 +9,7 @@
  *     npm run operator -- add-language go           builds and proves Go, then lets this machine's workers judge it
  *     npm run operator -- remove-language go        undoes that
  */
-import { isEmailAddress, plainEmail } from '#domain/account/email-address.ts';
+import { isEmailAddress, plainEmail } from '#contract/account/email-address.ts';
 import { makeOperator } from '#domain/account/operators.ts';
 import { makePasswordLink } from '#domain/account/password-link.ts';
 import { restoreAccount } from '#domain/account/restore-account.ts';

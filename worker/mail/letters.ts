@@ -1,5 +1,5 @@
 /** The words of every mail, as plain text. None holds anything of a learner's work, which an attempt may be hiding. */
-import { withoutInvisibleMarks } from '#content/prose/invisible-marks.ts';
+import { withoutInvisibleMarks } from '#contract/text/invisible-marks.ts';
 import { confirmationDays } from '#domain/mail/confirmation.ts';
 
 export interface Letter {

@@ -1,6 +1,6 @@
 /** Hands one letter to the mail server, and says what became of it. */
 import { createTransport } from 'nodemailer';
-import { withoutInvisibleMarks } from '#content/prose/invisible-marks.ts';
+import { withoutInvisibleMarks } from '#contract/text/invisible-marks.ts';
 import { withoutSecrets } from '#contract/log/log-text.ts';
 import type { MailSettings } from '#contract/installation/mail-settings.ts';
 import type { Letter } from './letters.ts';

@@ -1,9 +1,9 @@
 'use client';
 /** A labelled text field with its hint or error. */
 import { Eye, EyeOff } from 'lucide-react';
-import { type ComponentProps, type FormEvent, useId, useState } from 'react';
+import { useId, useState, type ComponentProps, type FormEvent } from 'react';
 import { fieldLengthMax } from '#contract/site/form-state.ts';
-import { isEmailAddress, plainEmail } from '#domain/account/email-address.ts';
+import { isEmailAddress, plainEmail } from '#contract/account/email-address.ts';
 import { icon } from '#ui/signs/icon.ts';
 
 interface FieldProps extends ComponentProps<'input'> {

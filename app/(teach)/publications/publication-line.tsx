@@ -3,7 +3,7 @@ import { Check, Circle } from 'lucide-react';
 import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { PublicationRow } from '#server/publication/queries.ts';
-import { inWords } from '#domain/publication/reading/report.ts';
+import { inWords } from '#contract/text/saved-report.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import { Status } from '#ui/signs/status.tsx';

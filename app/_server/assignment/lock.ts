@@ -1,6 +1,6 @@
 /** Whether a learner's cohorts let them start an attempt at a kata. An attempt that is open never asks. Pure. */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { wallWords } from '#domain/cohort/wall-time.ts';
+import { wallWords } from '#contract/text/wall-time.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { wallAt } from '../cohort/moment-of.ts';
 import { earliest, hasOpened, type DateAt } from './next-date.ts';

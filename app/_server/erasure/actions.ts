@@ -4,7 +4,7 @@ import { refresh } from 'next/cache';
 import { z } from 'zod';
 import { fieldLengthMax, type FormState } from '#contract/site/form-state.ts';
 import { plainText } from '#contract/text/plain-text.ts';
-import { plainEmail } from '#domain/account/email-address.ts';
+import { plainEmail } from '#contract/account/email-address.ts';
 import { eraseAccount } from '#domain/erasure/erase.ts';
 import { ledgerIn } from '#domain/erasure/ledger.ts';
 import { proofSchema } from '#contract/account/fields.ts';

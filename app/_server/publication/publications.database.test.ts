@@ -4,7 +4,7 @@ import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { keepText, removeText, undoDepth, undoText } from '#domain/publication/keep-text.ts';
 import { isStored, listPublications, selectOptionalPublication, verbatimOf } from './queries.ts';
-import { fileLimitBytes, type Report } from '#domain/publication/reading/report.ts';
+import { fileLimitBytes, type Report } from '#contract/text/saved-report.ts';
 import { filler, github, page, reportOf } from '#domain/publication/testing/reports.ts';
 import { answerUpload } from './upload.ts';
 

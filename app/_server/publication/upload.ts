@@ -8,7 +8,7 @@ import { isSameOrigin } from '../request/same-origin.ts';
 import { type Done, type Doubted, keepText } from '#domain/publication/keep-text.ts';
 import { mayManagePublications } from './policy.ts';
 import { readApart } from '#domain/publication/reading/read-apart.ts';
-import { fileLimitBytes, fileTooLarge, type Refused, refused } from '#domain/publication/reading/report.ts';
+import { fileLimitBytes, fileTooLarge, type Refused, refused } from '#contract/text/saved-report.ts';
 
 export type Uploaded = Done | Doubted | Refused;
 

@@ -1,5 +1,5 @@
 /** Corrects one person's name, email, student ID or section. Their link stays the same. */
-import { plainEmail } from '#domain/account/email-address.ts';
+import { plainEmail } from '#contract/account/email-address.ts';
 import { nameSchema } from '#contract/account/fields.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { database } from '../database.ts';

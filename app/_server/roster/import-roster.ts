@@ -1,5 +1,5 @@
 /** Turns a roster into invitations, either all of them or none. */
-import { plainEmail } from '#domain/account/email-address.ts';
+import { plainEmail } from '#contract/account/email-address.ts';
 import { queueInvitations } from '#domain/mail/outbox.ts';
 import { tell } from '#domain/queue.ts';
 import { nameSchema } from '#contract/account/fields.ts';

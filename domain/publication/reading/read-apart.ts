@@ -12,7 +12,7 @@ import {
   textLimitBytes,
   type Reading,
   type SavedFile,
-} from './report.ts';
+} from '#contract/text/saved-report.ts';
 
 const readingSchema: z.ZodType<Reading> = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('refused'), message: z.string() }),

@@ -19,7 +19,7 @@ import {
   textLimitBytes,
   type Reading,
   type SavedFile,
-} from './report.ts';
+} from '#contract/text/saved-report.ts';
 import { syntaxOf } from './syntax.ts';
 
 const readers = { html: htmlText, markdown: markdownText, plain: plainText };

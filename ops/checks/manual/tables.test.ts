@@ -2,20 +2,13 @@
 import { expect, test } from 'vitest';
 import { keptPerMinute } from '#server/draft/merging.ts';
 import { dailyBytes } from '#server/limit/quota.ts';
-import { fileLimitBytes } from '#domain/publication/reading/report.ts';
+import { fileLimitBytes } from '#contract/text/saved-report.ts';
 import { catalogue } from '#content/catalogue.ts';
 import { standard } from '#content/standing/standard.ts';
 import { stuckRules } from '#content/trouble/stuck-words.ts';
 import { exitCodes } from '#ops/commands/grade/exit-code.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
-import {
-  draftLimit,
-  reportLimit,
-  rosterLimit,
-  sourceLimit,
-  usualLimit,
-  workLimit,
-} from '#contract/access/body-limits.ts';
+import { draftLimit, reportLimit, rosterLimit, sourceLimit, usualLimit, workLimit } from '#contract/access/body-limits.ts';
 import { draftLimitBytes } from '#contract/attempt/draft.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { budgetMs } from '#contract/job/turns.ts';

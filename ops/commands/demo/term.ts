@@ -3,7 +3,7 @@
  * attempts.
  */
 import type { Language } from '#contract/language/languages.ts';
-import { ownWall } from '#domain/cohort/wall-time.ts';
+import { ownWall } from '#contract/text/wall-time.ts';
 import { randomOf, type Random } from '#grader/sim/random.ts';
 import { dayBefore, dayMs, startTimes, spread, type Timetable } from './calendar.ts';
 import { characters, path, type Character } from './characters.ts';

@@ -8,7 +8,7 @@ import {
   type Doubted,
   type Import,
 } from '#domain/publication/keep-text.ts';
-import { openingOf, type Refused, summaryOf } from '#domain/publication/reading/report.ts';
+import { openingOf, type Refused, summaryOf } from '#contract/text/saved-report.ts';
 import { selectOptionalText } from '#domain/publication/stored-text.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { commandLine } from '#contract/command/command-line.ts';

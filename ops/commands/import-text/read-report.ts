@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs';
 import { resolve } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { readApart } from '#domain/publication/reading/read-apart.ts';
-import { fileLimitBytes, type Report } from '#domain/publication/reading/report.ts';
+import { fileLimitBytes, type Report } from '#contract/text/saved-report.ts';
 import { OperatorError } from '#contract/command/failure.ts';
 import { root } from '#ops/build/root.ts';
 

@@ -1,6 +1,6 @@
 /** When a cohort's katas are due, in the few words that a board has room for. */
 import type { BoardColumn, BoardDue } from '#server/board/board.ts';
-import { shortDay, wallWords } from '#domain/cohort/wall-time.ts';
+import { shortDay, wallWords } from '#contract/text/wall-time.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
 
 interface DueWords {

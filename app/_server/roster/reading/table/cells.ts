@@ -1,5 +1,5 @@
 /** Cleans up cells and recognises addresses in them. */
-import { withoutInvisibleMarks } from '#content/prose/invisible-marks.ts';
+import { withoutInvisibleMarks } from '#contract/text/invisible-marks.ts';
 
 /**
  * Collapses white space, and strips the escapes that stop a spreadsheet from evaluating a cell: `="0012"` and a leading

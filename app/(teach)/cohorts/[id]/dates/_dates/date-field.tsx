@@ -2,7 +2,7 @@
 /** Native date and time fields, with the weekday. */
 import { useId } from 'react';
 import type { KataDates } from '#content/course/plan.ts';
-import { weekdayOf } from '#domain/cohort/wall-time.ts';
+import { weekdayOf } from '#contract/text/wall-time.ts';
 import type { Fields } from './fields.ts';
 
 const roleNames: Record<keyof KataDates, string> = { opens: 'Opens', due: 'Due' };

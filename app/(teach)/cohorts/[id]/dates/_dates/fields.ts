@@ -2,7 +2,7 @@
 import { languages } from '#contract/language/languages.ts';
 import { readPoints } from '#content/course/plan-faults.ts';
 import { dateRoles, usualTimes, type KataDates, type KataTerms, type Plan } from '#content/course/plan.ts';
-import { timeOf } from '#domain/cohort/wall-time.ts';
+import { timeOf } from '#contract/text/wall-time.ts';
 import { findZone, zoneWords } from '#contract/teaching/zones.ts';
 
 /** Keyed by field name, as `planFormSchema` reads them. */

@@ -6,7 +6,7 @@
 import { useRouter } from 'next/navigation';
 import { useEffect, useId, useState, useSyncExternalStore, useTransition } from 'react';
 import type { ZoneClock } from '#server/assignment/select-plan.ts';
-import { dayWords, timeOf } from '#domain/cohort/wall-time.ts';
+import { dayWords, timeOf } from '#contract/text/wall-time.ts';
 import { findZone, listZones, zoneWords } from '#contract/teaching/zones.ts';
 import { Button } from '#ui/controls/button.tsx';
 

@@ -1,7 +1,7 @@
 /** A learner's points, dates and lateness in each kata that their cohort has set. */
 import { totalOf } from '#content/course/credit.ts';
 import type { RequirementState } from '#content/standing/standing.ts';
-import { wallWords } from '#domain/cohort/wall-time.ts';
+import { wallWords } from '#contract/text/wall-time.ts';
 import { wallAt } from '#server/cohort/moment-of.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
 import type { LearnerPlace } from '#server/cohort/learner-place.ts';

@@ -1,5 +1,5 @@
 /** Email addresses as people type and paste them. Pure, so that browser, server and terminal agree. */
-import { withoutInvisibleMarks } from '#content/prose/invisible-marks.ts';
+import { withoutInvisibleMarks } from '../text/invisible-marks.ts';
 
 /**
  * Every address that the HTML standard allows, such as `admin@localhost`: a site need not send mail. A domain's label may

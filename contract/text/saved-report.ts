@@ -1,5 +1,5 @@
 /** The result of reading a saved report, and the limits on it. The browser imports this file, too. */
-import { reportLimit } from '#contract/access/body-limits.ts';
+import { reportLimit } from '../access/body-limits.ts';
 
 /** A single-file page carries all its images. */
 export const fileLimitBytes = reportLimit.bytes;
