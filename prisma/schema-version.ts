@@ -10,6 +10,13 @@ import { migrationNames } from './migration-files.ts';
  */
 export const migrationLock = 7_243_119;
 
+/** As Prisma's engine creates it, so that Prisma's own tools can read it. */
+export const migrationsTable = `
+  create table _prisma_migrations (
+    id varchar(36) primary key not null, checksum varchar(64) not null, finished_at timestamptz,
+    migration_name varchar(255) not null, logs text, rolled_back_at timestamptz,
+    started_at timestamptz not null default now(), applied_steps_count integer not null default 0)`;
+
 export interface SchemaVersion {
   /** The names of the finished migrations, in order. */
   migrations: string[];

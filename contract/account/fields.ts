@@ -3,8 +3,8 @@
  * page's text.
  */
 import { z } from 'zod';
-import { withoutInvisibleMarks } from '#contract/text/invisible-marks.ts';
-import { isEmailAddress, plainEmail } from '#contract/account/email-address.ts';
+import { withoutInvisibleMarks } from '../text/invisible-marks.ts';
+import { isEmailAddress, plainEmail } from './email-address.ts';
 
 const unprintable = /[\p{Cc}\p{Cs}\p{Co}\p{Cn}]/u;
 const stackedMarks = /\p{M}{5}/u;

@@ -1,5 +1,5 @@
 /** Matches a roster against the people that a cohort already knows, for both the preview and the import. */
-import { plainEmail } from '#contract/account/email-address.ts';
+import { plainEmail } from '../account/email-address.ts';
 import type { Person } from './person.ts';
 import type { RosterRow } from './row.ts';
 

@@ -1,6 +1,6 @@
 /** A person's student ID and section, which the registrar knows them by. Shared with the browser. */
 import { z } from 'zod';
-import { withoutInvisibleMarks } from '#contract/text/invisible-marks.ts';
+import { withoutInvisibleMarks } from '../text/invisible-marks.ts';
 
 /** Strips invisible marks and collapses white space. An empty text is valid. */
 const detailSchema = (label: string, lengthMax: number) =>

@@ -1,5 +1,5 @@
 /** Finds what stops a row from being imported. The browser shows it during editing, and the server checks again. */
-import { isEmailAddress, plainEmail } from '#contract/account/email-address.ts';
+import { isEmailAddress, plainEmail } from '../account/email-address.ts';
 import { emailSchema, nameSchema } from '../account/fields.ts';
 import { sectionSchema, studentIdSchema } from './details.ts';
 import type { RosterRow } from './row.ts';

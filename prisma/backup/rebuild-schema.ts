@@ -5,15 +5,9 @@
 import type pg from 'pg';
 import { getConstructionPlans } from 'pg-boss';
 import { readMigrationSql } from '../migration-files.ts';
+import { migrationsTable } from '../schema-version.ts';
 import { listTables } from './catalogue.ts';
 import { type Manifest, qualified, quoted } from './format.ts';
-
-/** As Prisma's engine makes it. The engine has connections of its own, so it cannot work in our transaction. */
-const migrationsTable = `
-  create table _prisma_migrations (
-    id varchar(36) primary key not null, checksum varchar(64) not null, finished_at timestamptz,
-    migration_name varchar(255) not null, logs text, rolled_back_at timestamptz,
-    started_at timestamptz not null default now(), applied_steps_count integer not null default 0)`;
 
 /** pg-boss wraps its plans in a transaction with time limits. Its COMMIT would end ours half-way. */
 const queueSchema = (): string =>

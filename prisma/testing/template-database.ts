@@ -1,6 +1,6 @@
 /**
  * The program behind global-setup.ts: a migrated PostgreSQL in a temporary directory. It prints its URL, and cleans up
- * when its standard input closes. It is a separate process because vitest's module loader lacks `import.meta.resolve`.
+ * when its standard input closes. As a separate process, it does so even if vitest is killed.
  */
 import { once } from 'node:events';
 import { withScratchPostgres } from '../embedded/server.ts';

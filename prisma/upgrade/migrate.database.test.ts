@@ -5,10 +5,16 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { queues } from '#contract/job/queue.ts';
-import { readMigrations, readMigrationSql, schemaFile } from '../migration-files.ts';
-import { differenceSql, withSchemaEngine } from './schema-engine.ts';
+import { readMigrations, differenceSql, withSchemaEngine, noFilter } from './schema-engine.ts';
+import { readMigrationSql, schemaFile, migrationNames } from '../migration-files.ts';
 import { withTestDatabase } from '../testing/database.ts';
 import pg from 'pg';
+import { applyMigrations } from './migrate.ts';
+import { withConnection } from '../connect.ts';
+import { migrationsTable } from '../schema-version.ts';
+import { eventually } from '../testing/eventually.ts';
+import { scratchDatabase, scratchFolder } from '../testing/scratch.ts';
+import { allRows, definitions, query } from '../testing/tables.ts';
 
 const run = promisify(execFile);
 const migrate = join(import.meta.dirname, '../../ops/commands/migrate.ts');
@@ -45,6 +51,48 @@ describe('the migrations', () => {
     expect(rows.every((row: { finished_at: Date | null }) => row.finished_at !== null)).toBe(true);
     const { stdout } = await run(process.execPath, [migrate], { env: { ...process.env, DATABASE_URL: databaseUrl } });
     expect(stdout).toBe('No migrations to apply.\n');
+  });
+
+  it('our migrations leave the same tables and `_prisma_migrations` as Prisma’s engine', async () => {
+    const byPrisma = await scratchDatabase('empty');
+    const migrationsList = await readMigrations();
+    await withSchemaEngine(byPrisma, (engine) => engine.applyMigrations({ migrationsList, filters: noFilter }));
+    expect(await applyMigrations(byPrisma, null)).toEqual([]);
+    const rows = `select length(id), checksum, migration_name, logs, rolled_back_at, applied_steps_count,
+      finished_at >= started_at as finished from _prisma_migrations order by started_at, migration_name`;
+    expect(await query(databaseUrl, rows)).toEqual(await query(byPrisma, rows));
+    expect(await definitions(databaseUrl)).toEqual(await definitions(byPrisma));
+  });
+
+  it('a start leaves another program’s database alone', async () => {
+    const foreign = await scratchDatabase('empty');
+    await query(foreign, 'create table invoices ()');
+    await expect(applyMigrations(foreign, null)).rejects.toThrow('another program’s tables, such as invoices');
+    expect(await allRows(foreign)).toEqual({ 'public.invoices': [] });
+  });
+
+  it('a failed migration changes no table, and stops the next start', async () => {
+    const blocked = await scratchDatabase('empty');
+    await query(blocked, `${migrationsTable}; create table "Worker" ()`);
+    const before = await definitions(blocked);
+    const start = () => applyMigrations(blocked, { backupDir: scratchFolder(), authSecret: null, log() {} });
+    await expect(start()).rejects.toThrow('migration 20261123062913_records failed: relation "Worker" already exists.');
+    expect(await definitions(blocked)).toEqual(before);
+    await expect(start()).rejects.toThrow('migration 20261123062913_records failed or was interrupted');
+  });
+
+  it('the next start repeats a migration that was cut off', async () => {
+    const url = await scratchDatabase('empty');
+    await withConnection(url, async (blocker) => {
+      await blocker.query('begin; create table "Worker" ()');
+      const failure = applyMigrations(url, null).catch(String);
+      const cutOff = `select pg_terminate_backend(pid) from pg_stat_activity
+        where datname = current_database() and wait_event = 'transactionid'`;
+      await eventually(async () => expect(await query(url, cutOff)).toHaveLength(1));
+      expect(await failure).toContain('terminating connection');
+    });
+    const precautions = { backupDir: scratchFolder(), authSecret: null, log() {} };
+    expect(await applyMigrations(url, precautions)).toEqual(await migrationNames());
   });
 
   it('bring every queue along', async () => {

@@ -1,6 +1,6 @@
 /**
- * Prisma's own schema engine, in the form that needs no download: WebAssembly from the npm registry.
- * `prisma migrate` would fetch a native engine from a host that an installation cannot be assumed to reach.
+ * Prisma's own schema engine, which writes a contributor's new migration. No start loads it, because its bindings are
+ * private. `prisma migrate` would download a native engine; this one is WebAssembly from the npm registry.
  */
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
@@ -9,7 +9,8 @@ import { bindMigrationAwareSqlAdapterFactory, ColumnTypeEnum } from '@prisma/dri
 import type { MigrationList, SchemaEngine, SchemaFilter } from '@prisma/schema-engine-wasm';
 import pg from 'pg';
 import * as bindings from '@prisma/schema-engine-wasm/schema_engine_bg';
-import { schemaFile } from '../migration-files.ts';
+import { withScratchPostgres } from '../embedded/server.ts';
+import { migrationNames, migrationsFolder, readMigrationSql, schemaFile } from '../migration-files.ts';
 
 /** No table is hidden from the engine: pg-boss keeps to a schema of its own, which Prisma does not look at. */
 export const noFilter: SchemaFilter = { externalTables: [], externalEnums: [] };
@@ -95,6 +96,25 @@ function adapterFactory(databaseUrl: string): PrismaPg & { close(): Promise<void
   return factory;
 }
 
+/** The migrations as Prisma's engine takes them. */
+export async function readMigrations(): Promise<MigrationList> {
+  const names = await migrationNames();
+  return {
+    baseDir: migrationsFolder,
+    lockfile: { path: './migration_lock.toml', content: 'provider = "postgresql"\n' },
+    shadowDbInitScript: '',
+    migrationDirectories: await Promise.all(
+      names.map(async (name) => ({
+        path: name,
+        migrationFile: {
+          path: 'migration.sql',
+          content: { tag: 'ok' as const, value: await readMigrationSql(name) },
+        },
+      })),
+    ),
+  };
+}
+
 /** The SQL that leads from the migrations to `schema`. Empty if they agree. Needs the right to create a database. */
 export async function differenceSql(
   engine: SchemaEngine,
@@ -111,3 +131,11 @@ export async function differenceSql(
   const sql = (stdout ?? '').trim();
   return sql === '-- This is an empty migration.' ? '' : sql;
 }
+
+/** The SQL that the migrations lack compared with schema.prisma. Empty if they agree. It uses a temporary database. */
+export const pendingSql = (): Promise<string> =>
+  withScratchPostgres(async (databaseUrl) => {
+    const migrations = await readMigrations();
+    const schema = await readFile(schemaFile, 'utf8');
+    return withSchemaEngine(databaseUrl, (engine) => differenceSql(engine, migrations, schema));
+  });

@@ -1,5 +1,4 @@
-import { ownWall } from '#contract/text/wall-time.ts';
-import { nearDayWords, timeOf, wallWords, weekdayOf } from '#domain/cohort/wall-time.ts';
+import { ownWall, nearDayWords, timeOf, wallWords, weekdayOf } from '#contract/text/wall-time.ts';
 import type { DateAt } from '#server/assignment/next-date.ts';
 import { useAwake } from '#ui/browser/use-awake.ts';
 import { placeOf } from '#contract/teaching/zones.ts';

@@ -1,7 +1,12 @@
 /** Reads the status that this machine's daily backup last reported. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { backupStatusFile, backupStatusSchema, strayStatusFile, type BackupStatus } from '#contract/installation/backup-status.ts';
+import {
+  backupStatusFile,
+  backupStatusSchema,
+  strayStatusFile,
+  type BackupStatus,
+} from '#contract/installation/backup-status.ts';
 import { backupDirectory, dataDirectory, makesDailyBackups } from '../settings.ts';
 import { withIdleTimeout } from '#prisma/idle-timeout.ts';
 

@@ -8,7 +8,14 @@ import { standard } from '#content/standing/standard.ts';
 import { stuckRules } from '#content/trouble/stuck-words.ts';
 import { exitCodes } from '#ops/commands/grade/exit-code.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
-import { draftLimit, reportLimit, rosterLimit, sourceLimit, usualLimit, workLimit } from '#contract/access/body-limits.ts';
+import {
+  draftLimit,
+  reportLimit,
+  rosterLimit,
+  sourceLimit,
+  usualLimit,
+  workLimit,
+} from '#contract/access/body-limits.ts';
 import { draftLimitBytes } from '#contract/attempt/draft.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { budgetMs } from '#contract/job/turns.ts';
