@@ -25,7 +25,7 @@ test('a site and a worker on machines of their own stop when npm is interrupted 
   }
 });
 
-// It starts a second installation. ops/server/database/keep-postgres.test.ts also restarts a dead server.
+// It starts a second installation. ops/server/keep-running.test.ts also restarts a dead server.
 test('PostgreSQL is restarted when it is killed, and the site goes on without a restart of its own @full', async ({
   newInstallation: { command, url, dataDir, expectCleanEnd },
 }) => {

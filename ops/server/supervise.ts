@@ -1,11 +1,12 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { root } from '../build/root.ts';
+import { keepRunning, type Running } from './keep-running.ts';
 
 /** A process that is restarted whenever it exits unexpectedly. */
 export interface Supervised {
   /** Resolves when the process first reports ready. Rejects if it exits before that. */
   ready: Promise<void>;
-  /** Asks the process to stop, kills it after `patienceMs`, and resolves once it is gone. */
+  /** Asks the process to stop, kills it after `stopTimeoutMs`, and resolves once it is gone. */
   stop(): Promise<void>;
 }
 
@@ -21,37 +22,20 @@ export interface SuperviseOptions {
   onExit?(): void;
 }
 
-const patienceMs = 8000;
-const longLifeMs = 60_000;
-
-/** The delay before restart number `attempt`, from 0. It starts at 0.25 s and doubles up to 30 s. */
-export const backoffMs = (attempt: number): number => Math.min(250 * 2 ** attempt, 30_000);
+const stopTimeoutMs = 8000;
 
 /**
  * Starts a process and keeps it running. It gets its own session, so the terminal's Ctrl-C reaches only the supervisor,
  * which then stops things in order. If the supervisor vanishes, even by kill -9, the IPC channel closes. The process
  * must take that 'disconnect' as an order to stop.
  */
-export function supervise({
-  name,
-  arguments: args,
-  env,
-  log,
-  onStart,
-  onMessage,
-  onExit,
-}: SuperviseOptions): Supervised {
-  let child: ChildProcess;
-  let exited = Promise.resolve();
-  let stopping = false;
-  let attempt = 0;
-  let pause: NodeJS.Timeout | undefined;
+export function supervise(options: SuperviseOptions): Supervised {
+  const { name, env, log, onStart, onMessage, onExit } = options;
   const ready = Promise.withResolvers<void>();
   ready.promise.catch(() => {});
 
-  const start = () => {
-    const began = performance.now();
-    child = spawn(process.execPath, args, {
+  function start(): Running {
+    const child = spawn(process.execPath, options.arguments, {
       cwd: root,
       detached: true,
       env,
@@ -59,31 +43,22 @@ export function supervise({
     });
     if (child.pid !== undefined) onStart?.(child.pid);
     child.on('message', (message) => (message === 'ready' ? ready.resolve() : onMessage?.(message)));
-    exited = new Promise((resolve) => {
+    const ended = new Promise<string>((resolve) => {
       child.once('exit', (code, signal) => {
         onExit?.();
-        resolve();
         const how = signal ?? `exit code ${code}`;
+        resolve(`${name} exited (${how})`);
         ready.reject(new Error(`${name} exited before it was ready (${how})`));
-        if (stopping) return;
-        attempt = performance.now() - began > longLifeMs ? 0 : attempt;
-        const waitMs = backoffMs(attempt++);
-        log(`${name} exited (${how}); restarting in ${waitMs / 1000} s.`);
-        pause = setTimeout(start, waitMs);
       });
     });
-  };
-  start();
-
-  return {
-    ready: ready.promise,
-    async stop() {
-      stopping = true;
-      clearTimeout(pause);
+    async function stop(): Promise<void> {
       child.kill('SIGTERM');
-      const insist = setTimeout(() => child.kill('SIGKILL'), patienceMs);
-      await exited;
+      const insist = setTimeout(() => child.kill('SIGKILL'), stopTimeoutMs);
+      await ended;
       clearTimeout(insist);
-    },
-  };
+    }
+    return { ended, stop, startAgain: async () => start() };
+  }
+
+  return { ready: ready.promise, stop: keepRunning(start(), { log }).stop };
 }

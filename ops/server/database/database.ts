@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { startEmbedded } from '#prisma/embedded/server.ts';
 import { noticeUnfinishedRestore } from '../backup/unfinished-restore.ts';
 import { keepSecret, openDataDirectory, readNote, writeNote } from '../data-directory.ts';
-import { keepPostgres, type Note } from './keep-postgres.ts';
+import { keepRunning } from '../keep-running.ts';
 import { lockDataDirectory } from '../lock.ts';
 import type { Settings } from '../settings.ts';
 
@@ -23,7 +23,7 @@ export interface OpenDatabase {
 /** The database that the settings name, or the built-in one, started on the locked data directory. */
 export async function openDatabase(
   settings: Settings,
-  log: Note = (line) => console.error(line),
+  log: (line: string, level: 'info' | 'warn' | 'error') => void = (line) => console.error(line),
 ): Promise<OpenDatabase> {
   if (settings.databaseUrl !== undefined) {
     const { host, pathname } = new URL(settings.databaseUrl);
@@ -49,7 +49,13 @@ export async function openDatabase(
       log: (line) => log(line, 'warn'),
     });
     writeNote(dataDir, 'postgres-port', String(postgres.port));
-    const kept = keepPostgres(postgres, log);
+    // The site and the worker wait for it, and reconnect by themselves.
+    const kept = keepRunning(postgres, {
+      log: (line) => log(line, 'error'),
+      onRestart: () => log('PostgreSQL is running again.', 'info'),
+      // About a minute and a half. After that a service manager should see a failure, not a site that answers nothing.
+      triesMax: 9,
+    });
     return {
       url: postgres.databaseUrl,
       builtIn: true,
