@@ -167,14 +167,14 @@ function expectTellingTitles(pages: ReadonlyMap<string, string>): void {
   ).toEqual([]);
 }
 
-test.describe('with somebody in every role', () => {
+test.describe('one person in every role', () => {
   const people: TestAccount[] = [];
   test.afterEach(async ({ database }) => {
     for (const person of people.splice(0)) await removeAccount(database, person);
     await removeCohorts(database);
   });
 
-  test('every page and route gives each of them what the table says, under a title that names its subject', async ({
+  test('every page and route gives each role what the access table says, under a fitting title', async ({
     installation,
     database,
   }) => {

@@ -4,10 +4,7 @@ import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 
 // In reviews.spec.ts, too, a learner signs in and comes back to a link.
-test('a visitor who is signed out comes back, after signing in, to the page they asked for @full', async ({
-  page,
-  account,
-}) => {
+test('a visitor returns to the page they asked for after signing in @full', async ({ page, account }) => {
   await page.goto('/katas/logical-clocks');
   await expect(page).toHaveURL('/sign-in?to=%2Fkatas%2Flogical-clocks');
   await page.getByLabel('Email').fill(account.email);
@@ -16,7 +13,7 @@ test('a visitor who is signed out comes back, after signing in, to the page they
   await expect(page).toHaveURL('/katas/logical-clocks');
 });
 
-test('a newcomer makes an account, is told what is wrong with it first, signs out and in again', async ({
+test('a newcomer corrects their sign-up form, gets an account, and signs out and in', async ({
   page,
   other,
   database,
@@ -53,7 +50,7 @@ test('a newcomer makes an account, is told what is wrong with it first, signs ou
 });
 
 // lock-out.spec.ts also counts the tries down to the refusal.
-test('a wrong password says how many tries are left, and after the last the right one does not help either @full', async ({
+test('sign-in counts down the tries left, and then refuses even the right password @full', async ({
   page,
   account,
 }) => {
@@ -71,7 +68,7 @@ test('a wrong password says how many tries are left, and after the last the righ
   await expect(page).toHaveURL('/sign-in');
 });
 
-test('a learner who starts an attempt, or submits, on the last day of their session stays signed in, and goes on typing', async ({
+test('a learner who starts or submits on their session’s last day stays signed in', async ({
   signedIn,
   context,
   installation,
@@ -97,10 +94,7 @@ test('a learner who starts an attempt, or submits, on the last day of their sess
   await expect(workbench.text).toHaveText('const first = 1; // and on');
 });
 
-test('signing out is not undone by an answer that was on its way and brings the cookie back', async ({
-  page,
-  account,
-}) => {
+test('a late response that carries the cookie does not undo signing out', async ({ page, account }) => {
   await page.goto('/sign-in');
   await page.getByLabel('Email').fill(account.email);
   await page.getByLabel('Password', { exact: true }).fill(account.password);
@@ -191,7 +185,7 @@ test('a learner changes their name and, with their password, their e-mail', asyn
 test.describe('an operator', () => {
   test.use({ operator: true });
 
-  test('removes somebody, who is out at once and cannot come back until the account is restored', async ({
+  test('an operator removes an account, which is locked out until it is restored', async ({
     signedIn,
     other,
     anotherBrowser,
@@ -237,7 +231,7 @@ test.describe('an operator', () => {
 });
 
 // access.spec.ts asks for this page in every role.
-test('the page of people does not exist for a learner @full', async ({ signedIn }) => {
+test('the People page gives a learner a 404 @full', async ({ signedIn }) => {
   expect((await signedIn.goto('/people'))!.status()).toBe(404);
   await expect(signedIn.getByRole('heading', { name: 'Page not found' })).toBeVisible();
 });

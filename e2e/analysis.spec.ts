@@ -29,11 +29,9 @@ const openAttempt = (page: Page): Promise<string> =>
         .split('/')[3]!,
   );
 
-test('a learner chooses an outage, analyses it, and holds what was handed in against the key', async ({
-  signedIn: page,
-}) => {
+test('a learner chooses an outage, analyses it, and marks the analysis against the key', async ({ signedIn: page }) => {
   test.slow();
-  await test.step('chooses', async () => {
+  await test.step('the learner chooses an outage', async () => {
     await page.goto('/katas/outage-postmortem');
     await expect(page.getByRole('region', { name: 'Start here' }).getByRole('rowheader')).toHaveCount(2);
     await takeScreenshots(page, 'analysis-choose', expectAccessible);
@@ -47,7 +45,7 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
     await takeScreenshots(page, 'analysis-start', expectAccessible);
   });
 
-  await test.step('cites by typing, and is told what is missing', async () => {
+  await test.step('the learner cites by typing, and sees what is missing', async () => {
     await start(page);
     const first = answersOf(page).first();
     await first.click();
@@ -67,7 +65,7 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
     await expect(page.locator('[data-check=words]')).toContainText('6 words (400 to 1,200 required): 394 to go.');
   });
 
-  await test.step('writes, with everything in order, and hands in by the keyboard', async () => {
+  await test.step('the learner completes the text, and submits by keyboard', async () => {
     await writeAll(page);
     await expect(page.locator('.checks [data-state=held]')).toHaveCount(4);
     await expect(page.locator('[data-check=verbatim]')).toContainText('Not checked');
@@ -79,7 +77,7 @@ test('a learner chooses an outage, analyses it, and holds what was handed in aga
     await handInAnalysis(page);
   });
 
-  await test.step('marks each line by the keyboard, and the record says self-assessed', async () => {
+  await test.step('the learner marks each line by keyboard, and the work counts as self-assessed', async () => {
     const key = page.getByRole('region', { name: 'Key and marks', exact: true });
     await expect(key).toContainText('Awaiting self-assessment');
     await expect(page.locator('[data-concept=failure-models]')).toHaveText('cites Failure models');
@@ -121,7 +119,7 @@ test('an analysis of a few words at its deadline is saved but not reviewed, and 
 });
 
 // The test above meets a deadline too, and the worker's tests submit an unfinished analysis.
-test('an unfinished analysis of 200 words is in time at its deadline, and is marked with what is missing @full', async ({
+test('the deadline submits an unfinished analysis of 200 words, and notes what it lacks @full', async ({
   signedIn: page,
   database,
 }) => {
@@ -146,9 +144,7 @@ test('an unfinished analysis of 200 words is in time at its deadline, and is mar
   await takeScreenshots(page, 'writing-unfinished', expectAccessible);
 });
 
-test('the page counts words as the server does, so that what is saved comes back as it was', async ({
-  signedIn: page,
-}) => {
+test('the page counts words as the server does, and a saved text comes back unchanged', async ({ signedIn: page }) => {
   const broken: string[] = [];
   page.on('pageerror', ({ message }) => broken.push(message));
   await start(page);
@@ -162,7 +158,7 @@ test('the page counts words as the server does, so that what is saved comes back
 });
 
 // review-drafts.spec.ts also chooses text by text, and draft-tabs.spec.ts lets two tabs of an attempt diverge.
-test('two tabs that write the same analysis lose nothing: what is kept is chosen text by text @full', async ({
+test('a learner merges two tabs’ analyses answer by answer, and loses nothing @full', async ({
   signedIn: page,
   context,
 }) => {

@@ -5,7 +5,7 @@ import { expect, test } from './harness/test.ts';
 import { passMinutes } from './harness/data/time.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 
-test('kata 3 counts the handler’s lines as one types, and its argument is handed in with the attempt', async ({
+test('payments counts the handler’s lines during typing, and submits the argument with the attempt', async ({
   signedIn,
   account,
   database,
@@ -43,7 +43,7 @@ test('kata 3 counts the handler’s lines as one types, and its argument is hand
 });
 
 // attempt-end.spec.ts shows two other ends by the deadline, and the worker's tests submit an argument alone.
-test('where time runs out with an argument and no code, the next start says what was handed in @full', async ({
+test('the start page says so if the deadline submitted an argument without code @full', async ({
   signedIn: page,
   account,
   database,

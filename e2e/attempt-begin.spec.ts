@@ -19,10 +19,7 @@ const promptSentences = ['prompt.md', 'hints.md', 'api.d.ts'].flatMap((file) =>
     .filter((text) => text.length > 40 && !signatures.includes(text)),
 );
 
-test('from memory, prompt and hints never reach the browser, and paste and drop do nothing but say so', async ({
-  signedIn,
-  context,
-}) => {
+test('an attempt from memory sends no prompt or hints, and refuses paste and drop', async ({ signedIn, context }) => {
   const workbench = new Workbench(signedIn);
   await signedIn.goto('/katas/logical-clocks');
   await expect(
@@ -76,11 +73,7 @@ test('from memory, prompt and hints never reach the browser, and paste and drop 
   for (const line of ['// one', '// two', '// three']) await expect(workbench.text).toContainText(line);
 });
 
-test('on a slow network a press before the page’s scripts are there begins the attempt all the same', async ({
-  signedIn,
-  account,
-  database,
-}) => {
+test('Start works before the page’s scripts have loaded', async ({ signedIn, account, database }) => {
   const workbench = new Workbench(signedIn);
   let arrive = () => {};
   const hold = async () => {
@@ -130,7 +123,7 @@ test('on a slow network a press before the page’s scripts are there begins the
   expect((await newestOf(database, account)).incident).toBe('github-2012-12-22');
 });
 
-test('by the keyboard alone an attempt is begun and ended, and the focus is always where one goes on', async ({
+test('a learner starts and ends an attempt by keyboard, and the focus follows', async ({
   signedIn: page,
   account,
   database,

@@ -5,7 +5,7 @@ import { expect, test } from './harness/test.ts';
 import { passMinutes, tellOf } from './harness/data/time.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 
-test('a timed attempt is passed in time, says how long it took, and is finished', async ({
+test('a learner passes a timed attempt, sees how long it took, and finishes it', async ({
   signedIn,
   context,
   account,
@@ -61,7 +61,7 @@ test('a timed attempt is passed in time, says how long it took, and is finished'
   expect(await database.submission.count({ where: { attemptId: after.id } })).toBe(1);
 });
 
-test('an attempt that runs out with the browser closed is handed in, and may be gone on with in overtime', async ({
+test('the deadline submits although the browser is closed, and the learner continues in overtime', async ({
   signedIn,
   context,
   account,
@@ -91,7 +91,7 @@ test('an attempt that runs out with the browser closed is handed in, and may be 
 });
 
 // The test above goes on in overtime, and the worker's tests end an attempt without a draft.
-test('an attempt that runs out with nothing written says that nothing was handed in, and its page wakes as it was sent @full', async ({
+test('an empty attempt that runs out says that nothing was submitted, and hydrates cleanly @full', async ({
   signedIn: page,
   account,
   database,
@@ -114,7 +114,11 @@ test('an attempt that runs out with nothing written says that nothing was handed
   expect(complaints).toEqual([]);
 });
 
-test('an open page learns of the end and of granted minutes by itself', async ({ signedIn, account, database }) => {
+test('an open page shows granted minutes and the attempt’s end without a reload', async ({
+  signedIn,
+  account,
+  database,
+}) => {
   const workbench = new Workbench(signedIn);
   await workbench.open('/katas/logical-clocks', 'timed');
   await workbench.typeLine('// begun');
@@ -138,7 +142,7 @@ test('an open page learns of the end and of granted minutes by itself', async ({
   await expect(signedIn).toHaveTitle(/^Overtime · .*Lamport and vector clocks · Quorum Dojo$/);
 });
 
-test('time runs out without a connection: the page stays, and what was written offline is saved as overtime', async ({
+test('work written offline is saved as overtime if the deadline passes meanwhile', async ({
   signedIn,
   context,
   account,
@@ -171,7 +175,7 @@ test('time runs out without a connection: the page stays, and what was written o
   expect(Buffer.from(submission!.source).toString()).not.toContain('// too late');
 });
 
-test('while the page that follows an end is on its way, it says that the attempt has ended, and the focus has its place', async ({
+test('the workbench says that the attempt has ended, and keeps the focus, while the next page loads', async ({
   workbench,
 }) => {
   const { page } = workbench;

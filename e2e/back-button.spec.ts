@@ -46,9 +46,7 @@ async function leaveAndReturn(page: Page): Promise<void> {
   await page.goBack();
 }
 
-test('Back shows the work that was saved last, in every language, and the language that was looked at', async ({
-  workbench,
-}) => {
+test('Back restores the latest work in every language, and the language last shown', async ({ workbench }) => {
   const { page } = workbench;
   await silenceNews(page);
   await workbench.typeLine('// mine in TypeScript');
@@ -66,7 +64,7 @@ test('Back shows the work that was saved last, in every language, and the langua
   await workbench.expectSaved('clean');
 });
 
-test('Ctrl+Enter at once after Back hands in what was written, in a timed attempt too', async ({
+test('Ctrl+Enter right after Back submits the latest work, in a timed attempt too', async ({
   signedIn: page,
   account,
   database,
@@ -84,11 +82,7 @@ test('Ctrl+Enter at once after Back hands in what was written, in a timed attemp
   for (const { source } of await submissions()) expect(Buffer.from(source).toString()).toContain('// mine');
 });
 
-test('an attempt that ran out meanwhile is not gone on with by going back to it', async ({
-  signedIn: page,
-  account,
-  database,
-}) => {
+test('Back does not resume an attempt that has run out', async ({ signedIn: page, account, database }) => {
   const workbench = new Workbench(page);
   await workbench.open('/katas/logical-clocks', 'timed');
   await silenceNews(page);
@@ -103,7 +97,7 @@ test('an attempt that ran out meanwhile is not gone on with by going back to it'
   await expect(workbench.editor).toHaveCount(0);
 });
 
-test('while the server is silent this browser’s own copy opens, and what was saved elsewhere follows', async ({
+test('the browser’s copy opens while the server is silent, and newer work follows', async ({
   workbench,
   anotherBrowser,
   installation,
@@ -136,7 +130,7 @@ test('while the server is silent this browser’s own copy opens, and what was s
     await expect(workbench.text).toContainText('// and later');
   });
 
-  await test.step('what is typed before the server answers is compared with what is newer', async () => {
+  await test.step('text typed before the server answers is compared with the newer draft', async () => {
     await leave(page);
     await other.typeLine('// once more');
     await other.expectSaved('saved');
@@ -149,7 +143,7 @@ test('while the server is silent this browser’s own copy opens, and what was s
   await elsewhere.close();
 });
 
-test('what is saved elsewhere while the editor opens follows, though its news comes before the editor is there', async ({
+test('the editor shows a draft that was saved elsewhere while it was loading', async ({
   workbench,
   account,
   database,
@@ -174,9 +168,7 @@ test('what is saved elsewhere while the editor opens follows, though its news co
 });
 
 // The tests above go back to code, whose draft opens in the same way.
-test('Back shows the sentence that was saved last, and once it was handed in, that it was @full', async ({
-  signedIn: page,
-}) => {
+test('Back shows an explanation’s latest draft, or that it was submitted @full', async ({ signedIn: page }) => {
   const sentence = 'A leader needs a majority, majorities share a node, and no node votes twice in a term.';
   const field = page.getByRole('textbox', { name: 'Your explanation' });
   await page.goto('/explanations/raft-election');

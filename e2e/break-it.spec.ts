@@ -182,7 +182,7 @@ test('a long game keeps its newest move in view, and says when it has reached th
   await expect(page.locator('svg.st').getByText('timer fires')).toBeInViewport();
 });
 
-test('an instructor plays in class, larger and without their own record', async ({
+test('an instructor plays in class, enlarged and without their personal best', async ({
   signedIn: page,
   database,
   account,

@@ -48,7 +48,7 @@ test('an instructor sees who is at work and gives them minutes, which they see a
   await context.close();
 });
 
-test('a learner who joins and breaks the same rule again and again turns up as stuck while the instructor watches', async ({
+test('a learner who keeps breaking one rule appears as stuck on the instructor’s open page', async ({
   signedIn: page,
   anotherBrowser,
   installation,
@@ -98,7 +98,7 @@ test('a learner who joins and breaks the same rule again and again turns up as s
   await context.close();
 });
 
-test('one’s own work has no review page, nor has a stranger’s', async ({
+test('nobody can open a review page for their own work or a stranger’s', async ({
   signedIn: page,
   account,
   other,
@@ -113,12 +113,7 @@ test('one’s own work has no review page, nor has a stranger’s', async ({
   expect((await page.goto('/reviews/nothing'))!.status()).toBe(404);
 });
 
-test('a session of somebody who only learns is offered neither reviews nor cohorts', async ({
-  page,
-  context,
-  installation,
-  other,
-}) => {
+test('a learner is offered neither Reviews nor Cohorts', async ({ page, context, installation, other }) => {
   await signIn(context, installation, other);
   await page.goto('/settings');
   await expect(page.getByRole('link', { name: /Reviews|^Cohorts/ })).toHaveCount(0);

@@ -34,7 +34,7 @@ async function accept(instructor: Page, waiting: number): Promise<void> {
 }
 
 // It joins steps that the tests of analyses, reviews and standing each take.
-test('a learner’s standing goes from empty to complete by what they hand in and what their instructor says of it @full', async ({
+test('submissions and reviews take a learner’s standing from empty to complete @full', async ({
   signedIn: instructor,
   anotherBrowser,
   installation,
@@ -50,7 +50,7 @@ test('a learner’s standing goes from empty to complete by what they hand in an
     await expect(page.getByRole('img', { name: new RegExp(`^${met} of 5 requirements met`) })).toBeVisible();
   };
 
-  await test.step('in a cohort, with nothing done', async () => {
+  await test.step('the learner starts in a cohort with nothing done', async () => {
     await instructor.goto('/cohorts');
     await instructor.getByLabel('New cohort name').fill(cohortName);
     await instructor.getByRole('button', { name: 'Create cohort' }).click();
@@ -66,7 +66,7 @@ test('a learner’s standing goes from empty to complete by what they hand in an
   await expectMet(3);
 
   const analyses: string[] = [];
-  await test.step('two outages, analysed against the clock', async () => {
+  await test.step('the learner analyses two outages against the clock', async () => {
     for (const analysis of [goodGithubAnalysis, goodResolverAnalysis]) {
       await startAnalysis(page, analysis.incident);
       await writeAnalysis(page, analysis);
@@ -75,7 +75,7 @@ test('a learner’s standing goes from empty to complete by what they hand in an
     }
   });
 
-  await test.step('each technique, in one sentence', async () => {
+  await test.step('the learner explains each technique in one sentence', async () => {
     for (const [kata, sentence] of Object.entries(sentences)) {
       await page.goto(`/explanations/${kata}`);
       const field = page.getByRole('textbox', { name: 'Your explanation' });
@@ -100,7 +100,7 @@ test('a learner’s standing goes from empty to complete by what they hand in an
     await expect(page.getByRole('region', { name: 'Record of completion' }).getByRole('button')).toHaveCount(0);
   });
 
-  await test.step('the learner reads why, answers it, and hands the analysis in again', async () => {
+  await test.step('the learner reads the reason, revises the analysis and submits it again', async () => {
     await page.goto(`/writings/${analyses[0]!}`);
     await expect(page.getByText(reason)).toBeVisible();
     await takeScreenshots(page, 'analysis-returned', expectAccessible);
@@ -113,7 +113,7 @@ test('a learner’s standing goes from empty to complete by what they hand in an
     await expect(page.getByText('Awaiting review', { exact: true })).toBeVisible();
   });
 
-  await test.step('it is accepted, and the standing is complete', async () => {
+  await test.step('the instructor accepts it, which completes the standing', async () => {
     await instructor.goto('/reviews');
     await expect(instructor.getByText('Resubmitted:')).toBeVisible();
     await accept(instructor, 1);
@@ -122,7 +122,7 @@ test('a learner’s standing goes from empty to complete by what they hand in an
     await takeScreenshots(page, 'standing-met', expectAccessible);
   });
 
-  await test.step('its record is read by somebody signed out, and names no self-assessment', async () => {
+  await test.step('a visitor reads the record, which mentions no self-assessment', async () => {
     await page.getByRole('button', { name: 'Create record' }).click();
     const path = (await page.getByRole('link', { name: 'Your record' }).getAttribute('href'))!;
     const reader = await (await anotherBrowser()).newPage();

@@ -3,7 +3,7 @@ import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 
-test('two tabs that diverge are compared and merged, both stay in the history, and the other tab follows', async ({
+test('a learner merges two diverged tabs, the history keeps both, and the other tab follows', async ({
   workbench,
   context,
   account,
@@ -85,7 +85,7 @@ test('undo and redo keep to a tab’s own edits after another tab’s text has a
 });
 
 // The first test also keeps both drafts in the history.
-test('taking the other tab’s draft keeps one’s own in the history @full', async ({
+test('taking the other tab’s draft keeps this tab’s in the history @full', async ({
   workbench,
   context,
   account,
@@ -111,7 +111,7 @@ test('taking the other tab’s draft keeps one’s own in the history @full', as
   ]);
 });
 
-test('what a tab without a connection held when its attempt ended elsewhere is kept, shown and taken along, but never into one from memory', async ({
+test('offline work outlives its attempt and can enter the next, unless that is from memory', async ({
   workbench,
   context,
   account,
@@ -169,7 +169,7 @@ test('what a tab without a connection held when its attempt ended elsewhere is k
   await expect(kept).toHaveCount(0);
 });
 
-test('what this browser kept is discarded after a question', async ({ workbench, context }) => {
+test('the page asks before it discards work that only this browser has', async ({ workbench, context }) => {
   const { page } = workbench;
   await page.route('**/api/drafts/**', (route) => route.abort());
   await workbench.typeLine('// to be discarded');

@@ -25,7 +25,7 @@ const start = (page: Page) => startAnalysis(page, incident);
 /** Writes a complete analysis. */
 const writeAll = (page: Page) => writeAnalysis(page, goodGithubAnalysis);
 
-test('an explanation of two sentences is refused, and one of one sentence is taken', async ({ signedIn: page }) => {
+test('the site refuses an explanation of two sentences, and accepts one sentence', async ({ signedIn: page }) => {
   await page.goto('/explanations/raft-election');
   const field = page.getByRole('textbox', { name: 'Your explanation' });
   await field.fill('A leader needs a majority. No node votes twice in a term.');
@@ -45,7 +45,9 @@ test('an explanation of two sentences is refused, and one of one sentence is tak
   await expect(field).toHaveCount(0);
 });
 
-test('what fell short is handed in again, and what is refused stays in the field', async ({ signedIn: page }) => {
+test('a learner resubmits a text that fell short, and a refused text stays in the field', async ({
+  signedIn: page,
+}) => {
   await start(page);
   await writeAll(page);
   await handInAnalysis(page);
@@ -75,7 +77,7 @@ test('what fell short is handed in again, and what is refused stays in the field
 });
 
 // review-drafts.spec.ts also follows a draft to another browser, and reviews.spec.ts hands a text in again.
-test('a returned analysis is revised in one browser, gone on with in another, and handed in @full', async ({
+test('a learner revises a returned analysis in two browsers, and submits it @full', async ({
   signedIn: page,
   anotherBrowser,
   installation,
@@ -94,7 +96,7 @@ test('a returned analysis is revised in one browser, gone on with in another, an
   const elsewhere = await anotherBrowser();
   await signIn(elsewhere, installation, account);
   const other = await elsewhere.newPage();
-  await test.step('another browser has it, and goes on', async () => {
+  await test.step('a second browser continues the draft', async () => {
     await other.goto(again);
     await expect(answersOf(other).nth(1)).toHaveValue(begun);
     await expect(answersOf(other).nth(1)).toBeEditable();
@@ -102,13 +104,13 @@ test('a returned analysis is revised in one browser, gone on with in another, an
     await expect(savedOf(other)).toHaveAttribute('data-revision', '2');
   });
 
-  await test.step('the first one, which is behind, hands in nothing that it does not show', async () => {
+  await test.step('the outdated first browser submits nothing that it does not show', async () => {
     await page.keyboard.press('Control+Enter');
     await expect(page.locator('.desk-write').getByRole('alert')).toContainText('This draft was changed elsewhere.');
     await expect(answersOf(page).nth(1)).toHaveValue(`${begun} Gone on with at work.`);
   });
 
-  await test.step('what both have changed is chosen text by text, and nothing is overwritten', async () => {
+  await test.step('the learner merges conflicting answers one by one, and nothing is overwritten', async () => {
     await page.context().setOffline(true);
     await answersOf(page).nth(1).fill(`${begun} At home again.`);
     await expect(page.locator('.desk-write').getByRole('alert')).toHaveCount(0);
@@ -128,7 +130,7 @@ test('a returned analysis is revised in one browser, gone on with in another, an
     await expect(savedOf(page)).toHaveAttribute('data-revision', '4');
   });
 
-  await test.step('the other browser follows once somebody comes back to it, and hands in', async () => {
+  await test.step('the second browser catches up when the learner returns, and submits', async () => {
     await other.evaluate(() => window.dispatchEvent(new Event('focus')));
     await expect(answersOf(other).nth(1)).toHaveValue(/At home again\.$/);
     await other.keyboard.press('Control+Enter');
@@ -137,7 +139,7 @@ test('a returned analysis is revised in one browser, gone on with in another, an
     expect(await database.leisureDraft.count({ where: { accountId: account.id } })).toBe(0);
   });
 
-  await test.step('a browser that has it open still is told that it was handed in, and nothing comes back', async () => {
+  await test.step('a browser that is still open reports the submission, and revives no draft', async () => {
     await answersOf(page).nth(1).fill('Too late.');
     await expect(page.locator('[data-over]')).toBeInViewport();
     await expect(page.locator('[data-over]')).toContainText('This has already been submitted.');

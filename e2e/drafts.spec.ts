@@ -7,7 +7,7 @@ import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 
 // The next test kills the whole browser, and back-button.spec.ts finds a draft in another one.
-test('a draft is there again after a crash: from the server in another browser, and from this one where the server never got it @full', async ({
+test('a draft survives a crash, on the server or else in the browser @full', async ({
   signedIn,
   context,
   anotherBrowser,
@@ -54,7 +54,7 @@ const onDisk = (page: Page): Promise<string> =>
       }),
   );
 
-test('what only a browser has outlasts that browser being killed', async ({
+test('unsaved work survives when the browser is killed', async ({
   playwright,
   launchOptions,
   installation,
@@ -90,7 +90,7 @@ test('what only a browser has outlasts that browser being killed', async ({
   await again.context.close();
 });
 
-test('offline, the work is kept in the browser and says so; online again, it is saved', async ({
+test('the browser keeps offline work, says so, and saves it once online', async ({
   workbench,
   context,
   account,
@@ -113,7 +113,7 @@ test('offline, the work is kept in the browser and says so; online again, it is 
   expect(Buffer.from(draft!.source).toString()).toContain('// written on a train');
 });
 
-test('what is written in two languages without a connection is saved in both, the last one as the draft', async ({
+test('offline work in two languages is saved in both, with the later as the draft', async ({
   workbench,
   context,
   account,
@@ -137,7 +137,7 @@ test('what is written in two languages without a connection is saved in both, th
   await expect(page.getByText('Restored unsaved changes from this browser')).toHaveCount(0);
 });
 
-test('signed out elsewhere, a page says in whole sentences why nothing is saved, on a phone too, and goes on after signing in', async ({
+test('a signed-out page explains why it cannot save, and resumes after sign-in', async ({
   workbench,
   context,
   installation,
@@ -161,7 +161,7 @@ test('signed out elsewhere, a page says in whole sentences why nothing is saved,
   await expect(page.locator('.offline-bar')).toHaveCount(0);
 });
 
-test('a learner who has used up the quota of a day is told so, keeps all in the browser, and goes on the day after', async ({
+test('a learner over the daily quota is told, keeps their work, and saves it the next day', async ({
   workbench,
   database,
   account,
@@ -183,12 +183,10 @@ test('a learner who has used up the quota of a day is told so, keeps all in the 
   await expect(workbench.text).toContainText('// more than there is room for');
 });
 
-test.describe('beside what TypeScript says', () => {
+test.describe('the editor with its type checker', () => {
   test.use({ languageService: true });
 
-  test('what is too large to be saved says so in whole sentences, on a phone too, and nothing is cut off or runs into its neighbour', async ({
-    signedIn: page,
-  }) => {
+  test('the warning about an oversized draft is readable in full, on a phone too', async ({ signedIn: page }) => {
     const workbench = new Workbench(page);
     await workbench.open('/katas/logical-clocks', 'timed');
     // Too large to submit, but not to save.

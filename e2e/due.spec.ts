@@ -7,7 +7,7 @@ import { zoneAtNoon } from './harness/data/time.ts';
 // `account` instructs, `other` learns.
 test.afterEach(({ database }) => removeCohorts(database));
 
-test('a learner in Taipei reads what a cohort in New York has due by their own clock, on both sides of a change of clocks', async ({
+test('a learner in Taipei sees New York’s due dates in local time, across a clock change', async ({
   signedIn: page,
   browser,
   installation,
@@ -53,7 +53,7 @@ test('a learner in Taipei reads what a cohort in New York has due by their own c
 });
 
 // course-term.spec.ts starts an overdue kata too, and finds it late at home and on the cohort's page.
-test('what was due yesterday is late for the learner and in the matrix, and can be started all the same @full', async ({
+test('a kata that was due yesterday shows as late, and can still be started @full', async ({
   signedIn: page,
   browser,
   installation,
@@ -147,7 +147,7 @@ test('an instructor sets two katas in Python and locks one, and the learner’s 
   await takeScreenshots(learner, 'editor-no-points');
 });
 
-test('extra time that an instructor gives in advance is told before the start, and is in the clock from then on', async ({
+test('extra time granted in advance shows before the start, and on the clock', async ({
   signedIn: page,
   anotherBrowser,
   installation,

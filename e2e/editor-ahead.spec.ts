@@ -32,7 +32,7 @@ async function startNotingProxy(site: string) {
   return { url, asked, stop: () => server.close().closeAllConnections() };
 }
 
-test('home fetches no other page ahead, and a kata’s page fetches its editor before Start and not again', async ({
+test('home prefetches no page, and a kata’s page fetches its editor once, before Start', async ({
   signedIn: page,
   installation,
 }) => {
@@ -69,7 +69,7 @@ test('home fetches no other page ahead, and a kata’s page fetches its editor b
   }
 });
 
-test('a learner who saves data gets no worker ahead, and can load a missing editor again without a reload', async ({
+test('data saving stops the workers’ prefetch, and a failed editor loads again without a reload', async ({
   signedIn: page,
 }) => {
   await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));

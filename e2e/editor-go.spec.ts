@@ -59,7 +59,7 @@ test('the editor marks, counts, formats and completes Go, and says when it canno
     await expect(text).toContainText('// before and after');
   });
 
-  await test.step('offline, it claims nothing, and still completes', async () => {
+  await test.step('the offline editor claims nothing, and still completes', async () => {
     await context.setOffline(true);
     await keyboard.press('Control+End');
     for (const [word, next, rest] of [

@@ -50,7 +50,7 @@ test('a learner formats, wraps and enlarges their code by keyboard, and the sett
   }
 });
 
-test('vim keys edit and save, leave the workbench’s keys alone, and bring nothing into an attempt from memory', async ({
+test('Vim keys edit and save, but neither take shortcuts nor paste into an attempt from memory', async ({
   workbench,
   database,
   account,

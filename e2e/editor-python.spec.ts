@@ -6,7 +6,7 @@ import { Workbench } from './harness/pages/workbench.ts';
 test.use({ languageService: true });
 
 // One test, because basedpyright takes seconds of CPU time to start.
-test('the editor checks, completes, indents, counts and formats Python, and finds syntax errors without its checker', async ({
+test('the editor checks, completes and formats Python, and finds syntax errors without its checker', async ({
   signedIn: page,
   context,
 }) => {

@@ -3,9 +3,7 @@ import { expect, test } from './harness/test.ts';
 
 test.use({ languageService: true });
 
-test('TypeScript runs in a worker of its own, and says what is not yet as the contract wants it', async ({
-  workbench,
-}) => {
+test('TypeScript runs in its own worker, and reports where the code misses the contract', async ({ workbench }) => {
   const { page } = workbench;
   await workbench.paste('export const verify = 1;\n');
   await workbench.untilTyped('TypeScript ready, 0 problems');
@@ -17,7 +15,7 @@ test('TypeScript runs in a worker of its own, and says what is not yet as the co
   await expect(workbench.editor).toContainText('Process, simulate and concurrentPairs are not exported yet');
   await expect(workbench.editor).toContainText('verify has the wrong type');
 
-  await test.step('a type error is counted and does not stand in the way of submitting', async () => {
+  await test.step('the editor counts a type error, but still submits', async () => {
     await workbench.paste(`${correct}\nconst wrong: number = 'a word';\n`);
     await workbench.untilTyped('TypeScript ready, 1 problem');
     await expect(workbench.editor.locator('.squiggly-error')).toBeVisible();
@@ -41,9 +39,7 @@ test('completion offers the names of the contract @full', async ({ workbench }) 
     await expect(offered.filter({ hasText: name }).first()).toBeVisible();
 });
 
-test('an editor that is opened second in a page completes, marks and undoes like the first, without a word on the console', async ({
-  workbench,
-}) => {
+test('a page’s second editor completes, marks and undoes like the first, and logs nothing', async ({ workbench }) => {
   const { page } = workbench;
   const complaints: string[] = [];
   page.on('pageerror', ({ message }) => complaints.push(message));

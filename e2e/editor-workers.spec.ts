@@ -4,7 +4,7 @@ import { Workbench } from './harness/pages/workbench.ts';
 test.use({ languageService: true });
 
 // editor-python.spec.ts also starts a checker again once there is a connection.
-test('where TypeScript’s worker could not be loaded, it starts once there is a connection, without a reload @full', async ({
+test('TypeScript’s worker starts without a reload once the connection is back @full', async ({
   signedIn: page,
   context,
 }) => {

@@ -6,7 +6,7 @@ import { expect, test } from './harness/test.ts';
 // editor-types.spec.ts tests the language service itself.
 test.use({ languageService: isFull });
 
-test('each language keeps a draft of its own, over a reload, and is judged as what it is', async ({
+test('each language keeps its own draft across a reload, and is judged as that language', async ({
   workbench,
   account,
   database,
@@ -30,7 +30,7 @@ test('each language keeps a draft of its own, over a reload, and is judged as wh
 });
 
 // drafts.spec.ts also finds a draft again.
-test('a draft is there again after the tab was closed, on that account alone @full', async ({ workbench, account }) => {
+test('a draft survives closing the tab, and only its author gets it @full', async ({ workbench, account }) => {
   const { page } = workbench;
   await page.keyboard.press('Control+2');
   await page.keyboard.press('Control+Home');
@@ -49,7 +49,7 @@ test('a draft is there again after the tab was closed, on that account alone @fu
   expect(keys).toEqual([expect.stringContaining(account.id)]);
 });
 
-test('the starter comes back when asked for, and the draft by undoing that', async ({ workbench }) => {
+test('a learner resets to the starter, and undo brings the draft back', async ({ workbench }) => {
   const { page } = workbench;
   await workbench.paste('// mine');
   await workbench.editor.getByRole('button', { name: 'Reset to starter' }).click();
@@ -63,9 +63,7 @@ test('the starter comes back when asked for, and the draft by undoing that', asy
   await expect(workbench.text).toHaveText('// mine');
 });
 
-test('all of the workbench is within reach of the keyboard, and Tab leaves the editor when told to', async ({
-  workbench,
-}) => {
+test('the keyboard reaches the whole workbench, and Tab can leave the editor', async ({ workbench }) => {
   const { page } = workbench;
   const input = workbench.editor.getByRole('textbox', { name: 'Your solution' });
   await page.keyboard.press('Control+1');
@@ -95,7 +93,7 @@ test('all of the workbench is within reach of the keyboard, and Tab leaves the e
   await workbench.expectSaved('saved');
 });
 
-test('on a phone, a learner who submits or runs by the keyboard is where the answer comes', async ({ workbench }) => {
+test('running or submitting by keyboard on a phone takes the learner to the result', async ({ workbench }) => {
   const { page } = workbench;
   await page.setViewportSize({ width: 390, height: 844 });
   for (const [keys, tab] of [
@@ -111,9 +109,7 @@ test('on a phone, a learner who submits or runs by the keyboard is where the ans
   }
 });
 
-test('a learner who has not begun sees prompt, starter and an empty verdict, on a tablet two at a time and on a phone one', async ({
-  workbench,
-}) => {
+test('a new workbench shows three panes on a desktop, two on a tablet and one on a phone', async ({ workbench }) => {
   const { page } = workbench;
   await expect(workbench.prompt).toContainText('Order events by cause');
   if (isFull) await workbench.untilTyped(/TypeScript ready/);

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { correct, mutant } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
 
-test('a learner takes a counterexample along as a picture, a story, data and a log', async ({ workbench }) => {
+test('a learner exports a counterexample as a picture, a story, data and a log', async ({ workbench }) => {
   const { source, invariant } = mutant('receive-does-not-tick.ts');
   const { page } = workbench;
   const verdict = await workbench.judge(source, 'failed');
@@ -37,9 +37,7 @@ test('a learner takes a counterexample along as a picture, a story, data and a l
   expect(log.match(/^Process-\d \{"Process-.*\}$/gm)).toHaveLength(trace.events.length);
 });
 
-test('a run tells of each event what came before it and after it, and why two are concurrent', async ({
-  workbench,
-}) => {
+test('a run shows each event’s causes and effects, and why two events are concurrent', async ({ workbench }) => {
   const { page } = workbench;
   await workbench.paste(correct);
   await page.keyboard.press(`Control+'`);

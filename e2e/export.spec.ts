@@ -10,7 +10,7 @@ test.afterEach(({ database }) => removeCohorts(database));
 
 const kata = 'raft-election';
 
-test('an instructor excuses late work, is warned of a waiting review, and saves the gradebook and the matrix', async ({
+test('an instructor excuses late work, sees a review waiting, and exports gradebook and matrix', async ({
   signedIn: page,
   account,
   other,

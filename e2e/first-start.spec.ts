@@ -10,7 +10,7 @@ const sentence = 'correct horse battery staple';
 // editor-types.spec.ts also checks that the language service leaves the console silent.
 test.use({ languageService: isFull });
 
-test('an operator who starts an installation makes the first account, solves kata 1, breaks it, and finds both verdicts again', async ({
+test('a new operator creates the first account, passes and fails a kata, and finds both verdicts', async ({
   browser,
   newInstallation: { command, url, expectCleanEnd },
 }) => {
@@ -31,7 +31,7 @@ test('an operator who starts an installation makes the first account, solves kat
     expect(await policy()).not.toBe(await policy());
   });
 
-  await test.step('a stranger cannot be first', async () => {
+  await test.step('a stranger cannot create the first account', async () => {
     const stranger = await context.newPage();
     await stranger.goto('/');
     await expect(stranger.getByText('There are no accounts yet. Create the first one with the link')).toBeInViewport();
@@ -46,7 +46,7 @@ test('an operator who starts an installation makes the first account, solves kat
     await stranger.close();
   });
 
-  await test.step('the link opens the door to the first account, by the keyboard alone', async () => {
+  await test.step('the operator follows the link and creates the account by keyboard', async () => {
     // The site answers before its worker is ready, and this page does not update itself.
     const served = async () => (await context.request.get(setUpLink)).text();
     await expect.poll(served, { timeout: 60_000 }).toContain('sandbox ready');
@@ -65,7 +65,7 @@ test('an operator who starts an installation makes the first account, solves kat
     await takeScreenshots(page, 'home-new', expectAccessible);
   });
 
-  await test.step('the link opens nothing any more', async () => {
+  await test.step('the link no longer works', async () => {
     const latecomer = await browser.newPage({ baseURL: url });
     await latecomer.goto(setUpLink);
     await expect(latecomer.getByRole('heading', { name: 'This link is no longer valid' })).toBeVisible();
@@ -121,6 +121,6 @@ test('an operator who starts an installation makes the first account, solves kat
   expect(complaints).toEqual([]);
   await context.close();
 
-  await test.step('npm start, killed, leaves no process behind and the database shut down', () =>
+  await test.step('killing npm start leaves no process behind, and shuts the database down', () =>
     expectCleanEnd('SIGKILL'));
 });

@@ -1,7 +1,7 @@
 import { isFull } from '#contract/testing/depth.ts';
 import { expect, test } from './harness/test.ts';
 
-test('a browser that the tests use again keeps nothing of its last use', async ({ anotherBrowser }) => {
+test('a reused test browser keeps nothing from its last test', async ({ anotherBrowser }) => {
   const first = await anotherBrowser();
   const used = await first.newPage();
   await used.goto('/sign-in');

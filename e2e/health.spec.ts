@@ -29,7 +29,7 @@ test('a browser gets scripts compressed with Brotli', async ({ request }) => {
   );
 });
 
-test('signing in works with what this site serves alone, and nothing that a page does is refused by its policy', async ({
+test('sign-in needs no other site, and violates no content security policy', async ({
   page,
   installation,
   account,
@@ -51,10 +51,7 @@ test('signing in works with what this site serves alone, and nothing that a page
   expect(complaints).toEqual([]);
 });
 
-test('someone signed in is known without the sign-in page, and can download their data', async ({
-  signedIn,
-  account,
-}) => {
+test('a session cookie alone identifies a learner, who can download their data', async ({ signedIn, account }) => {
   await signedIn.goto('/settings');
   await expect(signedIn).toHaveURL(/settings/);
   await expect(signedIn.locator('body')).toContainText(account.email);

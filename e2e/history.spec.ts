@@ -24,7 +24,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     orderBy: { createdAt: 'asc' },
   });
 
-  await test.step('history has the attempt, by a key, even if the browser cannot name its time zone', async () => {
+  await test.step('a shortcut opens the history, even if the browser cannot name its time zone', async () => {
     await page.addInitScript(() => {
       const { resolvedOptions } = Intl.DateTimeFormat.prototype;
       Intl.DateTimeFormat.prototype.resolvedOptions = function () {
@@ -53,7 +53,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     await takeScreenshots(page, 'attempt', expectAccessible);
   });
 
-  await test.step('two are marked and compared by the keyboard alone', async () => {
+  await test.step('the learner marks and compares two entries by keyboard', async () => {
     await page.getByRole('link', { name: 'Submission 2' }).focus();
     await page.keyboard.press('c');
     await page.getByRole('link', { name: 'Submission 1' }).focus();
@@ -69,7 +69,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     await expect(page.locator('.modified .cursor, .modified .focused').first()).toBeAttached();
   });
 
-  await test.step('and each of them with a draft of an earlier attempt', async () => {
+  await test.step('the learner compares each with an earlier attempt’s draft', async () => {
     const { kata, attemptId } = second!;
     const at = new Date(Date.now() - 86_400_000);
     const old = await database.attempt.create({
@@ -109,7 +109,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     await takeScreenshots(page, 'draft', expectAccessible);
   });
 
-  await test.step('a submission stands as it was, with its verdict, its mode and the hints that were open', async () => {
+  await test.step('a submission keeps its verdict, its mode and the hints that were open', async () => {
     await page.goto(`/submissions/${first!.id}`);
     await expect(page.getByRole('region', { name: 'Source' })).toContainText('class Process');
     await expect(page.locator('[data-verdict=failed]')).toContainText(invariant);
@@ -124,7 +124,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
   await leaveZone();
 });
 
-test('what is hostile is shown as text, cut, and handed out as a file; what is somebody else’s is not there', async ({
+test('history shows a hostile source as shortened text or a file, and hides other people’s work', async ({
   signedIn: page,
   account,
   other,
@@ -180,7 +180,7 @@ test('what is hostile is shown as text, cut, and handed out as a file; what is s
   await elsewhere.close();
 });
 
-test('old work is hidden while an attempt from memory is open, in the list as by its address', async ({
+test('an open attempt from memory hides old work, in the list and at its address', async ({
   signedIn: page,
   account,
   database,

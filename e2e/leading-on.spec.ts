@@ -51,7 +51,7 @@ async function addArgument(workbench: Workbench): Promise<void> {
   await page.keyboard.insertText(argument);
 }
 
-test('the filled button leads from a first pass to its explanation and the next kata, and asks for a missing argument', async ({
+test('the main button leads from a pass to the explanation, the next kata and a missing argument', async ({
   signedIn: page,
 }) => {
   const workbench = new Workbench(page);
@@ -73,7 +73,7 @@ test('the filled button leads from a first pass to its explanation and the next 
 });
 
 // The test above takes the first of these steps, and records.spec.ts the last.
-test('a learner on their own gets from a first pass to “5 of 5” and a record by following the filled button @full', async ({
+test('the main button leads a lone learner from a first pass to “5 of 5” and a record @full', async ({
   signedIn: page,
   account,
 }) => {

@@ -6,7 +6,7 @@ import { expect, test } from './harness/test.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));
 
-test('an instructor goes from a learner to the submission that they are stuck on, and on to the next learner', async ({
+test('an instructor opens the submission that a learner is stuck on, then the next learner', async ({
   signedIn: page,
   anotherBrowser,
   installation,

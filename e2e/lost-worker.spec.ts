@@ -7,7 +7,7 @@ import { expect, test } from './harness/test.ts';
  */
 const slow = inLocalEvent('for (let i = 0; i < 10_000; i++) this.vector[0]! * i;').source;
 
-test('the worker dies in the middle of judging, and the verdict arrives all the same on the page that waits for it', async ({
+test('the verdict still reaches the page if the worker dies while judging', async ({
   workbench,
   account,
   database,
@@ -32,10 +32,7 @@ test('the worker dies in the middle of judging, and the verdict arrives all the 
 });
 
 // In the test above, too, the next worker judges what has waited.
-test('what is handed in while no worker is there waits in line, and is judged by the next one @full', async ({
-  workbench,
-  killWorker,
-}) => {
+test('a submission waits in the queue until a worker is back @full', async ({ workbench, killWorker }) => {
   await workbench.paste(correct);
   killWorker();
   await workbench.submit();

@@ -14,7 +14,7 @@ import { Workbench } from './harness/pages/workbench.ts';
 
 const root = join(import.meta.dirname, '..');
 
-test('the ids of a build and of its forms depend on the sources alone, so that machines may each build their own', () => {
+test('build and form ids depend only on the sources, so each machine can build its own', () => {
   const { stamp, inputs } = site();
   const built = join(root, stamp, '..');
   expect(hashInputs(root, inputs)).toContain(readFileSync(join(built, 'BUILD_ID'), 'utf8'));
@@ -30,7 +30,7 @@ test('the ids of a build and of its forms depend on the sources alone, so that m
 });
 
 // It starts a second site. The test above checks what makes a form work there.
-test('a learner signs up and submits through a plain proxy that sends each form to another machine than its page came from @full', async ({
+test('a learner signs up and submits through a proxy that splits pages and forms between machines @full', async ({
   browser,
   installation,
   database,
@@ -68,9 +68,7 @@ test('a learner signs up and submits through a plain proxy that sends each form 
   }
 });
 
-test('idle connections stay open longer than proxies keep theirs, so that no form is lost on one that closes', async ({
-  request,
-}) => {
+test('the site keeps idle connections longer than proxies do, so that no form is lost', async ({ request }) => {
   const answer = await request.get('/api/health');
   const [, seconds] = /timeout=(\d+)/.exec(answer.headers()['keep-alive']!)!;
   expect(Number(seconds)).toBeGreaterThan(60);

@@ -81,7 +81,7 @@ test('the operator’s page keeps itself up to date, and says when it cannot', a
   await expect(page.getByRole('main').getByRole('status')).toBeEmpty();
 });
 
-test('a request that the site will not take gets its reason and an id', async ({ request }) => {
+test('a refused request gets a reason and an id', async ({ request }) => {
   const answers = [
     await request.get('/metrics', { headers: { 'x-forwarded-for': '192.0.2.7', 'x-from-this-machine': '1' } }),
     await request.post('/sign-in', { headers: { origin: 'https://elsewhere.example' } }),

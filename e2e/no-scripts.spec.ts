@@ -11,7 +11,7 @@ test('without JavaScript, pages can be read and say what needs it', async ({
   const context = await browser.newContext({ baseURL: installation.url, javaScriptEnabled: false });
   const page = await context.newPage();
 
-  await test.step('signing in says so, and offers no form that would do nothing', async () => {
+  await test.step('sign-in says that it needs JavaScript, and offers no dead form', async () => {
     await page.goto('/sign-in');
     await expect(page.locator('main noscript p')).toBeVisible();
     expect(await page.locator('main noscript p').innerText()).toContain('You need JavaScript to sign in.');

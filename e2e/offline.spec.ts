@@ -1,7 +1,7 @@
 import { correct } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
 
-test('without a connection, submitting says so and loses nothing, and goes through once it is back', async ({
+test('submitting offline says so, loses nothing, and works once the connection is back', async ({
   workbench,
   context,
 }) => {

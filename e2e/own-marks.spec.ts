@@ -6,7 +6,7 @@ import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 
 // review-drafts.spec.ts takes the same steps with an instructor’s marks, and analysis.spec.ts marks one’s own text.
-test('marks of one’s own text are found again in another browser, and what two browsers mark is chosen mark by mark @full', async ({
+test('a self-assessment continues in another browser, and conflicts merge mark by mark @full', async ({
   signedIn: page,
   anotherBrowser,
   browser,
@@ -21,7 +21,7 @@ test('marks of one’s own text are found again in another browser, and what two
   const path = `/writings/${id}`;
   const marksOf = (of: Page) => of.getByRole('radio', { name: 'Met' });
 
-  await test.step('before a page can keep marks it takes none, by key or click, and shows it', async () => {
+  await test.step('the page visibly refuses marks until it can save them', async () => {
     const withoutScripts = await browser.newContext({ baseURL: installation.url, javaScriptEnabled: false });
     await signIn(withoutScripts, installation, account);
     const arriving = await withoutScripts.newPage();

@@ -87,7 +87,7 @@ test('a kata prints whole, and a broken rule leads to its sentence and its hint'
     await takeScreenshots(page, 'prompt-rule', expectAccessible);
   });
 
-  await test.step('from the submission’s page, the link is an address', async () => {
+  await test.step('the submission’s page links to the sentence by its address', async () => {
     const { id } = await database.submission.findFirstOrThrow({ where: { accountId: account.id } });
     await page.goto(`/submissions/${id}`);
     await sentenceLink.click();

@@ -11,7 +11,7 @@ const incident = 'github-2018-10-21';
 test.describe('an operator', () => {
   test.use({ operator: true });
 
-  test('stores a report, against which quotations are checked, reads it, and undoes a poor import', async ({
+  test('an operator stores a report for checking quotations, reads it, and undoes a poor import', async ({
     signedIn: page,
     context,
   }) => {
@@ -65,7 +65,7 @@ test.describe('an operator', () => {
   });
 
   // quotations.database.test.ts checks the same rules.
-  test('who stored the wrong page keeps nobody from handing in: its reviewer sees the quotation flagged until the right one is there @full', async ({
+  test('a wrongly stored report blocks no submission, and flags the quotation until it is replaced @full', async ({
     signedIn: page,
     account,
     other,
@@ -84,7 +84,7 @@ test.describe('an operator', () => {
     const learner = await context.newPage();
     let id = '';
 
-    await test.step('the learner is told, and hands in', async () => {
+    await test.step('the learner sees a warning, and submits', async () => {
       await startAnalysis(learner, incident);
       await writeAnalysis(learner, goodGithubAnalysis);
       const told = learner.locator('[data-check=verbatim]');
@@ -101,7 +101,7 @@ test.describe('an operator', () => {
       await takeScreenshots(learner, 'writing-not-found', expectAccessible);
     });
 
-    await test.step('the reviewer sees it beside the quotation, with a way to the line in the report', async () => {
+    await test.step('the reviewer sees the flag beside the quotation, with a link into the report', async () => {
       await page.goto(`/reviews/${id}`);
       const flag = page.locator('[data-flag=quotation]');
       await expect(flag).toContainText('Not found in the stored report.');

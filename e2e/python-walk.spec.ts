@@ -189,7 +189,7 @@ const timeNextVerdict = (page: Page) =>
     return { promise };
   });
 
-test.describe('with the editor’s checker running', () => {
+test.describe('the editor with its Python checker', () => {
   test.use({ languageService: true });
 
   test('each Python solution of Raft passes, and the log says how long its verdict took @full', async ({

@@ -10,7 +10,7 @@ import { Workbench } from './harness/pages/workbench.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));
 
-test('a learner meets the last requirement, makes the record, shows it to somebody signed out, and withdraws it', async ({
+test('a learner completes the standard, creates a record, shows it to a visitor and withdraws it', async ({
   signedIn: page,
   account,
   other,
@@ -29,7 +29,7 @@ test('a learner meets the last requirement, makes the record, shows it to somebo
   await expect(page.getByRole('img', { name: /^4 of 5 requirements met/ })).toBeVisible();
   await expect(actions.getByRole('button')).toHaveCount(0);
 
-  await test.step('the pass that is missing, for real', async () => {
+  await test.step('the learner earns the missing pass from the real judge', async () => {
     const workbench = new Workbench(page);
     await workbench.open('/katas/logical-clocks', 'timed');
     await workbench.judge(correct, 'passed');
@@ -45,7 +45,7 @@ test('a learner meets the last requirement, makes the record, shows it to somebo
 
   const elsewhere = await anotherBrowser();
   const reader = await elsewhere.newPage();
-  await test.step('signed out, it is compared with the records and shows no address', async () => {
+  await test.step('a visitor sees the record checked against the database, without an email address', async () => {
     await reader.goto(`${path}.`);
     await expect(reader.getByRole('heading', { level: 1 })).toHaveText(account.name);
     await expect(reader.getByText(/^These entries match this site’s records as of .* UTC\.$/)).toBeVisible();
@@ -63,7 +63,7 @@ test('a learner meets the last requirement, makes the record, shows it to somebo
     await reader.emulateMedia({ colorScheme: null, media: null });
   });
 
-  await test.step('an entry that is changed says so', async () => {
+  await test.step('a changed entry says so', async () => {
     const own = { where: { accountId: account.id, kind: 'explanation' as const, kata: 'raft-election' } };
     const { id, text } = await database.writing.findFirstOrThrow(own);
     await database.writing.update({ where: { id }, data: { text: new TextEncoder().encode('{"sentence":"Other."}') } });
@@ -119,7 +119,7 @@ test('a learner meets the last requirement, makes the record, shows it to somebo
     await expect(page.getByRole('img', { name: /^5 of 5 requirements met/ })).toBeVisible();
   });
 
-  await test.step('withdrawn, it says that and nothing else; a token that is none is a page that is not there', async () => {
+  await test.step('a withdrawn record says only that, and an unknown token gives a 404', async () => {
     await actions.getByRole('button', { name: 'Withdraw' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Withdraw record' }).click();
     await expect(actions.getByRole('button', { name: 'Create record' })).toBeVisible();

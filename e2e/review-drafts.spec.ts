@@ -8,7 +8,7 @@ import { expect, test } from './harness/test.ts';
 test.use({ operator: true });
 test.afterEach(({ database }) => removeCohorts(database));
 
-test('a review is begun in one browser, gone on with in another, and sent; what is not sent is nobody else’s', async ({
+test('an instructor writes a review in two browsers, and it stays private until it is sent', async ({
   signedIn: page,
   anotherBrowser,
   installation,
@@ -33,7 +33,7 @@ test('a review is begun in one browser, gone on with in another, and sent; what 
   const elsewhere = await anotherBrowser();
   await signIn(elsewhere, installation, account);
   const second = await elsewhere.newPage();
-  await test.step('another browser has it, and goes on', async () => {
+  await test.step('a second browser continues the draft', async () => {
     await second.goto(path);
     await expect(second.getByText('1 of 3 marked')).toBeVisible();
     await expect(remark(second)).toHaveValue('On which disk?');
@@ -52,7 +52,7 @@ test('a review is begun in one browser, gone on with in another, and sent; what 
     await context.close();
   });
 
-  await test.step('the first one, which is behind, sends nothing that it does not show', async () => {
+  await test.step('the outdated first browser sends nothing that it does not show', async () => {
     for (const key of ['1', '1', '1']) await page.keyboard.press(key);
     const dialog = page.getByRole('dialog');
     await expect(dialog).toContainText('This review was changed elsewhere');
@@ -66,7 +66,7 @@ test('a review is begun in one browser, gone on with in another, and sent; what 
     await expect(page.locator('.decide [data-saved=saved]')).toBeVisible();
   });
 
-  await test.step('offline it is kept and said, and not sent', async () => {
+  await test.step('an offline browser keeps the review, says so, and does not send it', async () => {
     await page.context().setOffline(true);
     await remark(page).fill('Which disk?');
     await page.keyboard.press('Escape');
@@ -77,7 +77,7 @@ test('a review is begun in one browser, gone on with in another, and sent; what 
     await expect(page.locator('.decide [data-saved=saved]')).toBeVisible();
   });
 
-  await test.step('sent, it is a draft no more, and a browser that has it open still brings nothing back', async () => {
+  await test.step('sending removes the draft, and a browser that is still open does not revive it', async () => {
     await page.keyboard.press('a');
     await expect(page.getByRole('heading', { name: 'Nothing to review' })).toBeVisible();
     expect(await drafts()).toBe(0);

@@ -61,7 +61,7 @@ test('an instructor filters the queue, reuses a remark and accepts a page of exp
     await page.keyboard.press('Control+Enter');
   });
 
-  await test.step('back on the page, a tick that was taken off stays off, and its text waits', async () => {
+  await test.step('an unticked explanation stays unticked on return, and keeps waiting', async () => {
     await expect(page.getByRole('checkbox')).toHaveCount(2);
     await page.getByRole('checkbox').last().uncheck();
     await page.reload();

@@ -26,7 +26,7 @@ async function explain(page: Page, sentence: string, button: RegExp): Promise<st
 
 const lines = (page: Page) => page.locator('.rubric > li');
 
-test('a learner joins, hands in, is told why it comes back, hands in again, and sees the key once it is accepted', async ({
+test('a learner submits, revises after a review, and sees the key once the text is accepted', async ({
   signedIn: page,
   anotherBrowser,
   other,
@@ -62,14 +62,14 @@ test('a learner joins, hands in, is told why it comes back, hands in again, and 
     await expect(learner.getByRole('main').getByRole('alert')).toContainText('This join code isn’t valid.');
   });
 
-  await test.step('hands in, and finds no page of teachers', async () => {
+  await test.step('the learner submits, and cannot open instructors’ pages', async () => {
     id = await explain(learner, sentence, /^Submit/);
     await expect(learner.getByText('Awaiting review', { exact: true })).toBeVisible();
     for (const path of ['/reviews', `/reviews/${id}`, '/cohorts', '/people'])
       expect((await learner.request.get(path)).status(), path).toBe(404);
   });
 
-  await test.step('the instructor marks and remarks by the keys; a reload loses nothing; it goes back with reasons', async () => {
+  await test.step('the instructor reviews by keyboard, reloads without loss, and returns the text', async () => {
     await page.goto('/reviews');
     await page.waitForURL(`**/reviews/${id}`);
     await expect(page.getByRole('navigation', { name: 'Main' }).getByText('Reviews 1 waiting')).toBeVisible();
@@ -111,7 +111,7 @@ test('a learner joins, hands in, is told why it comes back, hands in again, and 
     await takeScreenshots(page, 'reviews-empty', expectAccessible);
   });
 
-  await test.step('the learner reads why, not the key, and hands in again', async () => {
+  await test.step('the learner sees the reasons but not the key, and submits again', async () => {
     await learner.goto(`/writings/${id}`);
     await expect(learner.getByText('Where is the vote kept? <img src=x')).toBeVisible();
     await expect(learner.getByText('⟨U+202E⟩evil')).toBeVisible();
@@ -148,7 +148,7 @@ test('a learner joins, hands in, is told why it comes back, hands in again, and 
   await context.close();
 });
 
-test('an instructor goes through the queue, and where somebody else was first nothing is lost', async ({
+test('an instructor works through the queue, and loses nothing if a colleague reviewed first', async ({
   signedIn: page,
   account,
   other,

@@ -35,7 +35,7 @@ async function removeNewcomer(database: PrismaClient, email: string): Promise<vo
   await removeAccount(database, await database.account.findUniqueOrThrow({ where: { email } }));
 }
 
-test('a roster with two bad rows is imported after correction, and a learner joins by their own link and sees what is due', async ({
+test('an instructor mends and imports a roster, and a learner joins by link and sees what is due', async ({
   signedIn: page,
   context,
   anotherBrowser,
@@ -91,7 +91,7 @@ test('a roster with two bad rows is imported after correction, and a learner joi
   await removeNewcomer(database, 'ines@example.test');
 });
 
-test('somebody who has an account joins with it, after reading whose link it is', async ({
+test('a person with an account sees whose invitation it is, and joins with that account', async ({
   signedIn: page,
   context,
   anotherBrowser,
@@ -128,7 +128,7 @@ test('somebody who has an account joins with it, after reading whose link it is'
 });
 
 // The first test imports a list too, and rosters.database.test.ts checks each of these rules.
-test('a list that comes again corrects an address and marks who has left it, and a link that was replaced says so @full', async ({
+test('a second import corrects an address and marks leavers, and a replaced link says so @full', async ({
   signedIn: page,
   context,
   anotherBrowser,
@@ -164,7 +164,7 @@ test('a list that comes again corrects an address and marks who has left it, and
   await elsewhere.close();
 });
 
-test('an instructor says which column holds the address, edits and skips rows, and includes a dropped student', async ({
+test('an instructor picks the address column, edits and skips rows, and includes a dropped student', async ({
   signedIn: page,
   account,
   database,

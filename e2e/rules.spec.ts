@@ -28,7 +28,7 @@ const violation: Violation = {
   },
 };
 
-test('an instructor opens a rule and shows it to the class, which sees no name, and what broke last', async ({
+test('an instructor shows a rule to the class without names, and the violation comes last', async ({
   signedIn: page,
   account,
   other,
@@ -93,7 +93,7 @@ test('an instructor opens a rule and shows it to the class, which sees no name, 
       await expect(stage.locator(part).last()).toBeInViewport({ ratio: 0.9 });
   });
 
-  await test.step('in a verdict it opens at the violation, and a number in the sentence leads to its event', async () => {
+  await test.step('a verdict’s diagram opens at the violation, and a cited number leads to its event', async () => {
     await page.goto(`/submissions/${id}`);
     const [first, last] = [page.locator('.target[data-event="0"]'), page.locator('.target[data-event="39"]')];
     for (const part of [last, page.locator('.st-heads text').last()]) await expect(part).toBeInViewport();

@@ -2,7 +2,7 @@ import { correct, inLocalEvent } from './harness/data/sources.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 
-test('Run prints fifty events and their concurrent pairs, as often as one likes, and hands nothing in', async ({
+test('Run shows fifty events and their concurrent pairs, repeatedly, and submits nothing', async ({
   workbench,
   account,
   database,
@@ -28,7 +28,7 @@ test('Run prints fifty events and their concurrent pairs, as often as one likes,
   await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
   await expect(workbench.verdict).toContainText('No submissions yet.');
 
-  await test.step('what a run prints is shown as text: no colours, no hidden turns, no markup', async () => {
+  await test.step('a run’s output is plain text, without colours, direction marks or markup', async () => {
     const dialogs: string[] = [];
     page.on('dialog', (dialog) => {
       dialogs.push(dialog.message());

@@ -34,7 +34,7 @@ async function handedIn(database: PrismaClient, { id }: TestAccount): Promise<{ 
   return { submission: submission.id, run: run.id };
 }
 
-test('a kata that there is not, or not yet, is not found', async ({ signedIn }) => {
+test('an unknown or unreleased kata gives a 404', async ({ signedIn }) => {
   for (const path of ['/katas/no-such-kata', '/katas/constructor', '/katas/..%2f..%2fpackage.json', '/no-such-page']) {
     const answer = await signedIn.goto(path);
     expect(answer!.status(), path).toBe(404);
@@ -45,7 +45,7 @@ test('a kata that there is not, or not yet, is not found', async ({ signedIn }) 
     expect((await signedIn.request.get(`/katas/${slug}`)).status(), slug).toBe(404);
 });
 
-test(`somebody else's submission is as if it were not there, on its page and in its event stream`, async ({
+test(`another learner’s submission gives a 404, as a page and as an event stream`, async ({
   signedIn,
   other,
   database,
@@ -84,13 +84,13 @@ test('a visitor who is signed out gets no event stream, no page and no judging',
   }
 });
 
-test('a session that somebody made up or tampered with opens nothing', async ({ context, installation, account }) => {
+test('the site rejects a forged or altered session', async ({ context, installation, account }) => {
   const forged = { ...installation, authSecret: 'another secret of thirty-two letters' };
   await signIn(context, forged, account);
   expect((await context.request.get('/settings', { maxRedirects: 0 })).status()).toBe(307);
 });
 
-test(`no script, style, page or answer that a TypeScript learner gets before submitting holds anything of the judge, Python or Go`, async ({
+test(`a TypeScript learner downloads nothing of the judge, Python or Go before submitting`, async ({
   signedIn: page,
 }, testInfo) => {
   const secrets = canaries(join(import.meta.dirname, '..'));

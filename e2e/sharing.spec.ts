@@ -5,7 +5,7 @@ import { expect, test } from './harness/test.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));
 
-test('a learner who joined before work was shared is asked once, agrees, and finds who sees what', async ({
+test('a learner who joined before sharing existed is asked once, and sees what instructors see', async ({
   page,
   context,
   installation,

@@ -200,7 +200,7 @@ test('the same subject and address at another issuer open an account only with i
   expect(await whoIsIn(page)).toBe(account.id);
 });
 
-test('a changed email is the same person, but an unverified or foreign one and a removed account stay out', async ({
+test('a changed email keeps its account, but unverified, foreign and removed ones are refused', async ({
   page,
   database,
   member,
@@ -248,7 +248,7 @@ test('a learner whose session ends during practice signs on in another tab and l
   expect(drafts.map(({ source }) => decodeText(source)).join()).toContain('// after the end');
 });
 
-test('a provider that refuses or is down gives a clear message, and the operator gets in and sees why', async ({
+test('a failing provider gives a clear message, and the operator can still sign in and see why', async ({
   page,
   provider,
   database,

@@ -28,7 +28,7 @@ test('the kata’s solutions are refused before a pass and during timed and from
     await expect(workbench.start).toContainText('You gave up');
   };
 
-  await test.step('before any work, after a failure, and after a pass that was given up', async () => {
+  await test.step('solutions stay closed before any work, after a failure and after a given-up pass', async () => {
     await page.goto(path);
     await expect(main).toContainText('Solutions open after a pass');
     await takeScreenshots(page, 'solutions-not-passed', expectAccessible);
@@ -47,7 +47,7 @@ test('the kata’s solutions are refused before a pass and during timed and from
     await expectServed(false);
   });
 
-  await test.step('a pass opens them beside one’s own code, which stays text', async () => {
+  await test.step('a pass opens them beside the learner’s code, which stays text', async () => {
     await workbench.begin('practice');
     await workbench.judge(`// </code><img src=x onerror=alert(1)>\n${correct}`, 'passed');
     await workbench.endPassed();

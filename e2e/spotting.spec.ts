@@ -45,7 +45,7 @@ test('a learner reads a story, misses its concept, is told why, and is asked aga
     await takeScreenshots(page, 'spotting', expectAccessible);
   });
 
-  await test.step('a wrong answer by the keyboard', async () => {
+  await test.step('the learner answers wrongly by keyboard', async () => {
     await press(conceptIds.filter((one) => !concepts.some((shown) => shown === one)).slice(0, concepts.length));
     await page.keyboard.press('Enter');
     await expect(page.getByRole('region', { name: 'Answer', exact: true })).toHaveAttribute('data-right', 'false');
@@ -53,7 +53,7 @@ test('a learner reads a story, misses its concept, is told why, and is asked aga
     await takeScreenshots(page, 'spotting-answer', expectAccessible, { thorough: true });
   });
 
-  await test.step('another story comes next, and after ten minutes the one that was missed', async () => {
+  await test.step('another story comes next, and the missed one returns after ten minutes', async () => {
     await page.keyboard.press('Enter');
     await expect(story).not.toHaveAttribute('data-vignette', id);
     const own = { where: { accountId: account.id } };
@@ -77,7 +77,7 @@ test('a learner reads a story, misses its concept, is told why, and is asked aga
   });
 });
 
-test('after the day’s new stories there is an end, and a learner may go on', async ({
+test('the drill stops after the day’s new stories, and a learner may go on', async ({
   signedIn: page,
   account,
   database,
@@ -93,7 +93,7 @@ test('after the day’s new stories there is an end, and a learner may go on', a
   await expect(page.getByText(`${introduction.length - newPerDay} new.`)).toBeVisible();
 });
 
-test('a learner who opens the glossary in the middle of a story comes back to that story, as it was left', async ({
+test('a learner returns from the glossary to their story as they left it', async ({
   signedIn: page,
   account,
   database,
@@ -116,7 +116,7 @@ test('a learner who opens the glossary in the middle of a story comes back to th
   await expect(picked).toHaveCount(1);
   const choice = await picked.getAttribute('value');
 
-  await test.step('by the keys to the glossary and back, although another story has become due', async () => {
+  await test.step('the story stays after a visit to the glossary, although another has become due', async () => {
     await page.keyboard.press('g');
     await page.keyboard.press('c');
     await expect(page).toHaveURL('/concepts');
@@ -128,7 +128,7 @@ test('a learner who opens the glossary in the middle of a story comes back to th
     await expect(picked).toHaveValue(choice!);
   });
 
-  await test.step('so does a learner who reloads', async () => {
+  await test.step('the story stays after a reload', async () => {
     await page.reload();
     await expect(picked).toHaveValue(choice!);
     await expect(story).toHaveAttribute('data-vignette', id);
@@ -154,7 +154,7 @@ test('a learner who opens the glossary in the middle of a story comes back to th
   });
 });
 
-test('the glossary is opened by the keyboard, and each concept has its page', async ({ signedIn: page }) => {
+test('a shortcut opens the glossary, and each concept has its own page', async ({ signedIn: page }) => {
   await page.goto('/standing');
   await page.waitForLoadState('networkidle');
   await page.keyboard.press('g');

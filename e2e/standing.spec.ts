@@ -55,7 +55,7 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
   const first = page.getByRole('region', { name: /^Logical clocks passed in two attempts/ });
   const step = page.getByRole('region', { name: 'Suggested next step' });
 
-  await test.step('nothing yet: what is missing, and where to begin without starting a clock', async () => {
+  await test.step('an empty standing says what is missing, and where to begin without a clock', async () => {
     await page.goto('/standing');
     await expect(page.getByRole('img', { name: /^0 of 5 requirements met/ })).toBeVisible();
     await expect(first).toContainText('Not met');
@@ -77,7 +77,7 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
     await expect(first.getByRole('row', { name: /Attempt 2/ })).toContainText('in overtime, not counted');
   });
 
-  await test.step('one timed pass is half of it', async () => {
+  await test.step('one timed pass meets half of the requirement', async () => {
     await storeAttempt(database, account, { number: 3, mode: 'timed', daysAgo: 7, minutes: 15.8, verdict: passed });
     await storeAttempt(database, account, { number: 4, mode: 'timed', daysAgo: 6, minutes: 19.2, verdict: failed });
     await page.reload();
@@ -85,7 +85,7 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
     await expect(first).toContainText('Pass it once more, from memory.');
   });
 
-  await test.step('one from memory meets it, and both link to their attempts', async () => {
+  await test.step('a pass from memory completes it, and both passes link to their attempts', async () => {
     const attempt = await storeAttempt(database, account, {
       number: 5,
       mode: 'from_memory',

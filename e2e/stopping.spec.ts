@@ -7,7 +7,7 @@ import { expectNothingLeft, started } from './harness/installation/npm-start.ts'
 import { expect, test } from './harness/test.ts';
 
 // It starts a second installation. first-start.spec.ts kills npm, which ends the same processes.
-test('npm start, told to stop, leaves no process behind and the database shut down @full', ({ newInstallation }) =>
+test('stopping npm start leaves no process behind, and shuts the database down @full', ({ newInstallation }) =>
   newInstallation.expectCleanEnd('SIGTERM'));
 
 // It starts a second site and worker. first-start.spec.ts also stops both.

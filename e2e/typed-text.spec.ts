@@ -5,7 +5,12 @@ import { expect, test } from './harness/test.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));
 
-test('a name and an address with invisible marks sign up and sign in', async ({ page, context, other, database }) => {
+test('a person signs up and in although their name and address hold invisible marks', async ({
+  page,
+  context,
+  other,
+  database,
+}) => {
   const email = `admin-${other.id.slice(-8)}@localhost`;
   const submit = async (pasted: string) => {
     // The button only works once the page's scripts have loaded.

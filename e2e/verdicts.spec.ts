@@ -44,7 +44,7 @@ const oversized = {
   long: '// line after line\n'.repeat(16_000) + correct,
 };
 
-test('a learner is told why code is not judged or what it used up, and the next solution is judged as ever', async ({
+test('a learner sees why code was rejected or hit a limit, and the next solution is judged normally', async ({
   workbench,
 }) => {
   const step = (title: string, act: () => Promise<void>) =>
@@ -82,7 +82,7 @@ test('a learner is told why code is not judged or what it used up, and the next 
 });
 
 // first-start.spec.ts also passes and breaks a kata, and the judge’s tests repeat a seed.
-test('a mutant fails by the rule that it breaks, the same source by the same seed, and its repair passes @full', async ({
+test('a mutant breaks its rule, the same source gets the same seed, and the repair passes @full', async ({
   workbench,
 }) => {
   const { source, invariant } = mutant('receive-does-not-tick.ts');
@@ -102,7 +102,7 @@ test('a mutant fails by the rule that it breaks, the same source by the same see
   expect(await seedOfVerdict()).toBe(seed);
   await takeScreenshots(workbench.page, 'workbench-failed', expectAccessible, { thorough: true });
 
-  await test.step('its page has a title of its own, and prints all rules and the whole source without the site around them', async () => {
+  await test.step('the submission’s page has its own title, and prints all rules and the source alone', async () => {
     const { page } = workbench;
     await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
     await expect(workbench.verdict.getByRole('link', { name: 'view' })).toHaveCount(3);
@@ -118,9 +118,7 @@ test('a mutant fails by the rule that it breaks, the same source by the same see
   });
 });
 
-test('a right Process and nothing else is good news, in a run, in a verdict, in the tab and in the list', async ({
-  workbench,
-}) => {
+test('a correct Process alone shows as progress in a run, a verdict, the tab and the list', async ({ workbench }) => {
   const { page } = workbench;
   const unwritten = ['simulate', 'concurrentPairs', 'verify'];
   const source = unwritten.reduce(
@@ -146,9 +144,7 @@ export function ${name}() { throw new Error('${name} is not written yet'); }`,
   await expect(workbench.verdict.getByRole('listitem')).toHaveText(/^Right so far.*verify are not started/);
 });
 
-test('what a solution throws is shown as text, with the line in its own source, and leads there', async ({
-  workbench,
-}) => {
+test('a thrown error appears as text, with a link to its line in the source', async ({ workbench }) => {
   const thrown = `throw new TypeError('<b>no</b> \\u202Estamp');`;
   const { source, line } = inLocalEvent(thrown);
   const verdict = await workbench.judge(source, 'crashed');
@@ -160,7 +156,7 @@ test('what a solution throws is shown as text, with the line in its own source, 
   await workbench.expectCaret(line, `    ${thrown}`.length + 1);
   await takeScreenshots(workbench.page, 'workbench-crashed', expectAccessible);
 
-  await test.step('so is a syntax error, whose line follows the text as it is edited', async () => {
+  await test.step('a syntax error links to its line too, even after edits', async () => {
     const { source, line } = inLocalEvent('const = 1;');
     const verdict = await workbench.judge(source, 'rejected');
     await expect(verdict).toContainText(`On line ${line}, column`);

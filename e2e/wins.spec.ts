@@ -36,7 +36,7 @@ test('a pass opens the levels, and wins show in the list, the standing and the i
     await takeScreenshots(page, 'levels-closed', expectAccessible);
   });
 
-  await test.step('the page after a pass offers them, and the list has one’s best', async () => {
+  await test.step('the page after a pass offers the levels, and the list shows the learner’s best', async () => {
     await passCodingKatas(database, account, { bothClocks: true });
     expect(await claim(1, ['x'.repeat(40_000)])).toBe(413);
     expect(await claim(1, (await waysToWin(set, levels[0]!))[1]!)).toBe(200);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { election } from './election.ts';
 import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
 
-test('an election that goes well shows candidates, leaders, a crash and a restart', () => {
+test('the sign-in page’s drawing shows candidates, leaders, a crash and a restart', () => {
   const { lanes, messages } = layoutSpaceTime(election, { size: 'art', width: 620 });
   expect(lanes[1]!.strokes.map((stroke) => stroke.look)).toEqual(['plain', 'dashed', 'thick', 'down', 'plain']);
   expect(lanes[3]!.strokes.map((stroke) => stroke.look)).toEqual(['plain', 'dashed', 'thick']);

@@ -1,12 +1,13 @@
 'use client';
 /** Creates an account and signs in. The first account needs the token from the printed link. */
-import { useActionState, useEffect, useRef, useState } from 'react';
-import { idle, type FormField, type FormState } from '#contract/site/form-state.ts';
+import { useActionState, useRef, useState } from 'react';
+import { idle, type FormState } from '#contract/site/form-state.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
 import { enterWith } from './enter-with.ts';
 import { EmailField, Field, PasswordField } from './field.tsx';
 import { Refusal } from './refusal.tsx';
+import { useRefusal } from './use-refusal.ts';
 
 interface NewAccountFormProps {
   action: (state: FormState, data: FormData) => Promise<FormState>;
@@ -19,7 +20,6 @@ interface NewAccountFormProps {
 }
 
 export function NewAccountForm({ action, act, to, token, known }: NewAccountFormProps) {
-  const form = useRef<HTMLFormElement>(null);
   const [signInRefusal, setSignInRefusal] = useState<string | null>(null);
   const [state, send, pending] = useActionState(async (before: FormState, data: FormData) => {
     const after = await action(before, data);
@@ -27,19 +27,13 @@ export function NewAccountForm({ action, act, to, token, known }: NewAccountForm
       setSignInRefusal(await enterWith(String(data.get('email')), String(data.get('password')), to));
     return after;
   }, idle);
-  const refused = state.kind === 'refused' ? state : null;
+  const { form, refused, refusalOf, general } = useRefusal(state);
   const typed = (name: 'name' | 'email') => refused?.values[name] ?? known?.[name] ?? '';
-  const refusalOf = (field: FormField) => (refused?.field === field ? refused.message : undefined);
-  const general = refused && (!refused.field || refused.field === 'token') ? refused.message : signInRefusal;
-
-  useEffect(() => {
-    if (refused?.field) form.current?.querySelector<HTMLInputElement>(`[name="${refused.field}"]`)?.focus();
-  }, [refused]);
 
   return (
     <NeedsScripts to="create an account">
       <form ref={form} className="flex flex-col gap-4" action={send}>
-        <Refusal message={general} />
+        <Refusal message={general ?? refusalOf('token') ?? signInRefusal} />
         {token !== undefined && <input type="hidden" name="token" value={token} />}
         <Field
           key={`name ${typed('name')}`}

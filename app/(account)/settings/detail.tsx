@@ -6,6 +6,7 @@ import { type FormField, type FormState, idle } from '#contract/site/form-state.
 import { Button } from '#ui/controls/button.tsx';
 import { Told } from '#ui/controls/told.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
+import { useRefusal } from '../_enter/use-refusal.ts';
 
 type Action = (state: FormState, data: FormData) => Promise<FormState>;
 
@@ -71,7 +72,6 @@ type ChangeFormProps = Pick<DetailProps, 'act' | 'action' | 'children'> & {
 
 function ChangeForm({ act, action, children, onLeave, onDone }: ChangeFormProps) {
   const router = useRouter();
-  const form = useRef<HTMLFormElement>(null);
   const [state, send, pending] = useActionState(async (before: FormState, data: FormData) => {
     const after = await action(before, data);
     if (after.kind === 'done') {
@@ -80,25 +80,23 @@ function ChangeForm({ act, action, children, onLeave, onDone }: ChangeFormProps)
     }
     return after;
   }, idle);
-  const refused = state.kind === 'refused' ? state : null;
-  useEffect(() => {
-    if (refused?.field) form.current?.querySelector<HTMLInputElement>(`[name="${refused.field}"]`)?.focus();
-  }, [refused]);
+  const { form, refused, refusalOf, general } = useRefusal(state);
   return (
     <form ref={form} action={send} className="mt-3 mb-2 flex max-w-96 flex-col gap-4">
-      <Refusal message={refused && !refused.field ? refused.message : null} />
-      {children(
-        (name) => refused?.values[name],
-        (field) => (refused?.field === field ? refused.message : undefined),
-      )}
-      <div className="flex flex-wrap gap-2">
-        <Button type="submit" aria-disabled={pending}>
-          {act}
-        </Button>
-        <Button look="ghost" onClick={onLeave}>
-          Cancel
-        </Button>
-      </div>
+      <Refusal message={general} />
+      {children((name) => refused?.values[name], refusalOf)}
+      <SendOrCancel {...{ act, pending, onLeave }} />
     </form>
   );
 }
+
+export const SendOrCancel = ({ act, pending, onLeave }: { act: string; pending: boolean; onLeave: () => void }) => (
+  <div className="flex flex-wrap gap-2">
+    <Button type="submit" aria-disabled={pending}>
+      {act}
+    </Button>
+    <Button look="ghost" onClick={onLeave}>
+      Cancel
+    </Button>
+  </div>
+);

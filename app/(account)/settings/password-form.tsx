@@ -2,29 +2,25 @@
 /** A new password, given the current one or the provider's word. */
 import { useActionState, useEffect, useRef } from 'react';
 import { changePassword } from '#server/account/actions.ts';
-import { type FormField, idle } from '#contract/site/form-state.ts';
+import { idle } from '#contract/site/form-state.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Held } from '#ui/signs/status.tsx';
 import { PasswordField } from '../_enter/field.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
+import { useRefusal } from '../_enter/use-refusal.ts';
 import { ProofField, useWaysIn } from './proof-field.tsx';
 
 export function PasswordForm({ email }: { email: string }) {
   const { password } = useWaysIn();
-  const form = useRef<HTMLFormElement>(null);
   const [state, send, pending] = useActionState(changePassword, idle);
-  const refused = state.kind === 'refused' ? state : null;
-  const refusalOf = (field: FormField) => (refused?.field === field ? refused.message : undefined);
-  useEffect(() => {
-    if (refused?.field) form.current?.querySelector<HTMLInputElement>(`[name="${refused.field}"]`)?.focus();
-  }, [refused]);
+  const { form, refusalOf, general } = useRefusal(state);
   useEffect(() => {
     // The message may hold a warning, and appears below the button.
     if (state.kind === 'done') form.current?.querySelector('[role=status]')?.scrollIntoView({ block: 'nearest' });
-  }, [state]);
+  }, [form, state]);
   return (
     <form id="password" ref={form} action={send} className="flex max-w-96 flex-col gap-4">
-      <Refusal message={refused && !refused.field ? refused.message : null} />
+      <Refusal message={general} />
       {/* Tells a password manager whose password this is. */}
       <input type="text" name="username" autoComplete="username" value={email} readOnly hidden />
       <ProofField refusal={refusalOf('current')} back="/settings#password" />

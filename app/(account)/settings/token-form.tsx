@@ -3,12 +3,13 @@
 import { ChevronDown } from 'lucide-react';
 import { useActionState, useEffect, useRef } from 'react';
 import { lifetimesDays, type Scope, scopes } from '#contract/api/token.ts';
-import { type FormField, type FormState, idle } from '#contract/site/form-state.ts';
+import { type FormState, idle } from '#contract/site/form-state.ts';
 import { createTokenByForm } from '#server/token/actions.ts';
-import { Button } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { Field } from '../_enter/field.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
+import { useRefusal } from '../_enter/use-refusal.ts';
+import { SendOrCancel } from './detail.tsx';
 import { ProofField, useWaysIn } from './proof-field.tsx';
 
 export const formAnchor = 'new-token';
@@ -24,7 +25,6 @@ interface TokenFormProps {
 }
 
 export function TokenForm({ onDone, onLeave }: TokenFormProps) {
-  const form = useRef<HTMLFormElement>(null);
   const [state, send, pending] = useActionState(async (before: FormState, data: FormData) => {
     // A second press waits for the first, and must not create a second token.
     if (before.kind === 'done') return before;
@@ -32,20 +32,19 @@ export function TokenForm({ onDone, onLeave }: TokenFormProps) {
     if (after.kind === 'done') onDone(after);
     return after;
   }, idle);
-  const refused = state.kind === 'refused' ? state : null;
-  const refusalOf = (field: FormField) => (refused?.field === field ? refused.message : undefined);
+  const { form, refused, refusalOf, general } = useRefusal(state);
   useEffect(() => {
     // The focus alone would leave a field's error below the window's edge.
     form.current?.scrollIntoView({ block: 'nearest' });
-    form.current?.querySelector<HTMLElement>(refused?.field ? `[name="${refused.field}"]` : 'a, input')?.focus();
-  }, [refused]);
+    if (!refused?.field) form.current?.querySelector<HTMLElement>('a, input')?.focus();
+  }, [form, refused]);
   const { name, scope = 'practise', days = '90' } = refused?.values ?? {};
   // Confirming with a provider leaves the page, so it comes before anything is typed.
   const provesFirst = useWaysIn().provider !== null;
   const proof = <ProofField refusal={refusalOf('current')} back={`/settings#${formAnchor}`} />;
   return (
     <form ref={form} action={send} aria-label="New token" className="flex max-w-96 flex-col gap-4">
-      <Refusal message={refused && !refused.field ? refused.message : null} />
+      <Refusal message={general} />
       {provesFirst && proof}
       <Field
         label="Token name"
@@ -89,14 +88,7 @@ export function TokenForm({ onDone, onLeave }: TokenFormProps) {
         </span>
       </label>
       {!provesFirst && proof}
-      <div className="flex flex-wrap gap-2">
-        <Button type="submit" aria-disabled={pending}>
-          Create token
-        </Button>
-        <Button look="ghost" onClick={onLeave}>
-          Cancel
-        </Button>
-      </div>
+      <SendOrCancel act="Create token" pending={pending} onLeave={onLeave} />
     </form>
   );
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { changeWords } from './change-words.ts';
 
-it('names the kata, the dates and the time that a change is about', () => {
+it('a change names its kata, dates and time', () => {
   const dates = { kata: 'raft-election', opens: '2027-02-15T09:00', due: null };
   expect(changeWords({ kind: 'dates-set', detail: dates })).toBe(
     'Set the dates for Raft leader election: opens 2027-02-15 09:00',
@@ -16,7 +16,7 @@ it('names the kata, the dates and the time that a change is about', () => {
   );
 });
 
-it('names the chosen incidents, and the fields of an edit', () => {
+it('a change names the chosen incidents and the edited fields', () => {
   const own = 'own-0199c5f2-7b1e-7000-8000-3c9d1e2f4a5b';
   const chosen = { incidents: [own, 'github-2018-10-21'], titles: { [own]: 'Checkout outage' } };
   expect(changeWords({ kind: 'incidents-chosen', detail: chosen })).toBe(
@@ -28,7 +28,7 @@ it('names the chosen incidents, and the fields of an edit', () => {
   );
 });
 
-it('still names a kata that an installation no longer has', () => {
+it('a change still names a kata that the installation no longer has', () => {
   expect(changeWords({ kind: 'dates-removed', detail: { kata: 'two-phase-commit' } })).toBe(
     'Removed the dates for two-phase-commit',
   );

@@ -13,7 +13,7 @@ test('a burst of submissions takes one line, and leaves room for the attempt’s
   ]);
 });
 
-test('six attempts are listed at most', () => {
+test('home lists at most six attempts', () => {
   const records = Array.from({ length: 9 }, () => submission(attempt('raft-election', 'timed')));
   expect(recentEntries(records)).toHaveLength(6);
 });

@@ -27,7 +27,7 @@ const choose = (named: Parameters<typeof choicesOf>[1], others: Parameters<typeo
     [id, name.replace(/,.*/, ''), group].join(' | '),
   );
 
-test('without other attempts there are only this one’s, oldest first, and what the address names of before', () => {
+test('a lone attempt offers its own work, oldest first, and earlier work that the address names', () => {
   expect(choose([{ id: 'd1', at: at(1), own: true }], [])).toEqual([
     'd1 | Draft 1 | ',
     'd3 | Draft 3 | ',
@@ -35,7 +35,7 @@ test('without other attempts there are only this one’s, oldest first, and what
   ]);
 });
 
-test('the work of other attempts stands under their names, in the order in which it was done', () => {
+test('the choices group other attempts’ work under their names, in order of time', () => {
   expect(
     choose(
       [{ id: 'one.d7', at: at(2), own: false }],
@@ -49,7 +49,7 @@ test('the work of other attempts stands under their names, in the order in which
   ]);
 });
 
-test('what the address names and no list has any more is still what it is', () => {
+test('work that the address names stays a choice even if no list has it', () => {
   const named = [
     { id: 'old.d2', at: at(1), own: false },
     { id: 'x', at: at(1), own: false },

@@ -41,7 +41,7 @@ const submission = (over: object, inTime = true): TimelineEvent => ({
 });
 
 describe('a draft', () => {
-  it('says how many lines it added and removed, and opens its source', () => {
+  it('a draft says how many lines it added and removed, and opens its source', () => {
     expect(describeIt(draft)).toMatchObject({
       id: 'd3',
       figures: '+12 −3',
@@ -51,29 +51,29 @@ describe('a draft', () => {
     expect(describeIt({ ...draft, removed: 0 }).figures).toBe('+12');
   });
 
-  it('of prose counts words, and one that changed nothing says so', () => {
+  it('a prose draft counts words, and an unchanged draft says so', () => {
     expect(describeIt({ ...draft, added: 0, removed: 0, words: 1 }).figures).toBe('1 word');
     expect(describeIt({ ...draft, added: 0, removed: 0 }).figures).toBe('unchanged');
   });
 });
 
 describe('a submission', () => {
-  it('names the rule that it broke', () => {
+  it('a failed submission names the rule that it broke', () => {
     expect(describeIt(submission({}))).toMatchObject({ detail: 'Stamps never change', aside: '' });
   });
 
-  it('that threw has its error as words and not as a rule', () => {
+  it('a submission that threw shows its error as words, not as a rule', () => {
     expect(describeIt(submission({ shown: 'crashed', headline: 'TypeError', summary: null }))).toMatchObject({
       detail: 'TypeError',
     });
   });
 
-  it('is told from one that the deadline handed in, and from one that came after it', () => {
+  it('the timeline marks a submission made by the deadline, and one made after it', () => {
     expect(describeIt(submission({ by: 'deadline' })).aside).toBe('auto-submitted at the deadline');
     expect(describeIt(submission({}, false))).toMatchObject({ aside: 'in overtime', overtime: true });
   });
 
-  it('that passed says how its text arrived', () => {
+  it('a passed submission says how its text arrived', () => {
     const passed = { shown: 'passed', headline: null, summary: null };
     expect(describeIt(submission(passed)).aside).toBe('typed');
     expect(describeIt(submission({ ...passed, pastedPercent: 94 }, false)).aside).toBe('in overtime, pasted');
@@ -81,7 +81,7 @@ describe('a submission', () => {
     expect(describeIt(submission({ ...passed, regraded: true })).aside).toContain('rejudged');
   });
 
-  it('that is not judged yet shows how far the judge is', () => {
+  it('an unjudged submission shows the judge’s progress', () => {
     expect(describeIt(submission({ shown: null, headline: null, summary: null, state: 'queued' })).glyph).toEqual({
       kind: 'submission',
       outcome: 'queued',
@@ -89,7 +89,7 @@ describe('a submission', () => {
   });
 });
 
-it('a deadline lies ahead until it is there', () => {
+it('the timeline shows a deadline as ahead until it arrives', () => {
   expect(describeIt({ kind: 'deadline', at: minute(20) }, minute(10)).ahead).toBe(true);
   expect(describeIt({ kind: 'deadline', at: minute(20) }).ahead).toBe(false);
 });

@@ -38,7 +38,7 @@ test('a returning learner finds their open story and their picks', () => {
   expect(hasPlace(tab, 'ada')).toBe(true);
 });
 
-test('another learner at the same browser does not', () => {
+test('another learner at the same browser does not get the open story', () => {
   const tab = storage();
   keepPlace(tab, 'ada', open);
   expect(readPlace(tab, 'ben', 3)).toBeNull();
@@ -51,7 +51,7 @@ test('after an answer elsewhere, the server chooses the story', () => {
   expect(readPlace(tab, 'ada', 4)).toBeNull();
 });
 
-test('an answer that was read stays until the next story, whether or not the page knows that it was counted', () => {
+test('an answer stays until the next story, even if the page missed that it was counted', () => {
   const tab = storage();
   keepPlace(tab, 'ada', { ...open, result });
   for (const answered of [3, 4]) expect(readPlace(tab, 'ada', answered)).toEqual({ ...open, result });
@@ -61,7 +61,7 @@ test('an answer that was read stays until the next story, whether or not the pag
 });
 
 test.each(['', '{', 'null', '{}', '{"spotting":{},"picked":["nothing"],"result":null}'])(
-  'takes %j for no place',
+  'the drill ignores the stored text %j',
   (text) => {
     const tab = storage();
     keepPlace(tab, 'ada', open);
@@ -70,6 +70,6 @@ test.each(['', '{', 'null', '{}', '{"spotting":{},"picked":["nothing"],"result":
   },
 );
 
-test('a browser that keeps nothing is no obstacle', () => {
+test('the drill works in a browser without storage', () => {
   expect(() => keepPlace(storage(true), 'ada', open)).not.toThrow();
 });

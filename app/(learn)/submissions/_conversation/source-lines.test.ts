@@ -16,7 +16,7 @@ test('lines are counted as the judge counts them, and none hides code from its r
   });
 });
 
-test('a source of countless lines is cut, and a crafted one is not coloured', () => {
+test('a very long source is cut, and a crafted one is not coloured', () => {
   const cut = sourceLines('x\n'.repeat(linesMax + 10));
   expect([cut.lines.length, cut.leftOut]).toEqual([linesMax, 20]);
   expect([lines, ['('.repeat(401)], Array<string>(100).fill('('.repeat(300))].map(isWorthColouring)).toEqual([
@@ -33,7 +33,7 @@ test('a question starts at the blamed line, or else at the blamed function, or e
   expect(blamedLine(failing({ line: 99 }), lines)).toBe(5);
 });
 
-test('an address names a line, or nothing', () => {
+test('an address selects a line only if it names a valid one', () => {
   expect(['2', '99', '0', '-1', '2x', null].map((given) => askedLine(given, lines))).toEqual([
     2,
     5,

@@ -35,7 +35,7 @@ function namesOf(begun: boolean, requests = [request]): Record<string, string[]>
   return Object.fromEntries(Object.entries(groups).map(([group, all]) => [group, all.map(({ name }) => name)]));
 }
 
-it('sets those who are stuck now apart from older trouble, and lists a learner who asked only as asking', () => {
+it('the list separates current from older trouble, and shows a learner who asked only once', () => {
   expect(namesOf(true)).toEqual({
     asking: ['Fir'],
     now: ['Beech', 'Cedar'],
@@ -46,6 +46,6 @@ it('sets those who are stuck now apart from older trouble, and lists a learner w
   expect(namesOf(true, [])['now']).toEqual(['Fir', 'Beech', 'Cedar']);
 });
 
-it('expects nobody to start before the course has begun', () => {
+it('nobody is expected to start before the course begins', () => {
   expect(namesOf(false)['notStarted']).toEqual([]);
 });

@@ -22,7 +22,7 @@ function closest(dots: string): number {
 }
 
 describe('time to correct', () => {
-  it('shows a dot for each learner, and none covers another, however many took as long', () => {
+  it('each learner has a dot of their own, even if many took equally long', () => {
     for (const learners of [2, 26, 600]) {
       const minutes = Array.from({ length: learners }, (_, index) => 40 + (index % 7));
       const { rows, radius, height } = layoutTimes([times(minutes)]);
@@ -32,14 +32,14 @@ describe('time to correct', () => {
     }
   });
 
-  it('stands within a dot’s width of the time', () => {
+  it('a dot stands within its own width of its time', () => {
     const { rows, radius } = layoutTimes([times([30])]);
     const middle = (strip.left + strip.right) / 2;
     expect(Math.abs(points(rows[0]!.dots)[0]!.x - middle)).toBeLessThanOrEqual(2 * radius);
     expect(rows[0]).toMatchObject({ medianX: middle, limitX: strip.right });
   });
 
-  it('has room for granted minutes, and for nobody', () => {
+  it('the strip has room for granted minutes, and can be empty', () => {
     expect(layoutTimes([times([70])]).ticks.at(-1)).toMatchObject({ minutes: 75, x: strip.right });
     expect(layoutTimes([times([])]).rows[0]).toMatchObject({ dots: '', medianX: null });
   });

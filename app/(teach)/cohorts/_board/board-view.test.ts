@@ -50,12 +50,12 @@ const names = (query: string, table = { columns, rows }) =>
   rowsOf(table, viewOf(new URLSearchParams(query))).map(({ name }) => name);
 
 describe('the board', () => {
-  it('shows everybody by name, and the other way round', () => {
+  it('the board sorts everybody by name, in either direction', () => {
     expect(names('')).toEqual(['Aiko', 'Ben', 'Clara', 'Dan', 'Novák']);
     expect(names('sort=-name')[0]).toBe('Novák');
   });
 
-  it('shows who is stuck, late, at work or complete, and counts them', () => {
+  it('the board filters and counts learners who are stuck, late, at work or complete', () => {
     expect(names('show=stuck')).toEqual(['Ben']);
     expect(names('show=late')).toEqual(['Ben']);
     expect(names('show=at-work')).toEqual(['Novák']);
@@ -70,50 +70,50 @@ describe('the board', () => {
     });
   });
 
-  it('sorts by a variant, and counts as late only those who are late in the columns shown', () => {
+  it('the board sorts by a variant, and counts lateness only in the columns shown', () => {
     expect(names('columns=variants&sort=election-on-etcd')[0]).toBe('Novák');
     expect(names('columns=variants&show=late')).toEqual(['Novák']);
   });
 
-  it('sorts by points if the course has them', () => {
+  it('the board sorts by points if the course has them', () => {
     const scored = [learner('Aiko', { state: 'met' }, { points: 10 }), learner('Ben', {}, { points: 40 })];
     expect(names('sort=met', { columns, rows: scored })).toEqual(['Ben', 'Aiko']);
   });
 
-  it('opens an old link to columns that the course no longer has', () => {
+  it('an old link opens although the course no longer has its columns', () => {
     const table = { columns: columns.slice(0, 1), rows };
     expect(names('columns=variants&sort=raft', table)).toEqual(['Aiko', 'Ben', 'Clara', 'Novák', 'Dan']);
     expect(names('columns=variants&show=late', table)).toEqual(['Ben']);
   });
 
-  it('reaches the browser unchanged', () => {
+  it('the board’s rows reach the browser unchanged', () => {
     expect(unpackRows(packRows(rows))).toEqual(rows);
   });
 
-  it('finds a name without its accents and by any of its parts', () => {
+  it('the search finds any part of a name, without its accents', () => {
     expect(names('find=novak')).toEqual(['Novák']);
     expect(names('find=A+a')).toEqual(['Aiko', 'Clara', 'Dan', 'Novák']);
   });
 
-  it('sorts a requirement by state, then by time, and puts those who share nothing last either way', () => {
+  it('a requirement sorts by state, then time, and learners who share nothing always come last', () => {
     expect(names('sort=clocks')).toEqual(['Clara', 'Aiko', 'Novák', 'Ben', 'Dan']);
     expect(names('sort=-clocks')).toEqual(['Ben', 'Novák', 'Aiko', 'Clara', 'Dan']);
   });
 
-  it('sorts by when they were last seen, and those who have not begun after all others', () => {
+  it('sorting by last seen puts learners who have not begun last', () => {
     expect(names('sort=seen')).toEqual(['Ben', 'Aiko', 'Novák', 'Clara', 'Dan']);
   });
 });
 
-describe('the address of a view', () => {
+describe('a view’s address', () => {
   it.each(['', '?show=stuck', '?columns=variants&sort=election-on-etcd', '?show=at-work&find=no+k&sort=-seen'])(
-    'says %j as it was read',
+    'the query %j survives being read and written',
     (query) => {
       expect(queryOf(viewOf(new URLSearchParams(query)))).toBe(query);
     },
   );
 
-  it('that says nothing known is that of everybody', () => {
+  it('an address with unknown values shows everybody', () => {
     expect(queryOf(viewOf(new URLSearchParams('show=none&sort=-height&find=+')))).toBe('');
   });
 });

@@ -15,7 +15,7 @@ const blank: BoardCell = {
 const words = (cell: Partial<BoardCell>) => cellWords({ ...blank, ...cell });
 
 describe('a cell', () => {
-  it('says the fastest time of what is met, and how many tries it took', () => {
+  it('a met requirement’s cell shows the fastest time and the number of tries', () => {
     const met = { state: 'met', have: 2, bestMs: 664_000 } as const;
     expect(words({ ...met, tries: 3 })).toEqual({ figure: '11:04', aside: '×3', spoken: 'met, 11:04, 3 tries' });
     expect(words({ ...met, tries: 1, pasted: true })).toEqual({
@@ -25,19 +25,19 @@ describe('a cell', () => {
     });
   });
 
-  it('says how much is there of what is written or half done', () => {
+  it('a cell shows the progress of written or half-done work', () => {
     expect(words({ state: 'met', have: 2, tries: 2 })).toMatchObject({ figure: '2 of 2', aside: '×2' });
     expect(words({ state: 'in-review', have: 1 }).spoken).toBe('in review, 1 of 2');
     expect(words({ state: 'in-review', tries: 1 }).figure).toBe('0 of 2');
   });
 
-  it('says how many stages hold until something counts', () => {
+  it('a cell shows how many stages hold until a pass counts', () => {
     const staged = { tries: 3, stages: '2 of 4' };
     expect(words(staged)).toEqual({ figure: '2 of 4', aside: 'stages', spoken: 'not met, 2 of 4 stages, 3 tries' });
     expect(words({ ...staged, state: 'partly', have: 1 }).figure).toBe('1 of 2');
   });
 
-  it('says tries where there is nothing else, and nothing where there were none', () => {
+  it('a cell falls back on the number of tries, and is empty without any', () => {
     expect(words({ tries: 7 })).toEqual({ figure: '7 tries', aside: '', spoken: 'not met, 7 tries' });
     expect(words({ tries: 1 }).figure).toBe('1 try');
     expect(words({})).toEqual({ figure: '', aside: '', spoken: 'not met' });
@@ -73,7 +73,7 @@ it('a cell says that a kata’s points only wait for its explanation', () => {
   expect(words({ ...passed, state: 'in-review' }).spoken).toBe('in review, 11:04, 1 try, explanation in review');
 });
 
-it('says roughly when somebody was last seen', () => {
+it('the board says roughly when a learner was last seen', () => {
   const ago = (minutes: number) => agoText(0, minutes * 60_000);
   expect([1, 12, 60, 23 * 60, 24 * 60, 9 * 24 * 60].map(ago)).toEqual(['now', '12 min', '1 h', '23 h', '1 d', '9 d']);
   expect(agoText(null, 0)).toBe('');

@@ -8,6 +8,6 @@ test.each([
   [3_599_999, '59 min'],
   [20 * 3_600_000, '20 h'],
   [47 * 3_600_000, '1 d'],
-])('%d ms are %s', (ms, text) => {
+])('a wait of %d ms reads as “%s”', (ms, text) => {
   expect(ageText(ms)).toBe(text);
 });

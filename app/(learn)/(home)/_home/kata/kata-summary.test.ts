@@ -17,7 +17,7 @@ const summary = (records: WorkItem[], now = new Date(), attempts: AttemptItem[] 
     now,
   );
 
-it('nothing done: nothing to say, and nothing due', () => {
+it('an untouched kata has an empty summary and is not due', () => {
   expect(summary([])).toEqual({
     attempts: 0,
     passed: 0,
@@ -34,20 +34,20 @@ it('nothing done: nothing to say, and nothing due', () => {
 describe('a given-up attempt', () => {
   const now = new Date();
   const practised = submission(attempt('logical-clocks', 'practice', { end: 'abandoned' }));
-  it.each(['passed', 'failed', 'crashed'] as const)('changes nothing, although it %s', (outcome) => {
+  it.each(['passed', 'failed', 'crashed'] as const)('a given-up attempt changes nothing, although it %s', (outcome) => {
     for (const mode of ['timed', 'from-memory'] as const) {
       const givenUp = submission(attempt('logical-clocks', mode, { end: 'abandoned' }), { outcome });
       expect(summary([practised, givenUp], now)).toEqual(summary([practised], now));
     }
   });
-  it('is not practice that the clock ended: that keeps its pass, and is no failure without one', () => {
+  it('practice that the clock ended keeps its pass, and is no failure without one', () => {
     expect(summary([practised])).toMatchObject({ passed: 1, again: { kind: 'scheduled' } });
     expect(summary([{ ...practised, outcome: 'failed' }]).again).toEqual({ kind: 'never' });
   });
 });
 
 describe('the personal best', () => {
-  it('is the fastest pass that counts, not practice, overtime or a fail', () => {
+  it('the personal best is the fastest pass that counts, never practice or overtime', () => {
     const [slow, quick] = [attempt('logical-clocks', 'timed'), attempt('logical-clocks', 'from-memory')];
     const records = [
       submission(slow, { at: into(slow, 15) }),
@@ -59,7 +59,7 @@ describe('the personal best', () => {
   });
 });
 
-it('counts timed attempts, and practice that has a submission', () => {
+it('the summary counts timed attempts, and practice that has a submission', () => {
   const records = [submission(attempt('logical-clocks', 'timed')), submission(attempt('logical-clocks', 'practice'))];
   const empty = [attempt('logical-clocks', 'from-memory'), attempt('logical-clocks', 'practice')];
   expect(summary(records, new Date(0), empty).attempts).toBe(3);
@@ -78,14 +78,14 @@ it('a quick pass of a part sets no best time, opens no solutions and is repeated
   expect(part.again).toEqual(summary([submission(started, { usedMs: 15 * minuteMs })], started.startedAt).again);
 });
 
-describe('when to repeat', () => {
-  it('is due some days after a pass', () => {
+describe('repetition', () => {
+  it('a kata is due again some days after a pass', () => {
     const started = attempt('logical-clocks', 'timed');
     const { again } = summary([submission(started)], daysAfter(started, 1));
     expect(again).toMatchObject({ kind: 'scheduled', due: false });
     expect(summary([submission(started)], daysAfter(started, 20)).again).toMatchObject({ due: true });
   });
-  it('comes back the sooner the worse it went', () => {
+  it('a kata comes back sooner after a worse attempt', () => {
     const dueAt = (...more: Parameters<typeof submission>[1][]) => {
       const started = attempt('logical-clocks', 'timed');
       const { again } = summary(more.map((one) => submission(started, one)));
@@ -99,7 +99,7 @@ describe('when to repeat', () => {
     expect(quick).toBeGreaterThan(slow!);
     expect(slow).toBeGreaterThan(failed!);
   });
-  it('an attempt that may still pass says nothing yet, and neither does one that we failed', () => {
+  it('an undecided attempt, or one that the judge failed on, schedules no repetition', () => {
     const open = attempt('logical-clocks', 'timed', { end: null, endedAt: null });
     expect(summary([submission(open, { outcome: 'failed' })]).again).toEqual({ kind: 'never' });
     const ours = attempt('logical-clocks', 'timed');
@@ -115,7 +115,7 @@ it('an attempt against the clock is running until its time is over', () => {
   expect(summary([], into(practice, 1), [practice]).running).toBeNull();
 });
 
-it('counts accepted prose as passed and returned prose as not, and reports prose that awaits review', () => {
+it('accepted prose counts as passed, returned prose does not, and unreviewed prose waits', () => {
   const started = (incident: string) => attempt('outage-postmortem', 'timed', { incident });
   const [one, two, three] = [started('a'), started('b'), started('c')];
   const records = [analysis(one, { review: accepted }), analysis(two, { review: returned }), analysis(three)];

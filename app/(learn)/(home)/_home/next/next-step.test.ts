@@ -41,7 +41,7 @@ test('a passed kata has nothing to fix, even if a later submission fails', () =>
   expect(next([submission(started), slipped])).toMatchObject({ kata: { slug: 'logical-clocks' }, mend: null });
 });
 
-test('while a submission is judged one waits for it', () => {
+test('the next step is to wait while a submission is being judged', () => {
   const judged = submission(attempt('raft-election', 'timed'), { outcome: 'running' });
   expect(next([pass('logical-clocks'), judged])).toMatchObject({ kind: 'await', submission: { id: judged.id } });
 });
@@ -52,7 +52,7 @@ test('an attempt whose clock runs comes before everything else', () => {
   expect(next([judged], into(running, 5), [running])).toMatchObject({ kind: 'running', attempt: { id: running.id } });
 });
 
-test('with everything met the record stays the next step, and the repetition is the one that is due first', () => {
+test('a learner who has met everything is offered their record and the earliest repetition', () => {
   const paid = attempt('idempotent-payments', 'timed');
   const started = (incident: string) => attempt('outage-postmortem', 'timed', { incident });
   const all = [

@@ -3,7 +3,7 @@ import { readText } from '#server/roster/reading/read-roster.ts';
 import { exampleList } from './intake.tsx';
 import { openSheet, reviewSheet } from './sheet.ts';
 
-it('has nothing to mend in the list that the page shows as an example', () => {
+it('the example list on the page reads without problems', () => {
   const read = readText(exampleList);
   const review = read.kind === 'read' ? reviewSheet(openSheet(null, read.reading), []) : null;
   expect(review?.mend).toEqual([]);

@@ -23,7 +23,7 @@ const invited = (name: string, email: string): Person => ({
   ...{ account: null, place: 'invited', listed: true, code: 'ABCD', sinceMs: 0 },
 });
 
-it('skips a ready row, and includes one that was set aside', () => {
+it('an instructor can skip a ready row, and include one that was set aside', () => {
   const sheet = open(list);
   const { ready, aside } = reviewSheet(sheet, []);
   expect(imported(sheet)).toEqual(['Ada Lovelace A', 'Alan Turing B']);
@@ -31,7 +31,7 @@ it('skips a ready row, and includes one that was set aside', () => {
   expect(imported(changed)).toEqual(['Ada Lovelace A', 'Grace Hopper A']);
 });
 
-it('reports a duplicate on the row that the instructor included or edited', () => {
+it('the preview reports a duplicate on the row that the instructor included or edited', () => {
   const sheet = open(list);
   const included = withSkipped(sheet, reviewSheet(sheet, []).aside, false);
   expect(reviewSheet(included, []).mend).toMatchObject([{ row: { row: 5 }, fate: { kind: 'problem' } }]);
@@ -39,12 +39,12 @@ it('reports a duplicate on the row that the instructor included or edited', () =
   expect(reviewSheet(edited, []).mend).toMatchObject([{ fate: { problem: { message: 'Same email as row 4.' } } }]);
 });
 
-it('keeps what was typed when the instructor chooses another column', () => {
+it('edits survive when the instructor chooses another column', () => {
   const edited = withEdit(open(list), 2, { name: 'Ada King' });
   expect(imported(open(list, { section: 4 }, edited))).toEqual(['Ada King L1', 'Alan Turing L1']);
 });
 
-it('shows who has dropped since the previous list, apart from those whom it leaves out', () => {
+it('the preview tells people who dropped the course from those whom the list omits', () => {
   const [ada, grace, edsger] = ['ada', 'grace', 'edsger'].map((name) => invited(name, `${name}@example.test`));
   expect(reviewSheet(open(list), [ada!, grace!, edsger!])).toMatchObject({
     dropped: [{ person: grace, reason: 'Dropped' }],
@@ -52,6 +52,6 @@ it('shows who has dropped since the previous list, apart from those whom it leav
   });
 });
 
-it('has nothing ready while two columns could be the address', () => {
+it('no row is ready while two columns could hold the address', () => {
   expect(imported(open('Name,Email,Email\nAda,ada@example.test,mother@example.test'))).toEqual([]);
 });

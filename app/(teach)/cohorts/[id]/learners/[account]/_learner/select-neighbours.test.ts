@@ -7,12 +7,12 @@ const around = (id: string) => {
   return [previous?.name, next?.name, place];
 };
 
-test('a learner stands between two others, and at an end beside one', () => {
+test('a learner has two neighbours, or one at either end of the list', () => {
   expect(around('b')).toEqual(['A', 'C', '2 of 3']);
   expect(around('a')).toEqual([undefined, 'B', '1 of 3']);
   expect(around('c')).toEqual(['B', undefined, '3 of 3']);
 });
 
-test('somebody who is in the list no more is followed by its first', () => {
+test('a learner who has left the list leads on to its first entry', () => {
   expect(around('x')).toEqual([undefined, 'A', '3 in the list']);
 });

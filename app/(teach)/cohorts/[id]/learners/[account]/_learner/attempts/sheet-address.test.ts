@@ -10,13 +10,13 @@ const query = readQuery({
   other: 'x',
 });
 
-test('the cohort’s order and filter go along to the next learner and back, and this page’s own do not', () => {
+test('links to the next learner keep the cohort’s order and filter, but not this page’s', () => {
   expect(neighbourHref('c', 'a', query)).toBe('/cohorts/c/learners/a?show=stuck&find=ada+b');
   expect(cohortHref('c', query)).toBe('/cohorts/c?show=stuck&find=ada+b');
   expect(cohortHref('c', readQuery({ page: '2' }))).toBe('/cohorts/c');
 });
 
-test('another filter begins at the first page', () => {
+test('a new filter starts at the first page', () => {
   expect(partHref('/x', query, { kata: 'logical-clocks' })).toBe('/x?show=stuck&find=ada+b&kata=logical-clocks');
   expect(partHref('/x', readQuery({}), {})).toBe('/x');
 });

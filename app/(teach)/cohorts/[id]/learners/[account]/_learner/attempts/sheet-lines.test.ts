@@ -31,7 +31,7 @@ const submission = (minutes: number, outcome: SheetSubmission['outcome'], rules:
 const line = (over: Partial<SheetAttempt>) => lineOf(attempt(over), after(60));
 
 describe('an attempt', () => {
-  it('that passed took the time to its first pass, and says whether that was pasted', () => {
+  it('a passed attempt shows the time to its first pass, and whether that was pasted', () => {
     const passed = line({
       submissions: [submission(10, 'failed', ['a']), submission(22, 'passed'), submission(40, 'passed')],
     });
@@ -39,7 +39,7 @@ describe('an attempt', () => {
     expect(passed.outcome).toEqual({ kind: 'attempt', outcome: 'passed' });
   });
 
-  it('that passed only a part says which', () => {
+  it('an attempt that passed only a part names the part', () => {
     const submissions = [{ ...submission(2, 'passed'), part: 'process' }];
     const { about, marks, outcome } = line({ mode: 'from-memory', submissions });
     expect(about).toMatch(/from memory, the clock rules only$/);
@@ -47,17 +47,17 @@ describe('an attempt', () => {
     expect(marks[0]!.name).toMatch(/: passed, the clock rules only/);
   });
 
-  it('that failed says how many rules its last submission broke', () => {
+  it('a failed attempt says how many rules its last submission broke', () => {
     expect(
       line({ submissions: [submission(10, 'failed', ['a']), submission(20, 'failed', ['a', 'b'])] }).outcome,
     ).toEqual({ kind: 'rules', count: 2 });
   });
 
-  it('that is open has taken the time until now, of all that was granted', () => {
+  it('an open attempt shows its time so far, out of all the time granted', () => {
     expect(line({ endedAt: null, end: null })).toMatchObject({ open: true, usedMs: 60 * 60_000, limitMs: 70 * 60_000 });
   });
 
-  it('in practice is as long as there was work at it', () => {
+  it('a practice attempt lasts as long as the learner worked on it', () => {
     const practice = { mode: 'practice', deadlineAt: null, endedAt: after(5000) } as const;
     expect(line({ ...practice, submissions: [submission(8, 'failed', ['a'])] })).toMatchObject({
       lengthMs: 8 * 60_000,
@@ -81,7 +81,7 @@ it('an attempt that submitted only the starter is unfinished', () => {
   expect(outcome).toEqual({ kind: 'attempt', outcome: 'unfinished' });
 });
 
-it('each submission is named by its number, its minute and what became of it', () => {
+it('each submission shows its number, minute and outcome', () => {
   const { marks } = line({
     submissions: [
       submission(9, 'failed', ['one-vote-per-term', 'b']),

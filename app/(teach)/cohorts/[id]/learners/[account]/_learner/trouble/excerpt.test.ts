@@ -5,7 +5,7 @@ const source = ['class Node {', '', '  vote() {', '    this.send();', '    this.
 const shown = (line: number) =>
   excerptOf(source, line).map(({ number, text, marked }) => `${number}${marked ? '>' : ' '}${text}`);
 
-test('a line stands between its neighbours, without the indentation that they share', () => {
+test('an excerpt shows a line with its neighbours, without their shared indentation', () => {
   expect(shown(4)).toEqual(['3 vote() {', '4>  this.send();', '5   this.save();', '6 }']);
 });
 
@@ -14,7 +14,7 @@ test('the first and the last line have neighbours on one side', () => {
   expect(shown(8)).toEqual(['6   }', '7 ', '8>}']);
 });
 
-test('there is nothing around a line that the source does not have', () => {
+test('a line outside the source has no excerpt', () => {
   expect(excerptOf(source, 9)).toEqual([]);
   expect(excerptOf('', 0)).toEqual([]);
 });

@@ -12,11 +12,11 @@ const event = (kind: TraceEvent['kind'], sent?: TraceEvent['sent']): TraceEvent 
 const kindsOf = (...events: TraceEvent[]) =>
   framesOf({ nodes: 2, events }).map((frame) => (frame.kind === 'event' ? frame.shown : frame.kind));
 
-test('a class sees one event after the other, is asked, and only then sees what broke', () => {
+test('a class sees the events one by one, then a question, and only then the violation', () => {
   expect(kindsOf(event('send'), event('receive'))).toEqual([1, 2, 'question', 'answer']);
 });
 
-test('nodes that only start are there from the first picture on', () => {
+test('the first picture already shows the nodes’ starts', () => {
   expect(kindsOf(event('start'), event('start'), event('timer'), event('receive'))).toEqual([
     3,
     4,

@@ -4,7 +4,7 @@ import { layoutTries, type LearnerDot, triesChart, triesInWords } from './tries-
 const learners = (...tries: number[]): LearnerDot[] =>
   tries.map((each) => ({ tries: Math.abs(each), mended: each > 0 }));
 
-test('every learner has a dot in the column of their tries, those who mended it at the bottom', () => {
+test('each learner has a dot above their number of tries, lowest if they fixed the bug', () => {
   const { dots, columns, medianX } = layoutTries(learners(-1, 1, 1, 3), 1);
   expect(columns.map(({ text }) => text)).toEqual(['1', '2', '3', '4', '5']);
   expect(medianX).toBe(columns[0]!.x);
@@ -38,7 +38,7 @@ test('the dots of 600 learners neither touch nor leave the chart', () => {
   }
 });
 
-test('the chart says the same in words', () => {
+test('the chart has a text alternative with the same figures', () => {
   expect(triesInWords(learners(1, 1, 4, -3))).toBe(
     'Fixed after 1 try by 2 learners, after 4 tries by 1 learner. Not fixed after 3 tries by 1 learner.',
   );
