@@ -7,7 +7,7 @@ import * as own from '#server/incident/testing/own-incident.ts';
 import { selectOptionalWriting } from '#server/writing/queries.ts';
 import { listWaiting } from '#server/review/waiting.ts';
 import { recordReview } from '#server/review/record-review.ts';
-import { selectStanding } from '#server/standing/queries.ts';
+import { selectStanding } from '#server/standing/work.ts';
 import { saved } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { shortcomingsOf } from '#content/katas/outage-postmortem/shortcomings.ts';

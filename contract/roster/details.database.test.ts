@@ -8,7 +8,7 @@ import { joinInvited } from '#server/roster/accept.ts';
 import { correctInvitation } from '#server/roster/correct-invitation.ts';
 import { importRoster } from '#server/roster/import-roster.ts';
 import { replaceLink, selectOptionalInvitation } from '#server/roster/invitation.ts';
-import { selectOptionalLinks } from '#server/roster/links-file.ts';
+import { selectOptionalLinks } from '#server/export/invitation-links.ts';
 import { matchLearner } from '#server/roster/match-learner.ts';
 import { listPeople } from '#server/roster/queries.ts';
 import type { RosterRow } from './row.ts';

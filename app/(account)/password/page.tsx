@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { commandLine } from '#contract/command/command-line.ts';
-import { requestWords } from '#server/account/link-words.ts';
+import { requestWords } from '#server/account/password-links.ts';
 import { ownPath, signInPath } from '#contract/account/own-path.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { EnterPage } from '../_enter/enter-page.tsx';

@@ -3,7 +3,7 @@ import { requireActor } from '#server/session/session.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { selectScores } from '#server/level/wins.ts';
 import { selectAccuracy } from '#server/spotting/queries.ts';
-import { selectStanding } from '#server/standing/queries.ts';
+import { selectStanding } from '#server/standing/work.ts';
 import { Hashes } from './_standing/hashes.tsx';
 import { RequirementSection } from './_standing/requirement-section.tsx';
 import { SpottingSection } from './_standing/spotting-section.tsx';

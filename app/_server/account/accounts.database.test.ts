@@ -4,7 +4,6 @@ import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
 import { saveDraft } from '../draft/save.ts';
 import { withServerDatabase } from '../testing/database.ts';
-import { actorOfSession } from '../session/actor.ts';
 import { authenticate } from './authenticate.ts';
 import { createAccount, createFirstAccount } from './create-account.ts';
 import { endSessions, removeAndEndSessions } from '../session/end-sessions.ts';
@@ -27,7 +26,7 @@ async function printedLink(expiresAt = inMs(60_000)): Promise<string> {
 }
 
 const actorOf = (accountId: string, version: number) =>
-  actorOfSession(database(), { id: randomUUID(), accountId, version, endsAt: inMs(60_000) });
+  actorOf({ id: randomUUID(), accountId, version, endsAt: inMs(60_000) });
 
 async function signedUp(): Promise<{ id: string; email: string }> {
   const email = `${randomUUID()}@example.test`;

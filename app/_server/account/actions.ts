@@ -11,10 +11,11 @@ import type { FormState } from '#contract/site/form-state.ts';
 import { mayChoosePassword, maySignUp } from './policy.ts';
 import { ownWaysIn, refusalOfProof, type WaysIn } from './proof.ts';
 import { installationIsNew, selectOptionalSetUpLink } from './queries.ts';
-import { beginSession, ownFixedEnd, requireActor } from '../session/session.ts';
+import { beginSession, ownFixedEnd, requireActor, anybody } from '../session/session.ts';
 import { markSignedOut } from '../session/shared-computer.ts';
 import { setPassword } from '#domain/account/set-password.ts';
-import { anybody } from '../session/visitor.ts';
+import { refused } from '../refusal.ts';
+import { endOwnSession } from '../session/session-rows.ts';
 
 const newAccountSchema = z.object({ name: nameSchema, email: emailSchema, password: newPasswordSchema });
 
@@ -125,4 +126,20 @@ function stillLinked({ password, provider }: WaysIn): string {
   if (password !== 'set' || provider === null) return '';
   const who = provider.email === null ? '' : ` as ${provider.email}`;
   return ` Your account is still linked to ${provider.name}${who}. If you didn’t link it, unlink it now.`;
+}
+
+/** Field `session`. Ends one of the account's sessions at once. */
+export async function endSessionByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return answerForm(
+    {
+      schema: z.object({ session: z.uuid('Session not found.') }),
+      who: requireActor,
+      async act(actor, { session }) {
+        return (await endOwnSession(database(), actor.id, session))
+          ? { kind: 'done', message: 'Session signed out.' }
+          : refused('This session has already ended.');
+      },
+    },
+    data,
+  );
 }

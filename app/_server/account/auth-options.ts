@@ -8,7 +8,7 @@ import { database } from '../database.ts';
 import { addressOf } from '../limit/address.ts';
 import { authenticate } from './authenticate.ts';
 import { endSession } from '../session/end-sessions.ts';
-import { rememberBrowser, thisBrowser } from '../session/remember-browser.ts';
+import { rememberBrowser, thisBrowser } from '../session/known-browser.ts';
 import { sessionCookie } from '../session/session-cookie.ts';
 import { recordSession } from '../session/session-rows.ts';
 import { sessionMaxAgeSeconds, sessionOf } from '../session/session-token.ts';

@@ -5,7 +5,6 @@ import { database } from '../database.ts';
 import { answerForm } from '../request/form-action.ts';
 import { overLimit } from '../limit/over-limit.ts';
 import { changeEmail } from '#domain/account/change-email.ts';
-import { changeName } from './details.ts';
 import { emailSchema, nameSchema, proofSchema } from '#contract/account/fields.ts';
 import type { FormState } from '#contract/site/form-state.ts';
 import { ownWaysIn, refusalOfProof } from './proof.ts';
@@ -18,7 +17,7 @@ export async function changeNameByForm(_state: FormState, data: FormData): Promi
       schema: z.object({ name: nameSchema }),
       who: requireActor,
       async act(actor, { name }) {
-        await changeName(database(), actor.id, name);
+        await database().account.update({ where: { id: actor.id }, data: { name } });
         return { kind: 'done', message: 'Name changed.' };
       },
     },

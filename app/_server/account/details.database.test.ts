@@ -6,8 +6,7 @@ import { someActor, withServerDatabase } from '../testing/database.ts';
 import type { Actor } from '../session/actor.ts';
 import { authenticate } from './authenticate.ts';
 import { changeEmail } from '#domain/account/change-email.ts';
-import { changeName } from './details.ts';
-import { changeEmailByForm } from './details-actions.ts';
+import { changeEmailByForm, changeNameByForm } from './details-actions.ts';
 
 const asking = vi.hoisted(() => ({ actor: null as Actor | null }));
 vi.mock('../session/session.ts', () => ({ requireActor: async () => asking.actor }));
@@ -46,7 +45,10 @@ it('shows the instructors of a cohort the new name and address', async () => {
   const { id: cohortId } = await database().cohort.create({ data: { name: 'Class', joinCode: 'DETAILS' } });
   await database().membership.create({ data: { cohortId, accountId: ines.id, role: 'instructor' } });
   await database().membership.create({ data: { cohortId, accountId: lin.id, role: 'learner' } });
-  await changeName(database(), lin.id, 'Lin Newly-Wed');
+  asking.actor = lin;
+  const data = new FormData();
+  data.set('name', 'Lin Newly-Wed');
+  await changeNameByForm(idle, data);
   await changeEmail(database(), lin.id, `new.${lin.email}`);
   const cohort = await selectOptionalCohort(ines, cohortId);
   expect(cohort!.members.find(({ id }) => id === lin.id)).toMatchObject({

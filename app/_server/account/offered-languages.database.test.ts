@@ -9,7 +9,7 @@ import { selectOptionalPlan } from '../assignment/select-plan.ts';
 import { setPlan } from '../assignment/set-plan.ts';
 import { selectStartTerms } from '../assignment/start-terms.ts';
 import { selectPracticeWork } from '../attempt/queries.ts';
-import { startByForm } from '../attempt/start-form.ts';
+import { startByForm } from '../attempt/start.ts';
 import { database } from '../database.ts';
 import { selectSolutions } from '../solution/queries.ts';
 import { selectProgress } from '../standing/progress.ts';

@@ -7,11 +7,10 @@ import { limits } from '../limit/limits.ts';
 import { forgetTries } from './authenticate.ts';
 import { emailSchema, newPasswordSchema } from '#contract/account/fields.ts';
 import type { FormState } from '#contract/site/form-state.ts';
-import { requestWords, shutLinkWords } from './link-words.ts';
+import { requestWords, shutLinkWords, requestPassword } from './password-links.ts';
 import { usePasswordLink } from '#domain/account/password-link.ts';
-import { thisBrowser } from '../session/remember-browser.ts';
-import { requestPassword } from './request-password.ts';
-import { anybody } from '../session/visitor.ts';
+import { thisBrowser } from '../session/known-browser.ts';
+import { anybody } from '../session/session.ts';
 
 /** Field `email`. The answer does not reveal whether an account has that email. */
 export async function requestPasswordByForm(_state: FormState, data: FormData): Promise<FormState> {

@@ -3,12 +3,12 @@ import { expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { actorOfSession } from '../session/actor.ts';
+import { actorOf } from '../session/actor.ts';
 import { authenticate, forgetTries } from './authenticate.ts';
 import { removeAndEndSessions } from '../session/end-sessions.ts';
 import { makePasswordLink, selectPasswordLink, usePasswordLink } from '#domain/account/password-link.ts';
 import { listPeople } from './people.ts';
-import { requestPassword } from './request-password.ts';
+import { requestPassword } from './password-links.ts';
 import { setPassword } from '#domain/account/set-password.ts';
 
 withServerDatabase();
@@ -29,12 +29,12 @@ const stateOf = async (token: string) => (await selectPasswordLink(database(), t
 it('sets the password once, ends all earlier sessions, and names the account', async () => {
   const lin = await someActor();
   const session = { id: randomUUID(), accountId: lin.id, version: 1, endsAt: hoursLater(1) };
-  expect(await actorOfSession(database(), session)).not.toBeNull();
+  expect(await actorOf(session)).not.toBeNull();
   const token = await linkFor(lin.id);
   expect(await selectPasswordLink(database(), token)).toMatchObject({ kind: 'open', name: lin.name, email: lin.email });
   expect(await use(token)).toEqual({ kind: 'set', accountId: lin.id, email: lin.email });
   expect(await use(token, 'another sentence of mine')).toEqual({ kind: 'used' });
-  expect(await actorOfSession(database(), session)).toBeNull();
+  expect(await actorOf(session)).toBeNull();
   expect(await authenticate({ email: lin.email, password }, 'a')).toMatchObject({ accountId: lin.id });
 });
 

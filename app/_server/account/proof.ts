@@ -8,8 +8,10 @@ import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import type { Outcome } from '../request/form-action.ts';
 import { signOnSettings } from '../settings.ts';
-import { refusalOfOwnPassword } from './own-password.ts';
 import { currentSession } from '../session/session.ts';
+import { limits } from '../limit/limits.ts';
+import { verifyPassword } from '#domain/account/password.ts';
+import { overLimit } from '../limit/over-limit.ts';
 
 const proofLastsMs = 5 * 60_000;
 
@@ -48,4 +50,15 @@ export async function refusalOfProof(accountId: string, current: string): Promis
   return refusal(
     password === 'off' ? 'Link your account to single sign-on first.' : 'Ask the operator for a reset link first.',
   );
+}
+
+/** Returns null if `current` is the account's password, or else a refusal for the form. */
+export async function refusalOfOwnPassword(accountId: string, current: string): Promise<Outcome | null> {
+  const tooMany = await overLimit('ownPassword', accountId);
+  if (tooMany !== null) return tooMany;
+  const { passwordHash } = await database().account.findUniqueOrThrow({ where: { id: accountId } });
+  if (!(await verifyPassword(passwordHash, current)))
+    return { kind: 'refused', field: 'current', message: 'Your current password is incorrect.' };
+  await limits.ownPassword.forget(accountId);
+  return null;
 }

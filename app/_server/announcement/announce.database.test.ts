@@ -6,7 +6,7 @@ import { statementsOf } from '#prisma/testing/count-statements.ts';
 import type { Actor } from '../session/actor.ts';
 import { attemptEvents } from '../attempt/events.ts';
 import { database } from '../database.ts';
-import { siteNews } from '../event-stream/site-news.ts';
+import { siteNews } from '../event-stream/news.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { listening, statesOf } from '../testing/streams.ts';
 import { Prisma } from '#prisma/generated/client.ts';

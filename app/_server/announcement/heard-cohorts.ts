@@ -2,16 +2,12 @@
 import type { Announcement, HeardCohort, Notice } from '#contract/teaching/announcements.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { hasJoined, isFromMemory, ownCohorts } from './audience.ts';
+import type { StoredNotice } from '../cohort/own-memberships.ts';
 
 /** An expression for `HeardCohort.notesMark`. */
 export const notesMark = (cohortId: Prisma.Sql, kata: string | Prisma.Sql): Prisma.Sql => Prisma.sql`(
   select coalesce(md5(string_agg(rule || extract(epoch from "savedAt") || length(text), ' ' order by rule)), '')
   from "RuleNote" where "cohortId" = ${cohortId} and kata = ${kata})`;
-
-export interface StoredNotice {
-  notice: string | null;
-  noticeAt: Date | null;
-}
 
 export const noticeOf = ({ notice, noticeAt }: StoredNotice): Notice | null =>
   notice === null || noticeAt === null ? null : { text: notice, at: noticeAt.getTime() };

@@ -7,7 +7,7 @@ import { statementsOf } from '#prisma/testing/count-statements.ts';
 import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { jobEvents } from '../submission/events.ts';
-import { siteNews } from '../event-stream/site-news.ts';
+import { siteNews } from '../event-stream/news.ts';
 import { selectOptionalSubmission } from '../submission/queries.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { listening, statesOf } from '../testing/streams.ts';

@@ -8,7 +8,7 @@ import { Prisma } from '#prisma/generated/client.ts';
 import { sessionHolds } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
 import { database } from '../database.ts';
-import { answerNothing } from '../event-stream/answer-with-stream.ts';
+import { answerNothing, json } from '../request/answers.ts';
 import { isUuid } from '../uuid.ts';
 import { isFromMemory, ownCohorts } from './audience.ts';
 
@@ -48,5 +48,5 @@ export async function withInstructorNotes(
 export async function answerInstructorNotes(session: Session | null, id: string): Promise<Response> {
   const isAsked = session !== null && isUuid(id);
   const notes = isAsked ? await selectNotes(session.accountId, id, sessionHolds(session)) : null;
-  return notes ? Response.json(notes, { headers: { 'Cache-Control': 'no-store' } }) : answerNothing(session);
+  return notes ? json(200, notes) : answerNothing(session);
 }

@@ -6,7 +6,7 @@ import { lockedUntil } from '../assignment/lock.ts';
 import { ownCoursesOf } from '../assignment/own-course.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { selectOwnKatas } from '../extra-time/queries.ts';
-import { selectStanding } from '../standing/queries.ts';
+import { selectStanding } from '../standing/work.ts';
 import { failure, type Handler, timeOf } from './handler.ts';
 
 export const getMe: Handler<'getMe'> = async ({ actor, token }) => ({

@@ -5,8 +5,7 @@ import { currentActor } from '../session/session.ts';
 import { end, type EndRequest, type Ended } from './end.ts';
 import { grant, type Granted, type GrantMinutes } from './grant.ts';
 import { noteHint, type HintOpened, type OpenHint } from './open-hint.ts';
-import { start, type Start, type Started } from './start.ts';
-import { startByForm } from './start-form.ts';
+import { start, startByForm, type Start, type Started } from './start.ts';
 import { askAboutCopy, type CopyKnown, type UnsavedCopy } from './unsaved-copy.ts';
 
 /** Starts an attempt at a kata, or returns the open one. */

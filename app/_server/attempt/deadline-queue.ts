@@ -32,8 +32,6 @@ async function open(): Promise<PgBoss> {
   return boss.start();
 }
 
-export { sendJob as enqueue } from '#domain/queue.ts';
-
 /** Has a worker check the attempt once `at` has passed, as part of `transaction`. */
 export const enqueueDeadline = async (transaction: PrismaTransactionLike, job: Deadline, at: Date): Promise<void> =>
   sendDeadline(await queue(), transaction, job, at);

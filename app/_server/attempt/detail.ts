@@ -1,7 +1,6 @@
-/** An attempt as its page receives it. */
+/** An attempt as pages receive it: a summary for lists and timelines, and the detail for its own page. */
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
@@ -15,6 +14,19 @@ import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { database } from '../database.ts';
 import { selectWork } from './work.ts';
+import type { AttemptItem } from '#content/standing/work.ts';
+
+export type AttemptSummary = Omit<AttemptItem, 'endedAt' | 'end'> & { state: AttemptState };
+
+/** The fields that a summary shares with the standing's `AttemptItem`. */
+export function attemptFields({ id, kata, incident, mode, number, startedAt, deadlineAt }: Attempt) {
+  return { id, kata, incident, mode: modeOf(mode), number, startedAt, deadlineAt };
+}
+
+export const attemptSummary = (row: Attempt, at: Date): AttemptSummary => ({
+  ...attemptFields(row),
+  state: attemptState(row, at),
+});
 
 export type DraftDetail = {
   revision: number;
@@ -28,18 +40,9 @@ export type DraftDetail = {
 
 export type MinutesGranted = { minutes: number; /** The granter's name. */ by: string; at: Date };
 
-export type AttemptDetail = {
-  id: string;
-  kata: string;
-  incident: string | null;
-  mode: Mode;
-  number: number;
-  startedAt: Date;
-  /** Without the grace; null in practice. */
-  deadlineAt: Date | null;
+export type AttemptDetail = AttemptSummary & {
   limitSeconds: number | null;
   minutesGranted: MinutesGranted[];
-  state: AttemptState;
   /** The prompt, contract or starters have changed since this attempt began. */
   contentChanged: boolean;
   /** The newest revision; null before the first. */
@@ -57,7 +60,7 @@ export async function attemptDetail(row: Attempt): Promise<AttemptDetail> {
   // Records outlive the catalogue, so a kata may be gone from it.
   const texts = kata && (await readKataTexts(kata.slug));
   const mode = modeOf(row.mode);
-  const { id, number, incident, startedAt, deadlineAt, limitSeconds } = row;
+  const { id, number, limitSeconds } = row;
   const [{ grants, hintsOpened, ...draft }, work] = await Promise.all([
     readParts(id),
     kata && texts
@@ -66,16 +69,9 @@ export async function attemptDetail(row: Attempt): Promise<AttemptDetail> {
   ]);
   const serverNow = now();
   return {
-    id,
-    kata: row.kata,
-    incident,
-    mode,
-    number,
-    startedAt,
-    deadlineAt,
+    ...attemptSummary(row, serverNow),
     limitSeconds,
     minutesGranted: grants.map(({ at, ...grant }) => ({ ...grant, at: new Date(at) })),
-    state: attemptState(row, serverNow),
     // An empty hash means that the attempt began before hashes were recorded.
     contentChanged: texts !== undefined && row.contentHash !== '' && row.contentHash !== contentHash(texts),
     draft: draft.revision === null ? null : draftDetail(draft),

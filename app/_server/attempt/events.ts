@@ -11,10 +11,11 @@ import { now } from '#domain/clock.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { listUnread } from '../conversation/lists.ts';
 import { database } from '../database.ts';
-import { answerNothing, answerWithStream } from '../event-stream/answer-with-stream.ts';
+import { answerNothing, json } from '../request/answers.ts';
+import { answerWithStream } from '../event-stream/answer-with-stream.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { selectNewsRow, type NewsRow } from './news-row.ts';
-import { maySeeAttempt, maySeeOldWork } from './policy.ts';
+import { maySeeWork, maySeeOldWork } from '../visibility/policy.ts';
 import { attemptState, takesWork } from '#domain/attempt/state.ts';
 import { isUuid } from '../uuid.ts';
 
@@ -38,7 +39,7 @@ async function selectSessionNews(session: Session, id: string): Promise<{ row: N
 const isOwnAndOpen = (accountId: string, row: NewsRow): boolean => row.accountId === accountId && row.endedAt === null;
 
 async function newsFor(actor: Actor, id: string, row: NewsRow): Promise<AttemptNews | null> {
-  const seen = maySeeAttempt(actor, row, { shared: await seesWorkOf(actor, row.accountId) });
+  const seen = maySeeWork(actor, row, { shared: await seesWorkOf(actor, row.accountId) });
   if (seen.kind === 'denied') return null;
   const hidings = isOwnAndOpen(actor.id, row) ? [] : await listHidings(actor);
   return maySeeOldWork(hidings, { kata: row.kata, attempt: id }).kind === 'denied' ? null : newsOf(id, row);
@@ -105,5 +106,5 @@ export async function attemptNow(session: Session | null, given: string): Promis
   const id = known(given);
   const found = session && id && (await selectSessionNews(session, id));
   if (!found) return answerNothing(session);
-  return Response.json({ ...found.news, serverNow: now().getTime() }, { headers: { 'Cache-Control': 'no-store' } });
+  return json(200, { ...found.news, serverNow: now().getTime() });
 }

@@ -4,7 +4,7 @@ import { eventually } from '#prisma/testing/eventually.ts';
 import { withClock } from '#domain/clock.ts';
 import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
-import { selectStanding } from '../standing/queries.ts';
+import { selectStanding } from '../standing/work.ts';
 import { after, saved, started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { end } from './end.ts';

@@ -7,8 +7,8 @@ import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../request/json-action.ts';
 import { refused, missing, type Refused } from '../refusal.ts';
-import { cohortBetween, instructsLearner } from '../writing/standpoint.ts';
-import { lockAttempt } from './current.ts';
+import { cohortBetween, instructsLearner } from '../cohort/roles.ts';
+import { lockAttempt } from './open.ts';
 import { mayGrant } from './policy.ts';
 import { deadlineOf } from '#domain/attempt/state.ts';
 

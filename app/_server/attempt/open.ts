@@ -1,4 +1,4 @@
-/** Opens an attempt, either on request or implicitly when work arrives outside one. */
+/** Locks the attempt that receives new work, or opens one: on request, or when work arrives outside any. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { closesAt, settleMs, type Mode } from '#contract/attempt/attempt.ts';
@@ -7,11 +7,10 @@ import { tell } from '#domain/queue.ts';
 import { mayOpenAttempt } from '../assignment/lock.ts';
 import { ownCoursesOf } from '../assignment/own-course.ts';
 import { readMemberships } from '../cohort/own-memberships.ts';
-import { findExtraMinutes } from '../extra-time/find-extra-minutes.ts';
+import { findExtraMinutes } from '../extra-time/queries.ts';
 import { refused, type Refused } from '../refusal.ts';
 import { enqueueDeadline } from './deadline-queue.ts';
 import { contentHash } from '#domain/attempt/content-hash.ts';
-import { lockNewest } from './current.ts';
 import { storedMode } from '#domain/attempt/mode.ts';
 import { deadlineOf, takesWork } from '#domain/attempt/state.ts';
 
@@ -81,4 +80,42 @@ export async function attemptForWork(
   if (newest !== null && takesWork(newest)) return { kind: 'open', attempt: newest };
   const opening = { accountId, kata, mode: 'practice', incident: null, at } as const;
   return openAttempt(transaction, opening, newest);
+}
+
+/**
+ * Blocks other transactions from opening an attempt for this learner and kata until `transaction` ends. The lock is
+ * advisory because there is no row to lock before the first attempt; without it, the index `Attempt_open_key` would
+ * reject the second opener with an error.
+ */
+async function takeTurn(transaction: Prisma.TransactionClient, accountId: string, kata: string): Promise<void> {
+  const turn = `attempts of ${kata} by ${accountId}`;
+  await transaction.$executeRaw`select pg_advisory_xact_lock(hashtextextended(${turn}, 0))`;
+}
+
+/**
+ * Locks and returns the learner's newest attempt of this kata, so that no worker ends it meanwhile; null before the
+ * first. The lock waits for any transaction that is ending the attempt. A separate statement then reads the row, and so
+ * sees that transaction's changes.
+ */
+export async function lockNewest(
+  transaction: Prisma.TransactionClient,
+  accountId: string,
+  kata: string,
+): Promise<Attempt | null> {
+  await takeTurn(transaction, accountId, kata);
+  const [found] = await transaction.$queryRaw<{ id: string }[]>`
+    select id from "Attempt" where "accountId" = ${accountId}::uuid and kata = ${kata}
+    order by number desc limit 1 for update`;
+  return found === undefined ? null : transaction.attempt.findUniqueOrThrow({ where: { id: found.id } });
+}
+
+/** Locks and returns one of this learner's attempts; null if they have none with this id. */
+export async function lockAttempt(
+  transaction: Prisma.TransactionClient,
+  accountId: string,
+  id: string,
+): Promise<Attempt | null> {
+  const [found] = await transaction.$queryRaw<{ id: string }[]>`
+    select id from "Attempt" where id = ${id}::uuid and "accountId" = ${accountId}::uuid for update`;
+  return found === undefined ? null : transaction.attempt.findUniqueOrThrow({ where: { id } });
 }

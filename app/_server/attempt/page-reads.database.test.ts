@@ -5,7 +5,7 @@ import { statementsOf } from '#prisma/testing/count-statements.ts';
 import type { Actor } from '../session/actor.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { database } from '../database.ts';
-import { selectRecords } from '../standing/queries.ts';
+import { selectRecords } from '../standing/work.ts';
 import { completeAlone } from '../standing/testing/self-assessed.ts';
 import { after, kata, saved, started, startedAt } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

@@ -10,51 +10,12 @@ import { missing } from '../refusal.ts';
 export const mayWorkAt = (actor: Actor, attempt: { accountId: string }): Decision =>
   attempt.accountId === actor.id ? allowed : denied(missing.attempt);
 
-/**
- * Actors may read their own attempts, and those of learners who share their work with them. cohort/sharing.ts computes
- * `shared`.
- */
-export const maySeeAttempt = (
-  actor: Actor,
-  attempt: { accountId: string },
-  { shared }: { shared: boolean },
-): Decision => (shared ? allowed : mayWorkAt(actor, attempt));
-
 /** Denies a kata that is not released yet, and a written kata from memory. */
 export function mayStart(kata: Kata, mode: Mode): Decision {
   if (kata.status === 'coming') return denied(`“${kata.title}” isn’t available yet.`);
   if (mode === 'from-memory' && kata.languages.length === 0)
     return denied(`“${kata.title}” is a written kata, so you can’t do it from memory.`);
   return allowed;
-}
-
-/**
- * An open from-memory attempt. While it lasts, the site hides everything about its kata that the learner should be
- * recalling.
- */
-export interface Hiding {
-  kata: string;
-  attempt: string;
-  /** When it began. */
-  since: Date;
-}
-
-/** Covers a kata's prompt, hints and contract. */
-export const maySeeKataTexts = (hidings: readonly Hiding[], kata: string): Decision =>
-  hidings.some((hiding) => hiding.kata === kata) ? denied('Hidden while your from-memory attempt is open.') : allowed;
-
-/**
- * Covers earlier attempts, drafts, submissions and runs. `attempt` is the work's attempt; a run has none, so its
- * creation time decides.
- */
-export function maySeeOldWork(
-  hidings: readonly Hiding[],
-  work: { kata: string } & ({ attempt: string } | { createdAt: Date }),
-): Decision {
-  const hiding = hidings.find(({ kata }) => kata === work.kata);
-  if (hiding === undefined) return allowed;
-  const isOfNow = 'attempt' in work ? work.attempt === hiding.attempt : work.createdAt >= hiding.since;
-  return isOfNow ? allowed : denied('Hidden while your from-memory attempt is open.');
 }
 
 /** Hints are available in every mode except from memory. */

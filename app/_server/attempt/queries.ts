@@ -2,7 +2,6 @@
  * Queries about attempts, for pages. They treat forbidden work, and work hidden by a from-memory attempt, as if it did
  * not exist.
  */
-import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts, type KataTexts } from '#content/kata-files/read-kata.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
@@ -11,13 +10,13 @@ import { database } from '../database.ts';
 import { readsWork } from '../visibility/own-incident.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
 import { listHidings } from '../visibility/hiding.ts';
-import { maySeeAttempt, maySeeKataTexts, maySeeOldWork } from './policy.ts';
+import { maySeeWork, maySeeKataTexts, maySeeOldWork } from '../visibility/policy.ts';
 import { takesWork } from '#domain/attempt/state.ts';
 import { selectWork } from './work.ts';
+import { isUuid } from '../uuid.ts';
+import { guidedRules, type RuleGuide } from '#content/kata-files/markers.ts';
 
 export type { AttemptDetail } from './detail.ts';
-
-const idSchema = z.uuid();
 
 /**
  * The attempt that receives this actor's work on a kata: the open one, or the newest if it is in overtime. If null, the
@@ -33,10 +32,10 @@ export async function selectOpenAttempt(actor: Actor, kata: string): Promise<Att
 
 /** Null if the attempt does not exist or this actor may not see it now. */
 export async function selectOptionalAttempt(actor: Actor, id: string): Promise<AttemptDetail | null> {
-  if (!idSchema.safeParse(id).success) return null;
+  if (!isUuid(id)) return null;
   const row = await database().attempt.findUnique({ where: { id } });
   if (row === null) return null;
-  const seen = maySeeAttempt(actor, row, { shared: await readsWork(actor, row) });
+  const seen = maySeeWork(actor, row, { shared: await readsWork(actor, row) });
   if (seen.kind === 'denied') return null;
   const hidings = await listHidings(actor);
   return maySeeOldWork(hidings, { kata: row.kata, attempt: id }).kind === 'denied' ? null : attemptDetail(row);
@@ -64,4 +63,14 @@ export async function selectPracticeWork(actor: Actor, slug: string): Promise<Wo
   const kata = findKata(slug);
   if (kata === undefined) throw new RangeError(`there is no kata ${JSON.stringify(slug)}`);
   return selectWork(actor.id, kata, await readKataTexts(slug), null);
+}
+
+/**
+ * Tells a verdict where the prompt states each rule, and which hint helps with it. Null while an attempt from memory
+ * hides the kata's texts, and for a kata that is not open.
+ */
+export async function selectRuleGuide(actor: Actor, kata: string): Promise<RuleGuide | null> {
+  if (findKata(kata)?.status !== 'open') return null;
+  const texts = await selectKataTexts(actor, kata);
+  return texts.kind === 'shown' ? { kata, rules: guidedRules(texts) } : null;
 }

@@ -13,9 +13,8 @@ import { database } from '../database.ts';
 import { mayAnalyse, selectOptionalShown } from '../incident/for-learner.ts';
 import { answerJson } from '../request/json-action.ts';
 import { missing, type Refused } from '../refusal.ts';
-import { lockNewest } from './current.ts';
+import { lockNewest, openAttempt } from './open.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
-import { openAttempt } from './open.ts';
 import { mayStart } from './policy.ts';
 
 const slug = /^[a-z0-9]+(-[a-z0-9]+)*$/;
@@ -72,4 +71,25 @@ async function startOrResume(actor: Actor, { mode, incident }: Start, kata: Kata
   };
   const outcome = await database().$transaction(open, { timeout: 10_000 });
   return outcome.kind === 'refused' ? outcome : { kind: outcome.kind, attempt: await attemptDetail(outcome.attempt) };
+}
+
+export type StartPosted =
+  /**
+   * `path` leads to the attempt's page. Its fragment tells the page that the learner has just begun
+   * (app/_ui/browser/use-arrival-focus).
+   */
+  { kind: 'open'; path: string } | Refused;
+
+/**
+ * Starts an attempt from a native form post, which a page sends before it has hydrated.
+ * `data` holds `kata`, `mode`, `incident` if the kata has incidents, and the `language` that the page should open in.
+ */
+export async function startByForm(actor: Actor | null, data: FormData): Promise<StartPosted> {
+  const given = Object.fromEntries(['kata', 'mode', 'incident'].map((name) => [name, data.get(name) ?? undefined]));
+  const answer = await start(actor, { ...given, language: languageSchema.safeParse(data.get('language')).data });
+  if (answer.kind === 'refused') return answer;
+  const { kata, incident } = answer.attempt;
+  const language = findKata(kata)?.languages.find((one) => one === data.get('language'));
+  const page = incident === null ? `/katas/${kata}` : `/katas/${kata}/${incident}`;
+  return { kind: 'open', path: `${page}${language === undefined ? '' : `?language=${language}`}#begun` };
 }

@@ -9,6 +9,7 @@ import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { untouched } from '#domain/attempt/untouched.ts';
+import type { Actor } from '../session/actor.ts';
 
 /** Programs that read a draft's route may rely on a source in each of these. */
 const alwaysSent: readonly Language[] = ['typescript', 'javascript'];
@@ -57,4 +58,21 @@ export async function selectWork(
     sources,
     prose: decodeProse(rows.find(({ language }) => language === null)?.text ?? null),
   };
+}
+
+/**
+ * The language that the next attempt opens in: the editor's last one for this kata, or else for any kata. Null if the
+ * learner has used none of this kata's.
+ */
+export async function selectLastLanguage(actor: Actor, kata: Kata): Promise<Language | null> {
+  const [newest] = await database().$queryRaw<{ language: Language }[]>`
+    select work.language from "Attempt" attempt, lateral (
+      (select language, "savedAt" as at from "Draft" where "attemptId" = attempt.id order by revision desc limit 1)
+      union all
+      (select language, "createdAt" from "Submission" where "attemptId" = attempt.id and "requestKey" is null
+        order by "createdAt" desc limit 1)
+    ) as work
+    where attempt."accountId" = ${actor.id}::uuid and work.language = any(${[...kata.languages]}::text[])
+    order by attempt.kata = ${kata.slug} desc, work.at desc limit 1`;
+  return newest?.language ?? null;
 }

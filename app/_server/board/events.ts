@@ -5,7 +5,8 @@
 import { z } from 'zod';
 import { actorOf } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
-import { answerNothing, answerWithStream } from '../event-stream/answer-with-stream.ts';
+import { answerNothing } from '../request/answers.ts';
+import { answerWithStream } from '../event-stream/answer-with-stream.ts';
 import { membersIn, selectOptionalPulse } from './pulse.ts';
 
 /**

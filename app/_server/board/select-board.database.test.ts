@@ -7,7 +7,7 @@ import type { Submission } from '#prisma/generated/client.ts';
 import type { Actor } from '../session/actor.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { listRecords } from '../standing/work.ts';
+import { selectRecords } from '../standing/work.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import type { Board } from './board.ts';
 import { selectOptionalBoard } from './select-board.ts';
@@ -74,7 +74,7 @@ describe('a cohort’s dashboard', () => {
   it('matches the cohort’s count on the learner’s home page, with the fastest time that counts', async () => {
     let met = 0;
     for (const learner of learners) {
-      const { requirements } = standingOf(forCohort((await listRecords([learner.id])).get(learner.id)!.records));
+      const { requirements } = standingOf(forCohort((await selectRecords(learner)).records));
       const own = requirements.map(({ state, have, need, evidence }) => {
         const times = evidence.flatMap((one) =>
           one.counting.kind !== 'counts' || one.kind === 'explanation'
@@ -106,7 +106,7 @@ describe('a cohort’s dashboard', () => {
   /** For code, the fastest pass in time, with or without an argument. For an analysis, the matrix's value. */
   async function fastestMs(learner: Actor, kata: string): Promise<number[]> {
     if (kata === 'outage-postmortem') return [workOf(learner).cells[3]!.bestMs].filter((ms) => ms !== null);
-    const { records } = (await listRecords([learner.id])).get(learner.id)!;
+    const { records } = await selectRecords(learner);
     const passes = records.flatMap((record) => {
       if (record.kind !== 'submission' || record.kata !== kata || record.outcome !== 'passed') return [];
       const { mode, end, deadlineAt } = record.attempt;

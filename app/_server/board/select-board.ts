@@ -5,14 +5,17 @@ import { now } from '#domain/clock.ts';
 import type { Actor } from '../session/actor.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '../submission/rule-titles.ts';
 import { listAtWork } from './at-work.ts';
-import type { Board, BoardRow, BoardTable } from './board.ts';
-import { columnsOf } from './columns.ts';
+import type { Board, BoardRow, BoardTable, BoardColumn } from './board.ts';
 import { rulesOf } from './broken-rules.ts';
 import { timesOf } from './times.ts';
 import { triesAt, workOf } from './learner-row.ts';
 import { listLearnerFacts } from '../standing/learner-facts.ts';
-import { selectOptionalCohort } from '../cohort/queries.ts';
+import { selectOptionalCohort, byName } from '../cohort/queries.ts';
 import { readSyllabus, type CohortSyllabus } from './syllabus.ts';
+import { variants } from '#content/catalogue.ts';
+import { hasPoints } from '#content/course/course.ts';
+import { kataOf, type Syllabus } from '#content/course/syllabus.ts';
+import { momentOf } from '../cohort/moment-of.ts';
 
 /**
  * Returns null unless the actor manages the cohort. Also null while it is archived, when nobody sees its learners'
@@ -38,8 +41,6 @@ interface Table {
   measured: readonly Measured[];
   titleOf: TitleOfRule;
 }
-
-const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
 
 /** The board's table without the panels beside it. Null in the same cases. */
 export async function selectOptionalTable(actor: Actor, cohortId: string): Promise<Table | null> {
@@ -79,4 +80,25 @@ function hasBegun({ columns, rows }: BoardTable, { course, unopened }: CohortSyl
   if (opened.some(({ opens }) => opens !== null)) return true;
   if (columns.some(({ due }) => due !== null && due.atMs <= now().getTime())) return true;
   return opened.length > 0 && rows.some(({ work }) => work?.cells.some(({ tries }) => tries > 0));
+}
+
+/** As many as fit beside the names. */
+const columnsMax = 5;
+
+/** In the order of a learner's `standings` (content/course/measure.ts). `zone` is the one that the dates are in. */
+export function columnsOf({ course, requirements, optional }: Syllabus, zone: string): BoardColumn[] {
+  const all = [...requirements, ...optional];
+  return all.map((requirement, index) => {
+    const kata = kataOf(requirement);
+    const set = course.katas.find((one) => one.kata === kata);
+    const isApart = variants.some(({ slug }) => slug === kata) && all.length > columnsMax;
+    return {
+      ...requirement.column,
+      hint: requirement.title,
+      set: isApart ? 'variants' : 'standard',
+      counts: index < requirements.length,
+      due: set?.due ? { wall: set.due, atMs: momentOf(set.due, zone, 'due') } : null,
+      points: set && hasPoints(course) ? set.points : null,
+    };
+  });
 }

@@ -5,15 +5,24 @@ import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { emailSchema, nameSchema } from '#contract/account/fields.ts';
 import type { FormState } from '#contract/site/form-state.ts';
-import { requireActor, type Actor } from '../session/session.ts';
+import { requireActor, currentActor, type Actor } from '../session/session.ts';
 import { answerForm, type Outcome } from '../request/form-action.ts';
-import { missing } from '../refusal.ts';
+import { missing, type Refused } from '../refusal.ts';
 import { answerSharing } from './agreement.ts';
 import { archiveCohort, makeCohort, renameCohort, replaceJoinCode, type CohortDone } from './cohorts.ts';
-import { appointInstructor, dismissMember, joinCohort, leaveCohort, stepDown } from './members.ts';
+import {
+  appointInstructor,
+  dismissMember,
+  joinCohort,
+  leaveCohort,
+  stepDown,
+  findAppointee,
+  type Appointee,
+} from './members.ts';
 import { mayMakeCohort } from './policy.ts';
 import { timeZoneSchema } from './time-zone.ts';
 import { typedCodeLimit } from '#domain/cohort/typed-code.ts';
+import { answerJson } from '../request/json-action.ts';
 
 const cohort = z.uuid(missing.cohort);
 const yesOrNo = z.enum(['yes', 'no']);
@@ -95,7 +104,7 @@ export async function joinCohortByForm(_state: FormState, data: FormData): Promi
   );
 }
 
-/** Fields `cohort` and `email`. The page posts this after showing who owns the email (find-appointee.ts). */
+/** Fields `cohort` and `email`. The page posts this after showing who owns the email (`findAppointeeByEmail`). */
 export async function appointInstructorByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answer(
     z.object({ cohort, email: emailSchema }),
@@ -143,4 +152,18 @@ export async function answerSharingByForm(_state: FormState, data: FormData): Pr
         ? 'Your instructors can now see your work.'
         : 'Nothing has changed. You can share your work later in Settings.',
   );
+}
+
+export type Found = { kind: 'found'; appointee: Appointee } | Refused;
+
+const appointment = z.object({ cohort, email: emailSchema });
+
+/** Looks up the account with this email, for an actor who may appoint instructors in the cohort. Changes nothing. */
+export async function findAppointeeByEmail(given: { cohort: string; email: string }): Promise<Found> {
+  return answerJson({ schema: appointment, act: find }, await currentActor(), given);
+}
+
+async function find(actor: Actor, { cohort, email }: z.infer<typeof appointment>): Promise<Found> {
+  const found = await findAppointee(actor, cohort, email);
+  return found.kind === 'done' ? { kind: 'found', appointee: found.appointee } : found;
 }

@@ -3,7 +3,7 @@ import type { Actor } from '../session/actor.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { refused } from '../refusal.ts';
-import { isOfCohort } from '../writing/policy.ts';
+import { isOfCohort } from './sharing.ts';
 import type { CohortDone } from './cohorts.ts';
 import { listOwnCohorts } from './own-memberships.ts';
 import { mayAnswerSharing } from './policy.ts';

@@ -8,7 +8,7 @@ import { database } from '../database.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
 import { refused, missing, type Refused } from '../refusal.ts';
 import { mayMakeCohort, mayManageCohort } from './policy.ts';
-import { roleIn } from './role-in.ts';
+import { roleIn } from './roles.ts';
 
 export type CohortDone<Value = object> = ({ kind: 'done' } & Value) | Refused;
 

@@ -9,7 +9,7 @@ import { refused } from '../refusal.ts';
 import type { CohortDone } from './cohorts.ts';
 import { readJoinCode } from '#domain/cohort/join-code.ts';
 import { mayDismiss, mayJoin, mayManageCohort, mayStepDown } from './policy.ts';
-import { roleIn } from './role-in.ts';
+import { roleIn } from './roles.ts';
 
 /** Joins the cohort with this code. An archived cohort's code gets the same answer as a wrong one. */
 export async function joinCohort(actor: Actor, typed: string): Promise<CohortDone<{ name: string }>> {

@@ -1,9 +1,13 @@
 /** The cohorts that a user is in. A page asks several questions about them, which one statement answers. */
 import { cache } from 'react';
 import type { StoredCourse } from '#content/course/course.ts';
-import type { CohortRole, Prisma } from '#prisma/generated/client.ts';
-import type { StoredNotice } from '../announcement/heard-cohorts.ts';
+import { Prisma, type CohortRole } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
+
+export interface StoredNotice {
+  notice: string | null;
+  noticeAt: Date | null;
+}
 
 export interface OwnMembership extends StoredCourse, StoredNotice {
   /** The cohort's id. */
@@ -45,3 +49,14 @@ export const learnsIn = ({ role, archived }: OwnMembership): boolean => role ===
 /** The open cohorts in which the user is a learner. */
 export const listOwnCohorts = async (accountId: string): Promise<OwnMembership[]> =>
   (await listOwnMemberships(accountId)).filter(learnsIn);
+
+export type Place = Pick<OwnMembership, 'id' | 'role' | 'archived'>;
+
+/**
+ * The ids of the open cohorts that someone instructs, or none if they also learn in an open cohort. Such a person has
+ * dates to meet and points to earn, so the site treats them as a learner first.
+ */
+export function onlyTeaches(places: readonly Place[]): string[] {
+  const open = places.filter(({ archived }) => !archived);
+  return open.every(({ role }) => role === 'instructor') ? open.map(({ id }) => id) : [];
+}

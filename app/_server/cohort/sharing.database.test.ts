@@ -5,7 +5,7 @@ import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '../session/actor.ts';
 import { listComparable } from '../history/comparable.ts';
 import { selectAttemptNews } from '../attempt/events.ts';
-import { listDrafts, selectOptionalDraft } from '../history/attempts.ts';
+import { listDrafts, selectOptionalDraft } from '../draft/queries.ts';
 import { sightOfAttempt, sightOfSubmission } from '../visibility/sight.ts';
 import { noteHint } from '../attempt/open-hint.ts';
 import { selectOptionalAttempt } from '../attempt/queries.ts';

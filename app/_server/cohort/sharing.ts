@@ -41,3 +41,13 @@ export async function selectWorkOwner(actor: Actor, accountId: string): Promise<
  */
 export const seesWorkOf = async (actor: Actor, accountId: string): Promise<boolean> =>
   (await selectWorkOwner(actor, accountId)) !== null;
+
+/**
+ * Whether a text belongs to a cohort: its writer is a member now, or was when they submitted it. Otherwise a learner
+ * could leave, read the key to a waiting text, and rejoin with an answer based on it. `leftAt` is null for a current
+ * member.
+ */
+export const isOfCohort = (
+  { joinedAt, leftAt }: { joinedAt: Date; leftAt: Date | null },
+  writing: { createdAt: Date },
+): boolean => leftAt === null || (joinedAt <= writing.createdAt && writing.createdAt < leftAt);

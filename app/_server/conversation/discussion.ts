@@ -1,10 +1,13 @@
 /** The conversations on a submission, as one reader gets them. */
 import type { Conversation, Discussion } from '#contract/teaching/conversation.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
-import type { Actor } from '../session/actor.ts';
+import { actorOf, type Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { selectStandpoint, type Standpoint } from './standpoint.ts';
 import { placeOf } from './stored-place.ts';
+import type { Session } from '../session/session-token.ts';
+import { answerNothing } from '../request/answers.ts';
+import { answerWithStream } from '../event-stream/answer-with-stream.ts';
 
 /** Null if the actor may not see the submission. `submission` may be any string. */
 export async function selectDiscussion(actor: Actor, submission: string): Promise<Discussion | null> {
@@ -47,3 +50,18 @@ async function listConversations({ submission, side, cohorts }: Standpoint): Pro
 }
 
 export const oldestFirst = [{ createdAt: 'asc' as const }, { id: 'asc' as const }];
+
+/** Answers GET /api/submissions/:id/conversations/events. 401 if signed out; 404 if the actor sees no such submission. */
+export async function discussionEvents(session: Session | null, id: string, request: Request): Promise<Response> {
+  if (session === null) return answerNothing(session);
+  return answerWithStream<Discussion>(session, request, {
+    about: id.toLowerCase(),
+    // Checked on every read, because a learner may leave or start an attempt from memory.
+    async read() {
+      const actor = await actorOf(session);
+      return actor && selectDiscussion(actor, id);
+    },
+    isDone: () => false,
+    concern: (piece) => (piece === null || piece.kind === 'conversation' ? 'now' : 'no'),
+  });
+}

@@ -7,10 +7,10 @@ import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { handIn } from '../submission/submit.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
-import { answerDraftSave } from './save-request.ts';
+import { answerDraftSave } from './requests.ts';
 import { saveDraft } from './save.ts';
 import type { SaveOutcome } from './store.ts';
-import { listDrafts, selectOptionalDraft } from '../history/attempts.ts';
+import { listDrafts, selectOptionalDraft } from './queries.ts';
 import { selectOpenAttempt } from '../attempt/queries.ts';
 
 withServerDatabase();

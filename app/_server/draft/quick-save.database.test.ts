@@ -14,7 +14,7 @@ import { database, databaseUrl } from '../database.ts';
 import { limits } from '../limit/limits.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { listening, statesOf } from '../testing/streams.ts';
-import { answerDraftSave } from './save-request.ts';
+import { answerDraftSave } from './requests.ts';
 import { saveDraft } from './save.ts';
 
 withServerDatabase();

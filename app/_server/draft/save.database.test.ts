@@ -13,8 +13,7 @@ import { limits } from '../limit/limits.ts';
 import { handInExplanation } from '../writing/submit.ts';
 import { selectOptionalLeisureDraft } from '../writing/standalone-drafts.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
-import type { DraftAddress } from './address.ts';
-import { answerDraftSave } from './save-request.ts';
+import { answerDraftSave, type DraftAddress } from './requests.ts';
 
 withServerDatabase();
 

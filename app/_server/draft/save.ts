@@ -14,8 +14,16 @@ import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
 import { attemptStore, type AttemptTarget } from './attempt-store.ts';
 import { leisureStore } from './standalone-store.ts';
-import { holdsSame, largestPart, newDraftOf } from './new-draft.ts';
-import { refused, saved, type DraftStore, type Refused, type SaveOutcome } from './store.ts';
+import {
+  holdsSame,
+  largestPart,
+  newDraftOf,
+  refused,
+  saved,
+  type DraftStore,
+  type Refused,
+  type SaveOutcome,
+} from './store.ts';
 
 export type DraftTarget = AttemptTarget | { leisure: StandaloneText };
 

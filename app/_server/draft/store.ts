@@ -4,6 +4,8 @@ import type { DraftAnswer, draftSaveSchema } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { NewDraft, StoredDraft } from '#domain/attempt/stored-draft.ts';
 import type { Actor } from '../session/actor.ts';
+import { encodeText } from '#contract/text/codec.ts';
+import { encodeProse, sameBytes } from '#domain/attempt/stored-prose.ts';
 
 /** The place where one draft lives: an attempt, or a leisure text. */
 export interface DraftStore {
@@ -46,3 +48,23 @@ export const saved = (
 
 /** `because` picks the HTTP status; the learner reads `message`. */
 export const refused = (because: Reason, message: string): Refused => ({ kind: 'refused', because, message });
+
+/** A save as the database would hold it. */
+export function newDraftOf(save: z.output<typeof draftSaveSchema>, savedAt: Date): NewDraft {
+  const { tab, language, source, prose, unsavedMs } = save;
+  // PostgreSQL returns a uuid in lower case.
+  return {
+    tab: tab.toLowerCase(),
+    language,
+    source: encodeText(source),
+    prose: prose ? encodeProse(prose) : null,
+    savedAt,
+    unsavedMs,
+  };
+}
+
+/** The limit applies to source and prose separately. */
+export const largestPart = ({ source, prose }: NewDraft): number => Math.max(source.byteLength, prose?.byteLength ?? 0);
+
+export const holdsSame = (last: StoredDraft, next: NewDraft): boolean =>
+  last.language === next.language && sameBytes(last.source, next.source) && sameBytes(last.prose, next.prose);

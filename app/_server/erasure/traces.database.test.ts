@@ -24,7 +24,7 @@ import { explain, raft, someTerm } from '../gradebook/testing/term.ts';
 import { emailKey } from '../limit/limits.ts';
 import { listPublications } from '../publication/queries.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';
-import { selectStanding } from '../standing/queries.ts';
+import { selectStanding } from '../standing/work.ts';
 import { started, startedAt } from '../testing/attempt.ts';
 import { withServerDatabase } from '../testing/database.ts';
 import { backUp, erase } from './testing/erasing.ts';

@@ -1,20 +1,15 @@
 /** What all event stream routes share: the site's news, and a status that follows from the first read. */
-import { actorOf } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
-import { signInFirst } from '../refusal.ts';
 import { eventStream, type Watched } from './event-stream.ts';
-import { siteNews } from './site-news.ts';
-import { lastEventId, plain } from './stream-request.ts';
+import { siteNews } from './news.ts';
+import { z } from 'zod';
+import { answerNothing } from '../request/answers.ts';
 
 /** `read` must also find nothing once the session has ended, because a stream outlives its request. */
 export type Streamed<State> = Omit<Watched<State>, 'account' | 'subscribe' | 'signal' | 'lastEventId'> & {
   /** Set if only news with this id can matter. */
   about?: string;
 };
-
-/** The answer to a request that found nothing: 401 if signed out, otherwise 404. */
-export const answerNothing = async (session: Session | null): Promise<Response> =>
-  (await actorOf(session)) === null ? plain(401, signInFirst) : plain(404, 'Not found.');
 
 /** One read both checks the request and gives the first state. It follows the subscription, so no news is missed. */
 export async function answerWithStream<State>(
@@ -43,3 +38,7 @@ export async function answerWithStream<State>(
     throw error;
   }
 }
+
+/** The id of the last event that a reconnecting browser has seen; 0 if it sends none. */
+export const lastEventId = (request: Request): number =>
+  z.coerce.number().int().nonnegative().catch(0).parse(request.headers.get('last-event-id'));

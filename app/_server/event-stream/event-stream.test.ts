@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { eventStream, type Concern, type Watched } from './event-stream.ts';
+import { eventStream, streamsPerAccount, type Concern, type Watched } from './event-stream.ts';
 import type { Listener } from './news.ts';
-import { streamsPerAccount } from './open-streams.ts';
 
 type State = { kind: 'queued' | 'running' | 'done'; at?: number };
 

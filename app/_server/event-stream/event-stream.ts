@@ -5,7 +5,6 @@
 import { encodeText } from '#contract/text/codec.ts';
 import type { PieceOfNews } from '#contract/job/queue.ts';
 import type { Listener } from './news.ts';
-import { holdStream } from './open-streams.ts';
 
 /** How to react to a piece of news: read the state now, read it soon, or do nothing. */
 export type Concern = 'now' | 'soon' | 'no';
@@ -145,4 +144,25 @@ function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaul
     ask('now');
   }
   return end;
+}
+
+/** Per process, because each keeps reading the database. A visible tab holds at most three, and a hidden one none. */
+export const streamsPerAccount = 30;
+
+const shared = globalThis as typeof globalThis & { quorumDojoStreams?: Map<string, Set<() => void>> };
+
+/**
+ * Counts a stream until the returned function is called. Over the limit, this calls `end` on the account's oldest
+ * stream. Refusing the newest would let dead connections lock their owner out, whereas a browser that is still
+ * listening reconnects by itself.
+ */
+export function holdStream(account: string, end: () => void): () => void {
+  const streams = (shared.quorumDojoStreams ??= new Map<string, Set<() => void>>());
+  const own = streams.get(account) ?? new Set();
+  streams.set(account, own.add(end));
+  if (own.size > streamsPerAccount) own.values().next().value?.();
+  return () => {
+    own.delete(end);
+    if (own.size === 0) streams.delete(account);
+  };
 }

@@ -4,6 +4,7 @@
  */
 import { jobChannel, newsSchema, pagesChannel, type PieceOfNews } from '#contract/job/queue.ts';
 import { Connection } from '#prisma/connection.ts';
+import { databaseUrl } from '../database.ts';
 
 /** Null means that news may have been missed, so the listener must read everything again. */
 export type Listener = (news: PieceOfNews | null) => void;
@@ -95,3 +96,8 @@ function parseNews(payload: string | undefined): PieceOfNews | null {
     return null;
   }
 }
+
+const shared = globalThis as typeof globalThis & { quorumDojoNews?: News };
+
+/** The instance that all event streams in this process share. */
+export const siteNews = (): News => (shared.quorumDojoNews ??= createNews(databaseUrl()));

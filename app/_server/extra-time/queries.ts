@@ -1,9 +1,34 @@
-/** Queries for the pages that show learners their own extra time. */
+/** Finds a learner's extra time, for their pages and their next attempt. */
 import { catalogue } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { listOwnMemberships } from '../cohort/own-memberships.ts';
-import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
-import { extraTimesOf } from './find-extra-minutes.ts';
+import { listOwnMemberships, learnsIn, type OwnMembership } from '../cohort/own-memberships.ts';
+import { extraMinutesOf, type ExtraTime } from '#contract/teaching/extra-time.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+
+/** The extra time from each open cohort that gives the learner any. `by` is the account that set it. */
+export const extraTimesOf = (memberships: readonly OwnMembership[]): (ExtraTime & { by: string | null })[] =>
+  memberships
+    .filter((one) => learnsIn(one) && (one.extraPercent > 0 || one.extraMinutes > 0))
+    .map(({ extraPercent: percent, extraMinutes: minutes, extraById: by }) => ({ percent, minutes, by }));
+
+/**
+ * Returns the largest extra time among the learner's cohorts, never their sum, or null if none gives any. `by` is the
+ * account that set it, or null if that has been erased.
+ */
+export async function findExtraMinutes(
+  reading: Pick<Prisma.TransactionClient, '$queryRaw'>,
+  memberships: readonly OwnMembership[],
+  limitMinutes: number,
+): Promise<{ minutes: number; by: string | null } | null> {
+  const [most] = extraTimesOf(memberships)
+    .map((extra) => ({ minutes: extraMinutesOf(extra, limitMinutes), by: extra.by }))
+    .toSorted((one, other) => other.minutes - one.minutes);
+  if (most === undefined) return null;
+  // The attempt must start even if that account is gone, or is being erased just now.
+  const [giver] = await reading.$queryRaw<{ id: string }[]>`
+    select id from "Account" where id = ${most.by}::uuid for key share`;
+  return { minutes: most.minutes, by: giver?.id ?? null };
+}
 
 /** The extra minutes for the learner's next attempt at a kata with this limit. */
 export async function selectExtraMinutes({ id }: { id: string }, { limitMinutes }: Kata): Promise<number> {

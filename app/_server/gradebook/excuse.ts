@@ -6,7 +6,7 @@ import { now } from '#domain/clock.ts';
 import { tell } from '#domain/queue.ts';
 import type { Actor } from '../session/actor.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
-import { roleIn } from '../cohort/role-in.ts';
+import { roleIn } from '../cohort/roles.ts';
 import { database } from '../database.ts';
 import type { Outcome } from '../request/form-action.ts';
 import { missing, refused } from '../refusal.ts';

@@ -1,29 +1,18 @@
-/** A learner's attempts, and the revisions of each attempt's draft. Hides the same work as queries.ts. */
-import { findKata } from '#content/catalogue.ts';
+/** A learner's attempts, without those that a from-memory attempt hides. */
 import { progressIn } from '#content/trouble/progress.ts';
-import type { Mode } from '#contract/attempt/attempt.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Actor } from '../session/actor.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { draftDetail, type DraftDetail } from '../attempt/detail.ts';
 import { listHidings, seenAttempts } from '../visibility/hiding.ts';
-import { sightOfAttempt } from '../visibility/sight.ts';
-import { modeOf } from '#domain/attempt/mode.ts';
-import { attemptState, inTime, usedMs, type AttemptState } from '#domain/attempt/state.ts';
+import { inTime, usedMs } from '#domain/attempt/state.ts';
+import { attemptSummary, type AttemptSummary } from '../attempt/detail.ts';
+import { isProse } from '../draft/queries.ts';
 
-export type AttemptRow = {
-  id: string;
-  kata: string;
-  incident: string | null;
-  mode: Mode;
-  number: number;
-  startedAt: Date;
-  deadlineAt: Date | null;
+export type AttemptRow = AttemptSummary & {
   limitSeconds: number | null;
-  state: AttemptState;
   /** The language last written in; null before the first draft, and for a prose kata. */
   language: Language | null;
   hintsOpened: number;
@@ -48,7 +37,7 @@ export type AttemptRow = {
 };
 
 /** What an attempt's hints, drafts, submissions and argument add up to. */
-interface Summary {
+interface Totals {
   id: string;
   hintsOpened: number;
   language: string | null;
@@ -86,18 +75,17 @@ export async function listAttempts(
     orderBy: [{ startedAt: 'desc' }, { id: 'desc' }],
     take: limit,
   });
-  const summaries = await summariesOf(rows.map(({ id }) => id));
+  const totals = await totalsOf(rows.map(({ id }) => id));
   const at = now();
-  return rows.map(({ mode, contentHash: _contentHash, accountId: _accountId, endedAt, end, ...row }) => {
-    const { hintsOpened, language, submissions, byDeadline, argumentComplete, ...outcome } = summaries.get(row.id)!;
+  return rows.map((row) => {
+    const { hintsOpened, language, submissions, byDeadline, argumentComplete, ...outcome } = totals.get(row.id)!;
     const passed =
       outcome.passed && outcome.passedAt
         ? { submission: outcome.passed, at: outcome.passedAt, part: outcome.part }
         : null;
     return {
-      ...row,
-      mode: modeOf(mode),
-      state: attemptState({ ...row, endedAt, end }, at),
+      ...attemptSummary(row, at),
+      limitSeconds: row.limitSeconds,
       language: isProse(row.kata) ? null : languageSchema.nullable().parse(language),
       hintsOpened,
       submissions,
@@ -109,23 +97,20 @@ export async function listAttempts(
   });
 }
 
-function lastOutcome({ last, progress: column }: Pick<Summary, 'last' | 'progress'>): ShownOutcome | null {
+function lastOutcome({ last, progress: column }: Pick<Totals, 'last' | 'progress'>): ShownOutcome | null {
   const progress = progressIn(column);
   if (!progress?.unfinished) return last;
   return progress.held > 0 ? 'right-so-far' : 'not-started';
 }
 
-/** Earlier versions saved analyses with a language, but an analysis has none. */
-const isProse = (kata: string): boolean => findKata(kata)?.languages.length === 0;
-
 /**
  * Reads each submission's derived `outcome`, because its verdict would have to be unpacked, traces and all. Only a pass
  * from memory is unpacked, for its part.
  */
-async function summariesOf(attempts: string[]): Promise<Map<string, Summary>> {
+async function totalsOf(attempts: string[]): Promise<Map<string, Totals>> {
   if (attempts.length === 0) return new Map();
   // If PostgreSQL saw the array's length, it would plan anew each time, which takes longer than the query.
-  const rows = await database().$queryRaw<Summary[]>`
+  const rows = await database().$queryRaw<Totals[]>`
     select attempt.id, submitted.*,
       (select s.verdict->>'part' from "Submission" s join "Attempt" a on a.id = s."attemptId"
         where s.id = submitted.passed and a.mode = 'from-memory') as part,
@@ -146,35 +131,3 @@ async function summariesOf(attempts: string[]): Promise<Map<string, Summary>> {
       from "Submission" where "attemptId" = attempt.id) as submitted`;
   return new Map(rows.map((row) => [row.id, row]));
 }
-
-export type DraftRow = {
-  revision: number;
-  tab: string;
-  language: Language | null;
-  savedAt: Date;
-  /** The source's size in UTF-8. */ bytes: number;
-};
-
-/** Every kept revision of an attempt's draft, oldest first. Empty if this actor may not see the attempt now. */
-export async function listDrafts(actor: Actor, attempt: string): Promise<DraftRow[]> {
-  if (!(await isSeen(actor, attempt))) return [];
-  const rows = await database().$queryRaw<(Omit<DraftRow, 'language'> & { language: string | null })[]>`
-    select revision, tab, language, "savedAt", octet_length(source) as bytes
-    from "Draft" where "attemptId" = ${attempt}::uuid order by revision`;
-  return rows.map((row) => ({ ...row, language: languageSchema.nullable().parse(row.language) }));
-}
-
-/** One revision; null if it does not exist or this actor may not see it now. */
-export async function selectOptionalDraft(
-  actor: Actor,
-  attempt: string,
-  revision: number,
-): Promise<DraftDetail | null> {
-  if (!Number.isSafeInteger(revision) || revision < 1 || revision > 2 ** 31 - 1) return null;
-  const sight = await sightOfAttempt(actor, attempt);
-  if (sight.kind !== 'shown') return null;
-  const row = await database().draft.findUnique({ where: { attemptId_revision: { attemptId: attempt, revision } } });
-  return row && draftDetail(isProse(sight.kata) ? { ...row, language: null } : row);
-}
-
-const isSeen = async (actor: Actor, id: string): Promise<boolean> => (await sightOfAttempt(actor, id)).kind === 'shown';

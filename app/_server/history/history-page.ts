@@ -9,7 +9,7 @@ import { standpointOf } from '../writing/standpoint.ts';
 import { isUuid } from '../uuid.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { listAttempts, type AttemptCursor, type AttemptRow } from './attempts.ts';
-import { maySeeOldWork, type Hiding } from '../attempt/policy.ts';
+import { maySeeOldWork, type Hiding } from '../visibility/policy.ts';
 
 export type HistoryEntry =
   | { kind: 'attempt'; at: Date; attempt: AttemptRow }

@@ -1,11 +1,27 @@
-/** The details that identify a submission in a page's title. */
+/** Just enough about an attempt or a submission for a page's title, under the same rules as the page. */
 import type { Language } from '#contract/language/languages.ts';
-import { type ShownOutcome, shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { shownOutcome, type ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Actor } from '../session/actor.ts';
-import { sightOfSubmission } from '../visibility/sight.ts';
+import { sightOfSubmission, sightOfAttempt, type Sight } from '../visibility/sight.ts';
 import { selectWorkOwner } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import type { Gist } from '../submission/summary.ts';
+
+export type AttemptSubject =
+  /** `learner`: null for the actor's own attempt. */
+  | { kind: 'shown'; kata: string; incident: string | null; number: number; learner: string | null }
+  | Exclude<Sight, { kind: 'shown' }>;
+
+/** Names an attempt for a page title, or says that it is hidden or unknown to this actor. */
+export async function selectAttemptSubject(actor: Actor, id: string): Promise<AttemptSubject> {
+  const sight = await sightOfAttempt(actor, id);
+  if (sight.kind !== 'shown') return sight;
+  const [attempt, owner] = await Promise.all([
+    database().attempt.findUniqueOrThrow({ where: { id }, select: { kata: true, incident: true, number: true } }),
+    selectWorkOwner(actor, sight.owner),
+  ]);
+  return { kind: 'shown', ...attempt, learner: owner?.name ?? null };
+}
 
 export interface SubmissionName {
   kata: string;

@@ -1,7 +1,7 @@
 /** The events of one attempt, in order. */
 import { findKata } from '#content/catalogue.ts';
 import { countWords } from '#content/prose/prose.ts';
-import type { End, Mode } from '#contract/attempt/attempt.ts';
+import type { End } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Actor } from '../session/actor.ts';
@@ -10,11 +10,11 @@ import { database } from '../database.ts';
 import { listWritings, type WritingRow } from '../writing/queries.ts';
 import { listSubmissions, type SubmissionRow } from '../submission/queries.ts';
 import { sightOfAttempt } from '../visibility/sight.ts';
-import { modeOf } from '#domain/attempt/mode.ts';
-import { attemptState, inTime, usedMs, type AttemptState } from '#domain/attempt/state.ts';
+import { inTime, usedMs } from '#domain/attempt/state.ts';
 import { measureDrafts, type Measure } from './timeline-drafts.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
+import { attemptSummary, type AttemptSummary } from '../attempt/detail.ts';
 
 export type TimelineEvent = { at: Date } & (
   | { kind: 'started' }
@@ -38,17 +38,9 @@ export type TimelineEvent = { at: Date } & (
   | { kind: 'ended'; end: Exclude<End, 'expired'> }
 );
 
-export type Timeline = {
-  id: string;
+export type Timeline = AttemptSummary & {
   /** The id of the account that owns the attempt. */
   owner: string;
-  kata: string;
-  incident: string | null;
-  mode: Mode;
-  number: number;
-  startedAt: Date;
-  deadlineAt: Date | null;
-  state: AttemptState;
   hintsOpened: number;
   submissions: number;
   /** The first pass, if any. `usedMs` counts from the attempt's start. `covers` is set if only a part passed. */
@@ -101,9 +93,8 @@ export async function selectOptionalTimeline(
     measure,
   );
   const earlier = found.length > limit ? drafts[0]!.savedAt : null;
-  const { startedAt, deadlineAt, endedAt } = row;
-  const mode = modeOf(row.mode);
-  const state = attemptState(row, now());
+  const summary = attemptSummary(row, now());
+  const { startedAt, deadlineAt, state } = summary;
   const pass = submissions.findLast(({ outcome }) => outcome === 'passed');
 
   const events: TimelineEvent[] = [
@@ -133,7 +124,7 @@ export async function selectOptionalTimeline(
       return { kind: 'submission', at, number: index + 1, inTime: inTime(row, at), submission: shown };
     }),
     ...writings.map((writing): TimelineEvent => ({ kind: 'writing', at: writing.createdAt, writing })),
-    ...(deadlineAt !== null && (endedAt === null || endedAt >= deadlineAt)
+    ...(deadlineAt !== null && (row.endedAt === null || row.endedAt >= deadlineAt)
       ? [{ kind: 'deadline' as const, at: deadlineAt }]
       : []),
     ...(state.kind === 'ended' && state.end !== 'expired'
@@ -141,15 +132,8 @@ export async function selectOptionalTimeline(
       : []),
   ];
   return {
-    id,
+    ...summary,
     owner,
-    kata: row.kata,
-    incident: row.incident,
-    mode,
-    number: row.number,
-    startedAt,
-    deadlineAt,
-    state,
     hintsOpened: row.hintUses.length,
     submissions: submissions.length,
     passed: pass

@@ -1,9 +1,8 @@
 /** Gives a hot route its request's session, as account/session.ts does for pages and actions. */
 import { now } from '#domain/clock.ts';
 import { actorOf } from '../session/actor.ts';
-import { cookieFor, sessionSecret, tokenIn } from '../session/session-cookie.ts';
+import { cookieFor, sessionSecret, tokenIn, sessionIn } from '../session/session-cookie.ts';
 import { isDueForRenewal, sealToken, type Session } from '../session/session-token.ts';
-import { sessionIn } from '../session/session-in.ts';
 import { keepSeen } from '../session/session-rows.ts';
 import { database } from '../database.ts';
 

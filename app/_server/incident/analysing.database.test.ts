@@ -11,7 +11,7 @@ import { handInRevision } from '../writing/submit.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';
 import { recordReview, recordSelfAssessment } from '../review/record-review.ts';
 import { listWaiting } from '../review/waiting.ts';
-import { selectRecords, selectStanding } from '../standing/queries.ts';
+import { selectRecords, selectStanding } from '../standing/work.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { choose } from './choose.ts';
 import { listWithoutPoints, selectOptionalShown } from './for-learner.ts';

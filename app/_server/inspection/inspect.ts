@@ -1,7 +1,7 @@
 /** Has a worker inspect a source, and waits for the answer. */
 import { inspectionSchema } from '#contract/language/inspection.ts';
 import type { InspectionReply, Postponement } from '#contract/language/inspecting.ts';
-import { siteNews } from '../event-stream/site-news.ts';
+import { siteNews } from '../event-stream/news.ts';
 import { signedOut } from '../refusal.ts';
 import { collectAnswer, leaveLine, queueInspection, type Asked } from './rows.ts';
 import { withoutContract } from './without-contract.ts';

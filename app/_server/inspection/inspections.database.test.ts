@@ -10,7 +10,7 @@ import { eventually } from '#prisma/testing/eventually.ts';
 import { startInspections, sweepInspections, type InspectionContext } from '#worker/inspections.ts';
 import type { Actor } from '../session/actor.ts';
 import { database, databaseUrl } from '../database.ts';
-import { siteNews } from '../event-stream/site-news.ts';
+import { siteNews } from '../event-stream/news.ts';
 import { limits } from '../limit/limits.ts';
 import { kata, started } from '../testing/attempt.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { fromThisMachineHeader } from '#contract/site/site-process.ts';
 import { waitingFor, well } from '../testing/figures.ts';
-import { metricsAccess } from './metrics-access.ts';
+import { metricsAccess } from './monitor-requests.ts';
 import { metricsOf } from './metrics.ts';
 import { worstFirst } from './warnings.ts';
 

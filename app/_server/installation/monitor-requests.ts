@@ -1,10 +1,10 @@
 /** The health check and the metrics. The front answers both, so that they get through when pages do not. */
-import type { Front } from '#contract/site/site-process.ts';
+import { fromThisMachineHeader, type Front } from '#contract/site/site-process.ts';
 import { metricsToken } from '../settings.ts';
 import { readFigures } from './figures.ts';
 import { selectHealth } from './health.ts';
-import { metricsAccess } from './metrics-access.ts';
 import { metricsOf, metricsType } from './metrics.ts';
+import { createHash, timingSafeEqual } from 'node:crypto';
 
 const headers = { 'Cache-Control': 'no-store' };
 
@@ -32,4 +32,13 @@ export async function answerMetrics(request: Request, front: Front): Promise<Res
     front.processMetrics(),
   ]);
   return new Response(parts.join('\n'), { headers: { ...headers, 'Content-Type': metricsType } });
+}
+
+const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
+
+/** Admits anyone with the token, compared in constant time. If `token` is null, it admits only this machine. */
+export function metricsAccess(headers: Headers, token: string | null): 'granted' | 'wrong-token' | 'not-local' {
+  if (token === null) return headers.get(fromThisMachineHeader) === '1' ? 'granted' : 'not-local';
+  const given = /^Bearer +(.+)$/i.exec(headers.get('authorization') ?? '')?.[1] ?? '';
+  return timingSafeEqual(digest(given), digest(token)) ? 'granted' : 'wrong-token';
 }

@@ -9,13 +9,13 @@ import type { Try } from '#content/trouble/stuck.ts';
 import { stuckWords, type StuckWords } from '#content/trouble/stuck-words.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings } from '../visibility/hiding.ts';
-import { maySeeOldWork } from '../attempt/policy.ts';
+import { maySeeOldWork } from '../visibility/policy.ts';
 import type { Student } from '../gradebook/gradebook.ts';
 import { selectLearnerGrades, type LearnerGrades } from '../gradebook/learner-grades.ts';
 import { selectRosterEntry } from '../gradebook/students.ts';
 import { selectIncidentTitles } from '../incident/titles.ts';
 import { selectScores } from '../level/wins.ts';
-import { listRecords } from '../standing/work.ts';
+import { selectRecords } from '../standing/work.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '../submission/rule-titles.ts';
 import type { LearnerPlace } from '../cohort/learner-place.ts';
 import { readAround, readResults, type Around } from './around.ts';
@@ -62,14 +62,13 @@ export interface LearnerSheet {
 export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Promise<LearnerSheet> {
   const { id, shares, reads } = place;
   const hidings = await listHidings(actor);
-  const [found, around, results, entry, titles] = await Promise.all([
-    listRecords([id], hidings),
+  const [{ attempts, records: own }, around, results, entry, titles] = await Promise.all([
+    selectRecords(place, hidings),
     readAround(id),
     readResults(id),
     selectRosterEntry(place.cohort.id, id),
     selectIncidentTitles(actor, place.cohort.id),
   ]);
-  const { attempts, records: own } = found.get(id)!;
   const records = forCohort(own);
   const isSeen = (kata: string, attempt = ''): boolean => maySeeOldWork(hidings, { kata, attempt }).kind === 'allowed';
   const seen = records.filter(({ kata, attempt }) => isSeen(kata, attempt?.id));

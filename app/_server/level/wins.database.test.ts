@@ -11,7 +11,7 @@ import { selectLearnerSheet } from '../learner/sheet.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
 import { cohortOf, learnerIn } from '../review/testing/classroom.ts';
-import { selectStanding } from '../standing/queries.ts';
+import { selectStanding } from '../standing/work.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { selectCohortWins } from './cohort-wins.ts';
 import { findLevel, listLevels } from './queries.ts';

@@ -6,6 +6,7 @@ import {
   type RateLimiterAbstract,
 } from 'rate-limiter-flexible';
 import { database } from '../database.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 
 export type Taken =
   /** `left` is how many tries remain until the count resets, `resetsInMs` from now. */
@@ -84,4 +85,23 @@ function limiterOf(open: () => RateLimiterAbstract): Limiter {
       await opened().delete(key);
     },
   };
+}
+
+export type Limit = readonly [name: string, tries: number, seconds: number];
+
+/**
+ * Counts a try as part of another statement, in `createLimiter`'s row, if the relation `given` has a row. Returns a row
+ * if it counted. Beyond the limit it counts and returns nothing, and the limiter can say how long to wait.
+ */
+export function countingTry([name, tries, seconds]: Limit, key: string, given: Prisma.Sql): Prisma.Sql {
+  const at = Date.now();
+  const isOver = Prisma.sql`counter.expire <= ${at}::bigint`;
+  return Prisma.sql`
+    insert into "RateLimit" as counter (key, points, expire)
+    select ${`${name}:${key}`}::text, 1, ${at + seconds * 1000}::bigint from ${given}
+    on conflict (key) do update set
+      points = case when ${isOver} then 1 else counter.points + 1 end,
+      expire = case when ${isOver} then excluded.expire else counter.expire end
+    where ${isOver} or counter.points < ${tries}::int
+    returning true`;
 }

@@ -1,14 +1,13 @@
 /** All of the site's rate limits. A class of two hundred behind one address must never hit the per-address limits. */
 import { createHash } from 'node:crypto';
 import { inspectionsPerMinute } from '#contract/language/inspecting.ts';
-import type { Limit } from './counting.ts';
-import { createLimiter, createLocalLimiter } from './limiter.ts';
+import { createLimiter, createLocalLimiter, type Limit } from './limiter.ts';
 import { countedTries } from './slow-down.ts';
 
 const minute = 60;
 const hour = 60 * minute;
 
-/** Named, because the statement that queues a run also counts it (counting.ts). */
+/** Named, because the statement that queues a run also counts it (`countingTry`). */
 export const runsLimit: Limit = ['run', 60, minute];
 
 export const limits = {

@@ -10,7 +10,7 @@ import { handIn } from '../submission/submit.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { after, deadlineAt, kata, started, startedAt } from '../testing/attempt.ts';
 import { end } from '../attempt/end.ts';
-import { listDrafts, selectOptionalDraft } from '../history/attempts.ts';
+import { listDrafts, selectOptionalDraft } from '../draft/queries.ts';
 import { dailyBytes, selectQuota } from './quota.ts';
 
 withServerDatabase();

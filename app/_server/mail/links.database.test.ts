@@ -4,7 +4,7 @@ import { confirmAddress, selectConfirmation } from '#domain/mail/confirmation.ts
 import { queueConfirmation } from '#domain/mail/outbox.ts';
 import { changeEmail } from '#domain/account/change-email.ts';
 import { listPeople } from '../account/people.ts';
-import { requestPassword } from '../account/request-password.ts';
+import { requestPassword } from '../account/password-links.ts';
 import { database } from '../database.ts';
 import { someActor } from '../testing/database.ts';
 import { selectOwnMail } from './queries.ts';

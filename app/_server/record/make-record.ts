@@ -9,7 +9,7 @@ import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../request/json-action.ts';
 import { refused, missing, type Refused } from '../refusal.ts';
-import { selectStanding } from '../standing/queries.ts';
+import { selectStanding } from '../standing/work.ts';
 import { snapshotOf, writingsIn } from './snapshot.ts';
 import { selectTextHashes } from './text-hashes.ts';
 

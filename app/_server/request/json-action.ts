@@ -2,10 +2,9 @@
  * Answers a server action that a page's script calls. Every refusal is a value, even for a signed-out user: a redirect
  * would lose the work on the page.
  */
-import { bodyTooLarge } from '#contract/access/body-limits.ts';
+import { bodyTooLarge, rosterLimit } from '#contract/access/body-limits.ts';
 import type { Actor } from '../session/actor.ts';
 import { runSteps, type Steps } from './action-steps.ts';
-import { isInflated } from './inflated.ts';
 import { refused, signedOut, type Refused } from '../refusal.ts';
 
 interface JsonSteps<Input, Subject, Answer> extends Steps<Input, Actor, Subject, Answer> {
@@ -31,4 +30,23 @@ export async function answerJson<Input, Subject, Answer>(
     invalid: (issue) => refused(steps.invalid ?? issue.message),
     signedOut: steps.signedOut,
   });
+}
+
+/**
+ * Whether `given`, written out in full, is more than any page may send. React's encoding lets a request name one value
+ * many times, so a small body can decode to a huge or circular one. A schema would then check every mention.
+ */
+function isInflated(given: unknown): boolean {
+  const values = [given];
+  let characters = 0;
+  for (const value of values) {
+    if (typeof value === 'string') characters += value.length;
+    else if (typeof value === 'object' && value !== null)
+      for (const [key, inner] of Object.entries(value)) {
+        characters += key.length;
+        values.push(inner);
+      }
+    if (characters > rosterLimit.bytes || values.length > rosterLimit.values) return true;
+  }
+  return false;
 }

@@ -11,7 +11,8 @@ import { database } from '../database.ts';
 import { answerJson } from '../request/json-action.ts';
 import { missing, refused, type Refused } from '../refusal.ts';
 import { readExplanations, type Explanation } from './explanation-versions.ts';
-import { isOfCohort, mayReview } from '../writing/policy.ts';
+import { isOfCohort } from '../cohort/sharing.ts';
+import { mayReview } from '../writing/policy.ts';
 import { changeSince, type ChangeSince } from '../writing/state.ts';
 
 type Transaction = Prisma.TransactionClient;

@@ -1,6 +1,5 @@
 /** What a review's page shows of the queue: the stretch around one text, and its neighbours. */
 import type { Actor } from '../session/actor.ts';
-import { neighboursOf } from './neighbours.ts';
 import type { QueueFilter } from './queue-filter.ts';
 import { describeWaiting, listWaitingIds } from './waiting.ts';
 
@@ -21,4 +20,15 @@ export async function selectQueueAround(actor: Actor, filter: QueueFilter, id: s
     newer: ids[start + stretchLength] ?? null,
     ...neighboursOf(ids, id),
   };
+}
+
+/**
+ * The entries before and after `id`, wrapping around. Both are the first entry if `id` isn't in the queue, and null if
+ * there is no other entry.
+ */
+export function neighboursOf(queue: readonly string[], id: string): { next: string | null; previous: string | null } {
+  const at = queue.indexOf(id);
+  const others = at < 0 ? queue : [...queue.slice(at + 1), ...queue.slice(0, at)];
+  const first = others[0] ?? null;
+  return { next: first, previous: at < 0 ? first : (others.at(-1) ?? null) };
 }

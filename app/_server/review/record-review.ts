@@ -15,7 +15,7 @@ import { revisionField } from '../writing/standalone-drafts.ts';
 import { mayReview, maySelfAssess } from '../writing/policy.ts';
 import { remarksSchema } from '../writing/queries.ts';
 import { recordJudgement, type Reviewed, type Conclusion, type JudgedWriting } from './record-judgement.ts';
-import { cohortBetween } from '../writing/standpoint.ts';
+import { cohortBetween } from '../cohort/roles.ts';
 import { changeSince } from '../writing/state.ts';
 
 export const reviewSchema = z.object({

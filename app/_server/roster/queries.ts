@@ -51,3 +51,7 @@ const placeOf = ({ accountId, account, role, leftAt, joinedAt }: Membership) => 
   code: null,
   sinceMs: +(leftAt ?? joinedAt),
 });
+
+/** How many people on a cohort's latest roster have never joined it. The caller must have checked the policy. */
+export const countUnjoined = (cohortId: string): Promise<number> =>
+  database().invitation.count({ where: { cohortId, accountId: null, unlistedAt: null } });

@@ -5,6 +5,8 @@
 import { randomUUID } from 'node:crypto';
 import { decode, encode } from 'next-auth/jwt';
 import { z } from 'zod';
+import { cookies } from 'next/headers';
+import { sessionCookie, sessionSecret } from './session-cookie.ts';
 
 export interface KnownBrowser {
   /** The key under which this browser's tries are counted. */
@@ -39,4 +41,16 @@ export function sealBrowser(before: KnownBrowser | null, accountId: string, secr
   const others = before?.accounts.filter((other) => other !== accountId) ?? [];
   const token = { browser: before?.id ?? randomUUID(), accounts: [accountId, ...others].slice(0, accountsMax) };
   return encode({ token, secret, salt, maxAge: browserMaxAgeSeconds });
+}
+
+/** Returns null if the request has no valid known-browser cookie. */
+export const thisBrowser = async (): Promise<KnownBrowser | null> =>
+  openBrowser((await cookies()).get(browserCookieName)?.value, sessionSecret());
+
+/** Adds the account to the cookie. Call it after a successful sign-in. */
+export async function rememberBrowser(accountId: string): Promise<void> {
+  (await cookies()).set(browserCookieName, await sealBrowser(await thisBrowser(), accountId, sessionSecret()), {
+    ...sessionCookie().options,
+    maxAge: browserMaxAgeSeconds,
+  });
 }

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { actorOfSession } from './actor.ts';
+import { actorOf } from './actor.ts';
 import { endSession, endSessions } from './end-sessions.ts';
 import { browserName, endOwnSession, keepSeen, listOwnSessions, recordSession } from './session-rows.ts';
 
@@ -37,8 +37,8 @@ it('lists where somebody is signed in, and ends a session there at once', async 
   expect(await endOwnSession(database(), (await someActor()).id, there)).toBe(false);
   expect(await endOwnSession(database(), accountId, there)).toBe(true);
   expect(await endOwnSession(database(), accountId, there)).toBe(false);
-  expect(await actorOfSession(database(), { ...own, id: there })).toBeNull();
-  expect(await actorOfSession(database(), own)).not.toBeNull();
+  expect(await actorOf({ ...own, id: there })).toBeNull();
+  expect(await actorOf(own)).not.toBeNull();
   expect(await list()).toHaveLength(1);
 });
 
@@ -56,5 +56,5 @@ it('omits sessions that were signed out, ended by a new password, or expired', a
   await withClock(friday, () => keepSeen(database(), { ...own, id }, firefox));
   expect(await list()).toEqual([]);
   await endSessions(database(), accountId);
-  expect(await actorOfSession(database(), own)).toBeNull();
+  expect(await actorOf(own)).toBeNull();
 });

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import Bowser from 'bowser';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import { now } from '#domain/clock.ts';
-import { sessionLasts } from './session-end.ts';
+import { sessionLasts } from './actor.ts';
 import { sessionMaxAgeSeconds, type Session } from './session-token.ts';
 
 /** Turns a user agent into "Firefox on Windows". Returns an empty string if it recognises nothing. */
@@ -13,7 +13,7 @@ export function browserName(userAgent: string | null | undefined): string {
   return [browser.name, os.name].filter(Boolean).join(' on ');
 }
 
-/** Begins a session and returns its id, which its cookies carry. `endsBy` is its fixed end (session-end.ts). */
+/** Begins a session and returns its id, which its cookies carry. `endsBy` is its fixed end (`sessionLasts`). */
 export async function recordSession(
   database: PrismaClient,
   { accountId, version }: Pick<Session, 'accountId' | 'version'>,

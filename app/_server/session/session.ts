@@ -8,13 +8,13 @@ import { cache } from 'react';
 import { ownPathHeader } from '#contract/site/site-process.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { actorOfSession, type Actor } from './actor.ts';
+import { actorOf, type Actor, type Visitor } from './actor.ts';
 import { signInPath } from '#contract/account/own-path.ts';
-import { rememberBrowser } from './remember-browser.ts';
-import { sessionCookie, sessionSecret } from './session-cookie.ts';
-import { sessionIn } from './session-in.ts';
+import { rememberBrowser } from './known-browser.ts';
+import { sessionCookie, sessionSecret, sessionIn } from './session-cookie.ts';
 import { isDueForRenewal, sealToken, sessionMaxAgeSeconds, type Session } from './session-token.ts';
 import { keepSeen, listOwnSessions, recordSession, type OwnSession } from './session-rows.ts';
+import { addressOf } from '../limit/address.ts';
 
 export type { Actor } from './actor.ts';
 
@@ -24,13 +24,13 @@ export type { Actor } from './actor.ts';
  */
 const present = cache(async (): Promise<{ session: Session; actor: Actor } | null> => {
   const session = await ownSession();
-  const actor = session && (await actorOfSession(database(), session));
+  const actor = await actorOf(session);
   return session && actor && { session, actor };
 });
 
 /**
  * The user who calls an action or a route, or null if nobody is signed in. Renews the session once a day, so that a
- * daily user stays signed in, up to any fixed end (session-end.ts).
+ * daily user stays signed in, up to any fixed end (`sessionLasts`).
  */
 export async function currentActor(): Promise<Actor | null> {
   const found = await present();
@@ -77,7 +77,7 @@ export async function ownSessions(): Promise<OwnSession[]> {
   return listOwnSessions(database(), found.session);
 }
 
-/** Gives this browser a new session. `endsBy` is its fixed end (session-end.ts), or null if it may renew for ever. */
+/** Gives this browser a new session. `endsBy` is its fixed end (`sessionLasts`), or null if it may renew for ever. */
 export async function beginSession(accountId: string, sessionVersion: number, endsBy: Date | null): Promise<void> {
   const session = { accountId, version: sessionVersion };
   const id = await recordSession(database(), session, (await headers()).get('user-agent'), endsBy);
@@ -121,3 +121,8 @@ export const optionalActor = async (): Promise<Actor | null> => (await present()
 
 /** The request's session, unless it has ended. */
 export const currentSession = async (): Promise<Session | null> => (await present())?.session ?? null;
+
+/** Identifies the sender of a form that needs no account by network address, even if they are signed in. */
+export const anybody = async (): Promise<Visitor> => ({
+  address: addressOf((await headers()).get('x-forwarded-for')),
+});

@@ -8,7 +8,7 @@ import { keepSeen, listOwnSessions, recordSession } from '../session/session-row
 import { selectNewsRow } from '../attempt/news-row.ts';
 import { database } from '../database.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
-import { tokensWork } from './tokens-work.ts';
+import { tokensWork } from '../token/bearer.ts';
 
 withServerDatabase();
 

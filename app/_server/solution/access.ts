@@ -1,6 +1,6 @@
 /** Reads what the solutions' policy needs. The levels of Break it open with them, so they ask here too. */
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
-import { selectRecords } from '../standing/queries.ts';
+import { selectRecords } from '../standing/work.ts';
 import { accessToSolutions, type SolutionAccess } from './policy.ts';
 
 /** Resolves to a function, so that one read serves several katas. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { AttemptItem, SubmissionItem } from '#content/standing/work.ts';
 import { afterDeadline, attempt, submission } from '#content/testing/work-items.ts';
-import type { Place } from '../cohort/only-teaches.ts';
+import type { Place } from '../cohort/own-memberships.ts';
 import { accessToSolutions } from './policy.ts';
 
 const kata = 'raft-election';

@@ -1,7 +1,7 @@
 /** Who may see a kata's own solutions. */
 import { isGivenUp } from '#content/standing/evidence.ts';
 import type { AttemptItem, WorkItem, SubmissionItem } from '#content/standing/work.ts';
-import { onlyTeaches, type Place } from '../cohort/only-teaches.ts';
+import { onlyTeaches, type Place } from '../cohort/own-memberships.ts';
 
 export type SolutionAccess =
   /** `pass` is the latest one. An instructor may have none. */

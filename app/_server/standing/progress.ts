@@ -12,8 +12,7 @@ import { ownCoursesOf } from '../assignment/own-course.ts';
 import { now } from '#domain/clock.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { selectOwnKatas } from '../extra-time/queries.ts';
-import { selectRecords } from './queries.ts';
-import type { LearnerRecords } from './work.ts';
+import { selectRecords, type LearnerRecords } from './work.ts';
 
 /** The standing that a learner's cohorts count. It is the same in all of them. */
 export interface CohortStanding {

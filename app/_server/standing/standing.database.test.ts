@@ -13,7 +13,7 @@ import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { handIn } from '../submission/submit.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { selectStanding } from './queries.ts';
+import { selectStanding } from './work.ts';
 
 withServerDatabase();
 

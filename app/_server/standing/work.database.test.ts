@@ -10,8 +10,7 @@ import { encodeWriting } from '#domain/writing/texts.ts';
 import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { listRecords } from './work.ts';
-import { selectRecords, selectStanding } from './queries.ts';
+import { selectRecords, selectStanding } from './work.ts';
 
 withServerDatabase();
 
@@ -187,10 +186,10 @@ describe('a learner’s record list', () => {
     const [one, other] = [await someActor(), await someActor()];
     const id = await handIn(one, await makeAttempt(one), later(5));
     await explain(other);
-    const found = await listRecords([one.id, other.id]);
-    expect(found.get(one.id)!.records.map((record) => record.id)).toEqual([id]);
-    expect(found.get(other.id)!.records.map(({ kind }) => kind)).toEqual(['explanation']);
-    expect(found.get(other.id)!.attempts).toEqual([]);
+    const [first, second] = await Promise.all([selectRecords(one), selectRecords(other)]);
+    expect(first.records.map((record) => record.id)).toEqual([id]);
+    expect(second.records.map(({ kind }) => kind)).toEqual(['explanation']);
+    expect(second.attempts).toEqual([]);
   });
 
   it('withholds what broke in a kata during a from-memory attempt at it', async () => {
@@ -290,6 +289,6 @@ it('reads work that opened its attempt while the records were being read', async
     new Proxy(client, { get: (_, key) => (key === '$queryRaw' ? late : Reflect.get(client, key)) }),
   );
   onTestFinished(() => void vi.unstubAllGlobals());
-  const { records } = (await listRecords([actor.id])).get(actor.id)!;
+  const { records } = await selectRecords(actor);
   expect(records).toMatchObject([{ kind: 'submission', usedMs: 5 * minuteMs }]);
 });

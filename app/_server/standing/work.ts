@@ -1,20 +1,20 @@
-/**
- * Reads the records behind standings and repetition. It takes a few queries for any number of learners, and
- * never reads a source or a trace.
- */
-import { readRules, type RuleWords } from '#content/kata-files/read-rules.ts';
+/** Reads the work behind a learner's standing and repetition, in a few queries and without any source or trace. */
+import type { RuleWords } from '#content/kata-files/read-rules.ts';
 import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { AttemptItem, Reviewer, WorkItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
-import { Prisma, type Writing } from '#prisma/generated/client.ts';
+import type { Writing } from '#prisma/generated/client.ts';
 import { decodeWriting } from '#domain/writing/texts.ts';
 import { database } from '../database.ts';
-import { endOf, modeOf } from '#domain/attempt/mode.ts';
-import type { Hiding } from '../attempt/policy.ts';
+import { endOf } from '#domain/attempt/mode.ts';
+import type { Hiding } from '../visibility/policy.ts';
 import { usedMs } from '#domain/attempt/state.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
-import { isOfCohort } from '../writing/policy.ts';
+import { isOfCohort } from '../cohort/sharing.ts';
 import { selfAcceptance, writingState, type ReviewRecord } from '../writing/state.ts';
-import { summaryOf, type Gist } from '../submission/summary.ts';
+import { summaryOf, rulesForUntitled, type Gist } from '../submission/summary.ts';
+import { standingOf } from '#content/standing/standard.ts';
+import type { Standing } from '#content/standing/standing.ts';
+import { attemptFields } from '../attempt/detail.ts';
 
 export interface LearnerRecords {
   /** Every attempt, oldest first, including those with nothing submitted. */
@@ -24,84 +24,51 @@ export interface LearnerRecords {
 }
 
 /**
- * Returns one entry per account id in `ids`. The caller must have checked the policy. `hidings` are the viewer's, if
- * the viewer is not the learner. Hidden work comes without its broken rule and its sentence.
+ * The caller must have checked the policy. `hidings` are the viewer's, if the viewer is not the learner. Hidden work
+ * comes without its broken rule and its sentence.
  */
-export async function listRecords(
-  ids: readonly string[],
-  hidings?: readonly Hiding[],
-): Promise<Map<string, LearnerRecords>> {
-  const [submissions, writings] = await Promise.all([readSubmissions(ids), readWritings(ids)]);
+export async function selectRecords({ id }: { id: string }, hidings?: readonly Hiding[]): Promise<LearnerRecords> {
+  const [submissions, writings] = await Promise.all([readSubmissions(id), readWritings(id)]);
   // Only now, because work may open its attempt at any moment.
-  const attempts = await readAttempts(ids);
-  const memberships = writings.length === 0 ? [] : await readMemberships(ids);
-  // Older verdicts store no titles.
-  const today = submissions.some(({ rule, title, unfinished }) => rule && !title && !unfinished)
-    ? await readRules()
-    : {};
-  const byId = new Map(attempts.map(({ record }) => [record.id, record]));
+  const attempts = await readAttempts(id);
+  const memberships = writings.length === 0 ? [] : await readMemberships(id);
+  const today = await rulesForUntitled(submissions);
+  const byId = new Map(attempts.map((attempt) => [attempt.id, attempt]));
   const inCohort = (row: WritingRow): boolean =>
-    memberships.some(
-      (membership) =>
-        membership.accountId === row.accountId &&
-        isOfCohort(membership, row) &&
-        (!isOwnIncident(row.incident) || membership.cohortId === row.setBy),
-    );
-  return new Map(
-    ids.map((id) => {
-      const own = attempts.filter(({ accountId }) => accountId === id).map(({ record }) => record);
-      const hiding = hidings ? new Map(hidings.map(({ kata, attempt }) => [kata, attempt])) : openFromMemory(own);
-      const records: WorkItem[] = [
-        ...submissions
-          .filter(({ accountId }) => accountId === id)
-          .map((row) => submissionRecord(row, byId.get(row.attemptId)!, hiding, today[row.kata])),
-        ...writings
-          .filter(({ accountId }) => accountId === id)
-          .map((row) =>
-            writingRecord(row, row.attemptId === null ? null : byId.get(row.attemptId)!, inCohort(row), hiding),
-          ),
-      ];
-      return [id, { attempts: own, records: records.sort((a, b) => a.at.getTime() - b.at.getTime()) }];
-    }),
-  );
+    memberships.some((one) => isOfCohort(one, row) && (!isOwnIncident(row.incident) || one.cohortId === row.setBy));
+  const hiding = hidings ? new Map(hidings.map(({ kata, attempt }) => [kata, attempt])) : openFromMemory(attempts);
+  const records = [
+    ...submissions.map((row) => submissionRecord(row, byId.get(row.attemptId)!, hiding, today[row.kata])),
+    ...writings.map((row) =>
+      writingRecord(row, row.attemptId ? byId.get(row.attemptId)! : null, inCohort(row), hiding),
+    ),
+  ];
+  return { attempts, records: records.sort((a, b) => a.at.getTime() - b.at.getTime()) };
 }
+
+/** A standing is never stored, but computed each time. */
+export const selectStanding = async (learner: { id: string }): Promise<Standing> =>
+  standingOf((await selectRecords(learner)).records);
 
 /** The open from-memory attempts, by kata. While one is open, we withhold what broke in the kata's other attempts. */
 const openFromMemory = (attempts: readonly AttemptItem[]): ReadonlyMap<string, string> =>
   new Map(attempts.filter(({ mode, end }) => mode === 'from-memory' && end === null).map(({ kata, id }) => [kata, id]));
 
-async function readAttempts(ids: readonly string[]): Promise<{ accountId: string; record: AttemptItem }[]> {
+async function readAttempts(accountId: string): Promise<AttemptItem[]> {
   const rows = await database().attempt.findMany({
-    where: { accountId: { in: [...ids] } },
+    where: { accountId },
     orderBy: [{ startedAt: 'asc' }, { id: 'asc' }],
   });
-  return rows.map(({ accountId, id, kata, incident, mode, number, startedAt, deadlineAt, endedAt, end }) => ({
-    accountId,
-    record: {
-      id,
-      kata,
-      incident,
-      mode: modeOf(mode),
-      number,
-      startedAt,
-      deadlineAt,
-      endedAt,
-      end: end === null ? null : endOf(end),
-    },
-  }));
+  return rows.map((row) => ({ ...attemptFields(row), endedAt: row.endedAt, end: row.end && endOf(row.end) }));
 }
 
-/** PostgreSQL plans anew for each array, which takes longer than reading one learner's rows. */
-const anyOf = (ids: readonly string[]): Prisma.Sql =>
-  ids.length === 1 ? Prisma.sql`${ids[0]}::uuid` : Prisma.sql`any(${[...ids]}::uuid[])`;
-
 type SubmissionRow = Omit<SubmissionItem, 'kind' | 'attempt' | 'usedMs' | 'unfinished'> &
-  Omit<Gist, 'outcome'> & { accountId: string; attemptId: string };
+  Omit<Gist, 'outcome'> & { attemptId: string };
 
 /** Unpacks each verdict once, for the few fields that we need. */
-const readSubmissions = (ids: readonly string[]): Promise<SubmissionRow[]> =>
+const readSubmissions = (accountId: string): Promise<SubmissionRow[]> =>
   database().$queryRaw<SubmissionRow[]>`
-    select s."accountId", s."attemptId", s.id, s.kata, s."createdAt" as at, s.language,
+    select s."attemptId", s.id, s.kata, s."createdAt" as at, s.language,
       coalesce(v.kind, s.state::text) as outcome, v.part,
       coalesce(split_part(v.error, chr(10), 1), v.message, v.resource) as headline, v.unfinished, v.stages, opening.rule,
       jsonb_path_query_first(v.rules, '$[*] ? (@.id == $rule).title', jsonb_build_object('rule', opening.rule))#>>'{}' as title,
@@ -113,11 +80,11 @@ const readSubmissions = (ids: readonly string[]): Promise<SubmissionRow[]> =>
       schedules int, suite text, "traceHash" text, bonus text[]) on true
     cross join lateral (
       select coalesce(jsonb_path_query_first(v.violations, '$[*] ? (@.harm == true).invariant'), v.violations#>'{0,invariant}')#>>'{}' as rule) as opening
-    where s."accountId" = ${anyOf(ids)}
+    where s."accountId" = ${accountId}::uuid
     order by s."createdAt", s.id`;
 
 function submissionRecord(
-  { accountId: _accountId, attemptId: _attemptId, unfinished, stages, rule, title, ...row }: SubmissionRow,
+  { attemptId: _attemptId, unfinished, stages, rule, title, ...row }: SubmissionRow,
   attempt: AttemptItem,
   hiding: ReadonlyMap<string, string>,
   rules: readonly RuleWords[] | undefined,
@@ -144,7 +111,7 @@ type WritingRow = Omit<Writing, 'by' | 'text'> & {
   reviews: (Omit<ReviewRecord, 'at'> & { at: string })[];
 };
 
-const readWritings = (ids: readonly string[]): Promise<WritingRow[]> =>
+const readWritings = (accountId: string): Promise<WritingRow[]> =>
   database().$queryRaw<WritingRow[]>`
     select id, "accountId", kind::text, kata, incident, "attemptId", words, complete, "createdAt",
       case when kind = 'explanation' then text end as text,
@@ -153,7 +120,7 @@ const readWritings = (ids: readonly string[]): Promise<WritingRow[]> =>
           'reasons', reasons, 'by', coalesce(name, ${erasedName}), 'at', r."createdAt") order by r."createdAt", r.id), '[]')
         from "Review" r left join "Account" on "Account".id = "reviewerId" where "writingId" = w.id) as reviews
     from "Writing" w
-    where "accountId" = ${anyOf(ids)}
+    where "accountId" = ${accountId}::uuid
     order by "createdAt", id`;
 
 function sentenceOf(bytes: Uint8Array): string | null {
@@ -198,11 +165,11 @@ const assessed = ({ at, selfAssessed, by: name }: ReviewRecord): { at: Date; by:
 });
 
 /**
- * Reads learners' memberships of open cohorts. It includes those who have left, because the instructor may still read
+ * Reads a learner's memberships of open cohorts. It includes those they left, because the instructor may still read
  * what they submitted there.
  */
-const readMemberships = (ids: readonly string[]) =>
+const readMemberships = (accountId: string) =>
   database().membership.findMany({
-    where: { accountId: { in: [...ids] }, role: 'learner', cohort: { archivedAt: null } },
-    select: { accountId: true, cohortId: true, joinedAt: true, leftAt: true },
+    where: { accountId, role: 'learner', cohort: { archivedAt: null } },
+    select: { cohortId: true, joinedAt: true, leftAt: true },
   });

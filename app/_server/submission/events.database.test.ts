@@ -13,7 +13,7 @@ import { after, kata, started, startedAt, submitted } from '../testing/attempt.t
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { listening, statesOf } from '../testing/streams.ts';
 import { jobEvents } from './events.ts';
-import { siteNews } from '../event-stream/site-news.ts';
+import { siteNews } from '../event-stream/news.ts';
 
 withServerDatabase();
 afterAll(() => siteNews().close());

@@ -1,10 +1,19 @@
 /** The event stream of a job: a submission or a run. */
 import type { Session } from '../session/session-token.ts';
 import { placeOf } from './line.ts';
-import { selectJobState, type JobState } from './watched-job.ts';
 import { isUuid } from '../uuid.ts';
-import { answerNothing, answerWithStream, type Streamed } from '../event-stream/answer-with-stream.ts';
+import { answerNothing } from '../request/answers.ts';
+import { answerWithStream, type Streamed } from '../event-stream/answer-with-stream.ts';
 import { jobKinds, type Job } from '#contract/job/queue.ts';
+import type { RunState, SubmissionState } from '#contract/job/progress.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+import { actorOf, sessionHolds } from '../session/actor.ts';
+import { hasJoined } from '../announcement/audience.ts';
+import { withInstructorNotes } from '../announcement/instructor-notes.ts';
+import { maySeeOldWork, type Hiding } from '../visibility/policy.ts';
+import { seesWorkOf } from '../cohort/sharing.ts';
+import { database } from '../database.ts';
+import { shownState, runState, type ShownRow, type RunRow } from './state.ts';
 
 /** Waiting pages all learn their places on the second, so that they share one read of the queue. */
 const tickMs = 1000;
@@ -70,4 +79,51 @@ function watching(session: Session, job: Job): Streamed<JobState> {
     },
     soonMs: (state) => placeDelayMs(state?.kind === 'queued' ? state.ahead : 0),
   };
+}
+
+export type JobState = SubmissionState | RunState;
+
+type Row = { accountId: string; createdAt: Date; hidingAttempt: string | null; hiddenSince: Date | null } & (
+  | ({ kind: 'submission'; attemptId: string; hasJoined: boolean } & ShownRow)
+  | ({ kind: 'run' } & RunRow)
+);
+
+const tables = {
+  submission: Prisma.sql`
+    select 'submission' as kind, id, "accountId", kata, "createdAt", state::text,
+      "attemptId", language::text, "schedulesExplored", "schedulesPlanned", verdict,
+      ${hasJoined(Prisma.sql`"Submission"."accountId"`)} as "hasJoined"
+    from "Submission"`,
+  run: Prisma.sql`select 'run' as kind, id, "accountId", kata, "createdAt", state::text, report from "Run"`,
+};
+
+/**
+ * Null if there is no such job, the session has ended, or its owner may not see the job now. For the job's owner, one
+ * statement checks all that. A place in the queue is no older than `placeSince` (line.ts).
+ */
+export async function selectJobState(
+  session: Session,
+  { kind, id }: Job,
+  placeSince: number,
+): Promise<JobState | null> {
+  const [row] = await database().$queryRaw<Row[]>`
+    select job.*, hiding.id as "hidingAttempt", hiding."startedAt" as "hiddenSince"
+    from (${tables[kind]}) as job
+      left join "Attempt" as hiding on hiding."accountId" = ${session.accountId}::uuid and hiding.kata = job.kata
+        and hiding.mode = 'from-memory' and hiding."endedAt" is null
+    where job.id = ${id}::uuid and ${sessionHolds(session)}`;
+  if (row === undefined || !(row.accountId === session.accountId || (await isShared(session, row)))) return null;
+  const { kata, createdAt, hidingAttempt, hiddenSince } = row;
+  const hidings: Hiding[] = hidingAttempt && hiddenSince ? [{ kata, attempt: hidingAttempt, since: hiddenSince }] : [];
+  const work = row.kind === 'run' ? { kata, createdAt } : { kata, attempt: row.attemptId };
+  if (maySeeOldWork(hidings, work).kind === 'denied') return null;
+  if (row.kind === 'run') return runState(row, placeSince);
+  const state = await shownState(row, hidings, placeSince);
+  return row.hasJoined && row.accountId === session.accountId ? withInstructorNotes(state, row) : state;
+}
+
+async function isShared(session: Session, { kind, accountId }: Row): Promise<boolean> {
+  // A run never counts, so it is never shared.
+  const actor = kind === 'submission' ? await actorOf(session) : null;
+  return actor !== null && seesWorkOf(actor, accountId);
 }

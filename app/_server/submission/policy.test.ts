@@ -1,15 +1,8 @@
 import { expect, it } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';
-import { mayHandIn, maySee, mayTakeOver } from './policy.ts';
+import { mayHandIn, mayTakeOver } from './policy.ts';
 
 const actor = { id: 'a', name: 'Ada', email: 'a@example.test', operator: false };
-
-it('shows only one’s own and shared work, even to an operator', () => {
-  expect(maySee(actor, { accountId: 'a' }, { shared: false }).kind).toBe('allowed');
-  expect(maySee(actor, { accountId: 'b' }, { shared: true }).kind).toBe('allowed');
-  expect(maySee(actor, { accountId: 'b' }, { shared: false }).kind).toBe('denied');
-  expect(maySee({ ...actor, operator: true }, { accountId: 'b' }, { shared: false }).kind).toBe('denied');
-});
 
 it('lets only the author take over, not even an operator', () => {
   expect(mayTakeOver(actor, { owner: 'a' }).kind).toBe('allowed');

@@ -4,10 +4,6 @@ import type { Language } from '#contract/language/languages.ts';
 import type { Actor } from '../session/actor.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 
-/** Actors may see their own work, and that of learners who share it with them. cohort/sharing.ts computes `shared`. */
-export const maySee = (actor: Actor, owned: { accountId: string }, { shared }: { shared: boolean }): Decision =>
-  shared || owned.accountId === actor.id ? allowed : denied('Submission not found.');
-
 /** Taking over runs the code in the actor's browser, so only its author may do it. */
 export const mayTakeOver = (actor: Actor, { owner }: { owner: string }): Decision =>
   owner === actor.id ? allowed : denied('Only the code’s author can take over.');

@@ -1,6 +1,4 @@
 /** Queries about submissions, for pages. They treat forbidden work as if it did not exist. */
-import { z } from 'zod';
-import { readRules } from '#content/kata-files/read-rules.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
@@ -11,14 +9,14 @@ import type { Actor } from '../session/actor.ts';
 import { withInstructorNotes } from '../announcement/instructor-notes.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
-import { maySeeOldWork } from '../attempt/policy.ts';
+import { maySeeOldWork, maySeeWork } from '../visibility/policy.ts';
 import { inTime, usedMs } from '#domain/attempt/state.ts';
 import { listOwnCohorts } from '../cohort/own-memberships.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
-import { maySee } from './policy.ts';
-import { shownState } from './shown-state.ts';
-import { type Gist, summaryOf } from './summary.ts';
+import { shownState } from './state.ts';
+import { summaryOf, rulesForUntitled, type Gist } from './summary.ts';
+import { isUuid } from '../uuid.ts';
 
 export type SubmissionDetail = {
   id: string;
@@ -39,11 +37,9 @@ export type SubmissionDetail = {
 
 export type { SubmissionRow };
 
-const idSchema = z.uuid();
-
 /** Null if the submission does not exist or this actor may not see it now. */
 export async function selectOptionalSubmission(actor: Actor, id: string): Promise<SubmissionDetail | null> {
-  if (!idSchema.safeParse(id).success) return null;
+  if (!isUuid(id)) return null;
   const row = await database().submission.findUnique({ where: { id }, include: { attempt: true } });
   if (row === null || !(await isSeen(actor, row.accountId))) return null;
   const hidings = await listHidings(actor);
@@ -89,7 +85,7 @@ export async function listSubmissions(
   actor: Actor,
   { owner = actor.id, kata, attempt, before, limit }: Listing,
 ): Promise<SubmissionRow[]> {
-  if (attempt !== undefined && !idSchema.safeParse(attempt).success) return [];
+  if (attempt !== undefined && !isUuid(attempt)) return [];
   if (!(await isSeen(actor, owner))) return [];
   // Each mention of `verdict` unpacks it again, traces and all, so it is mentioned once, and only for the listed rows.
   const rows = await database().$queryRaw<(Omit<SubmissionRow, 'shown' | 'summary'> & Gist)[]>`
@@ -118,7 +114,7 @@ export async function listSubmissions(
     cross join lateral (
       select coalesce(jsonb_path_query_first(v.violations, '$[*] ? (@.harm == true).invariant'), v.violations#>'{0,invariant}')#>>'{}' as rule) as opening
     order by "createdAt" desc, id desc`;
-  const today = rows.some(({ rule, title, unfinished }) => rule && !title && !unfinished) ? await readRules() : {};
+  const today = await rulesForUntitled(rows);
   return rows.map(({ part, unfinished, stages, rule, title, ...row }) => ({
     ...row,
     ...summaryOf({ outcome: row.outcome, part, unfinished, stages, rule, title }, today[row.kata]),
@@ -126,4 +122,4 @@ export async function listSubmissions(
 }
 
 const isSeen = async (actor: Actor, accountId: string): Promise<boolean> =>
-  maySee(actor, { accountId }, { shared: await seesWorkOf(actor, accountId) }).kind === 'allowed';
+  maySeeWork(actor, { accountId }, { shared: await seesWorkOf(actor, accountId) }).kind === 'allowed';

@@ -3,7 +3,7 @@ import type { ReplayChoice, ReplayOrder } from '#contract/verdict/replay.ts';
 import { type Counterexample, type Verdict, verdictSchema, violationsOf } from '#contract/verdict/verdict.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings } from '../visibility/hiding.ts';
-import { maySeeOldWork } from '../attempt/policy.ts';
+import { maySeeOldWork } from '../visibility/policy.ts';
 import { database } from '../database.ts';
 
 /**

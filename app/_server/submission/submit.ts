@@ -20,7 +20,7 @@ import { handInRefusal } from '../limit/quota.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../request/json-action.ts';
-import { countingTry } from '../limit/counting.ts';
+import { countingTry } from '../limit/limiter.ts';
 import { runsLimit } from '../limit/limits.ts';
 import { refused, missing } from '../refusal.ts';
 import { mayHandIn } from './policy.ts';

@@ -1,5 +1,5 @@
-/** Sums up a verdict for a list, in the words that the verdict itself opens with. Pure. */
-import type { RuleWords } from '#content/kata-files/read-rules.ts';
+/** Sums up a verdict for a list, in the words that the verdict itself opens with. */
+import { readRules, type RuleWords } from '#content/kata-files/read-rules.ts';
 import { partOnly } from '#content/words/part.ts';
 import { titleFromId } from '#content/words/rule-title.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
@@ -27,3 +27,7 @@ export function summaryOf(gist: Gist, rules: readonly RuleWords[] = []): Pick<Su
   if (rule === null) return { shown: outcome, summary: null };
   return { shown: outcome, summary: title ?? rules.find(({ id }) => id === rule)?.title ?? titleFromId(rule) };
 }
+
+/** Older verdicts store no titles. Reads today's rules, by kata, only if one of `gists` needs them. */
+export const rulesForUntitled = async (gists: readonly Omit<Gist, 'outcome'>[]): ReturnType<typeof readRules> =>
+  gists.some(({ rule, title, unfinished }) => rule && !title && !unfinished) ? readRules() : {};

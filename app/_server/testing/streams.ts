@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { tell } from '#domain/queue.ts';
 import { database } from '../database.ts';
-import { siteNews } from '../event-stream/site-news.ts';
+import { siteNews } from '../event-stream/news.ts';
 
 /** `next` gives each state in turn, and then 'end'. */
 export function statesOf(response: Response): { next(): Promise<unknown>; close(): Promise<void> } {

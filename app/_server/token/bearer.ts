@@ -5,7 +5,8 @@ import { now } from '#domain/clock.ts';
 import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { refused, type Refused } from '../refusal.ts';
-import { tokensWork } from '../sign-on/tokens-work.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+import { signOnSettings } from '../settings.ts';
 
 export interface Bearer {
   kind: 'bearer';
@@ -39,3 +40,19 @@ const selectRows = (text: string): Promise<Row[]> => database().$queryRaw<Row[]>
       'addedLanguages', array(select language from "AddedLanguage")) as actor
   from "PersonalToken" as token join "Account" on "Account".id = token."accountId"
   where token."tokenHash" = ${hashToken(text)} and "removedAt" is null`;
+
+/** A provider never tells us that somebody has left, so their tokens must lapse by themselves. */
+const lapseMs = 30 * 24 * 3_600_000;
+
+/**
+ * An SQL condition on the row `"Account"`. Its owner has signed on within 30 days, or else is not linked to the
+ * provider and has a password that they may use.
+ */
+export function tokensWork(): Prisma.Sql {
+  const settings = signOnSettings();
+  const own = Prisma.sql`select from "Identity" where "Identity"."accountId" = "Account".id`;
+  return Prisma.sql`(
+    exists (${own} and "signedOnAt" > ${new Date(now().getTime() - lapseMs)}::timestamptz)
+    or ("Account"."passwordHash" is not null and ("Account".operator or ${!settings?.only}::boolean)
+      and not exists (${own} and issuer = ${settings?.issuer ?? ''})))`;
+}

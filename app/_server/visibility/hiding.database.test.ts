@@ -14,9 +14,9 @@ import { statesOf } from '../testing/streams.ts';
 import { end } from '../attempt/end.ts';
 import { attemptEvents, attemptNow, selectAttemptNews } from '../attempt/events.ts';
 import { grant } from '../attempt/grant.ts';
-import { listAttempts, listDrafts, selectOptionalDraft } from '../history/attempts.ts';
-import { selectKataTexts, selectOpenAttempt, selectOptionalAttempt } from '../attempt/queries.ts';
-import { selectRuleGuide } from '../attempt/rule-guide.ts';
+import { listAttempts } from '../history/attempts.ts';
+import { listDrafts, selectOptionalDraft } from '../draft/queries.ts';
+import { selectKataTexts, selectOpenAttempt, selectOptionalAttempt, selectRuleGuide } from '../attempt/queries.ts';
 
 withServerDatabase();
 

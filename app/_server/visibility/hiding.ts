@@ -3,7 +3,7 @@ import { cache } from 'react';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
-import type { Hiding } from '../attempt/policy.ts';
+import type { Hiding } from './policy.ts';
 
 /**
  * An attempt counts as open until its row says otherwise, so nothing has been revealed if time is granted at the last

@@ -2,14 +2,13 @@
  * Decides whether a page about old work may be shown. It tells missing work from temporarily hidden work, because the
  * difference matters to a learner. Another person's work counts as missing unless they share it.
  */
-import { z } from 'zod';
 import type { Actor } from '../session/actor.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { readsWork } from './own-incident.ts';
-import { maySee } from '../submission/policy.ts';
+import { maySeeWork, maySeeOldWork } from './policy.ts';
 import { listHidings } from './hiding.ts';
-import { maySeeAttempt, maySeeOldWork } from '../attempt/policy.ts';
+import { isUuid } from '../uuid.ts';
 
 export type Sight =
   /** `owner`: the id of the account that owns the work. */
@@ -18,30 +17,29 @@ export type Sight =
   | { kind: 'hidden'; kata: string; by: string }
   | { kind: 'unknown' };
 
-const idSchema = z.uuid();
 const unknown: Sight = { kind: 'unknown' };
 
 /** `id` may be any string. An attempt that is not shared with the actor counts as unknown. */
 export async function sightOfAttempt(actor: Actor, id: string): Promise<Sight> {
-  if (!idSchema.safeParse(id).success) return unknown;
+  if (!isUuid(id)) return unknown;
   const row = await database().attempt.findUnique({
     where: { id },
     select: { accountId: true, kata: true, incident: true },
   });
   if (row === null) return unknown;
-  const seen = maySeeAttempt(actor, row, { shared: await readsWork(actor, row) });
+  const seen = maySeeWork(actor, row, { shared: await readsWork(actor, row) });
   return seen.kind === 'denied' ? unknown : sightOf(actor, { ...row, attempt: id });
 }
 
 /** `id` may be any string. A submission is hidden whenever its attempt is. */
 export async function sightOfSubmission(actor: Actor, id: string): Promise<Sight> {
-  if (!idSchema.safeParse(id).success) return unknown;
+  if (!isUuid(id)) return unknown;
   const row = await database().submission.findUnique({
     where: { id },
     select: { accountId: true, kata: true, attemptId: true },
   });
   if (row === null) return unknown;
-  const seen = maySee(actor, row, { shared: await seesWorkOf(actor, row.accountId) });
+  const seen = maySeeWork(actor, row, { shared: await seesWorkOf(actor, row.accountId) });
   return seen.kind === 'denied' ? unknown : sightOf(actor, { ...row, attempt: row.attemptId });
 }
 

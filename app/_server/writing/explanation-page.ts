@@ -2,7 +2,7 @@
 import type { Draft, StandaloneText } from '#contract/attempt/draft.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings } from '../visibility/hiding.ts';
-import { maySeeKataTexts } from '../attempt/policy.ts';
+import { maySeeKataTexts } from '../visibility/policy.ts';
 import { selectOptionalLeisureDraft } from './standalone-drafts.ts';
 import { explanationOf, nextText } from './next-version.ts';
 import { mayHandInAgain } from './policy.ts';

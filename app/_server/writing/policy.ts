@@ -17,16 +17,6 @@ export type Standpoint = {
 };
 
 /**
- * Whether a text belongs to a cohort: its writer is a member now, or was when they submitted it. Otherwise a learner
- * could leave, read the key to a waiting text, and rejoin with an answer based on it. `leftAt` is null for a current
- * member.
- */
-export const isOfCohort = (
-  { joinedAt, leftAt }: { joinedAt: Date; leftAt: Date | null },
-  writing: { createdAt: Date },
-): boolean => leftAt === null || (joinedAt <= writing.createdAt && writing.createdAt < leftAt);
-
-/**
  * Only the writer, the instructors of their cohorts and those with whom they share all work can see a writing.
  * cohort/sharing.ts computes `shared`. An operator reads through sharing too, and never reviews.
  */

@@ -9,7 +9,7 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import { decodeWriting, type WritingKind, type WritingText } from '#domain/writing/texts.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings } from '../visibility/hiding.ts';
-import type { Hiding } from '../attempt/policy.ts';
+import type { Hiding } from '../visibility/policy.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { managesIncident, selectOptionalOwnKey } from '../incident/select-own.ts';
@@ -19,6 +19,7 @@ import { rubricOf } from '#domain/writing/rubric-of.ts';
 import { standpointOf } from './standpoint.ts';
 import { selfAcceptance, writingState, type ReviewRecord, type WritingState } from './state.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
+import { isUuid } from '../uuid.ts';
 
 /** Keyed by rubric line. The key `''` holds a remark on the whole text. */
 export const remarksSchema = z
@@ -62,7 +63,6 @@ export type WritingDetail = WritingRow & {
   followedBy: string | null;
 };
 
-const idSchema = z.uuid();
 export const withReviews = {
   reviews: { include: { reviewer: { select: { name: true } } }, orderBy: { id: 'asc' } },
 } satisfies Prisma.WritingInclude;
@@ -95,7 +95,7 @@ export const detailsOf = ({ reviews }: Reviewed): ReviewDetail[] =>
 
 /** Null if the writing does not exist or this actor may not see it. */
 export async function selectOptionalWriting(actor: Actor, id: string): Promise<WritingDetail | null> {
-  if (!idSchema.safeParse(id).success) return null;
+  if (!isUuid(id)) return null;
   const row = await database().writing.findUnique({
     where: { id },
     include: { ...withReviews, account: { select: { name: true } }, attempt: true },

@@ -5,8 +5,7 @@ import { draftSchema, standaloneName, type StandaloneText, type Prose } from '#c
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
-import { answerLeisureDraft } from '../draft/read-request.ts';
-import { answerDraftSave } from '../draft/save-request.ts';
+import { answerLeisureDraft, answerDraftSave } from '../draft/requests.ts';
 import { saveDraft } from '../draft/save.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { selectExplanationPage } from './explanation-page.ts';

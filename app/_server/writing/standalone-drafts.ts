@@ -5,10 +5,10 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import { decodeDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings } from '../visibility/hiding.ts';
-import { maySeeKataTexts, type Hiding } from '../attempt/policy.ts';
+import { maySeeKataTexts, type Hiding } from '../visibility/policy.ts';
 import { database } from '../database.ts';
 import { allowed, type Decision } from '#domain/decision.ts';
-import { selectJudgementState } from './judgement.ts';
+import { selectJudgementState, nextReview } from './judgement.ts';
 import { selectProseState, type LeisureState } from './next-version.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -108,4 +108,10 @@ export async function dropLeisureDraft(
   text: StandaloneText,
 ): Promise<void> {
   await transaction.leisureDraft.deleteMany({ where: keyOf(accountId, text) });
+}
+
+/** The review that the actor would send next, and its draft. An actor who may not review gets no draft. */
+export async function selectUnsentReview(actor: Actor, writing: string) {
+  const text = await nextReview(database(), actor.id, writing);
+  return { text, draft: await selectOptionalLeisureDraft(actor, text) };
 }

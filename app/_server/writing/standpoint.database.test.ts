@@ -5,7 +5,7 @@ import { withClock } from '#domain/clock.ts';
 import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';
 import { joinCohort, leaveCohort } from '../cohort/members.ts';
 import { database } from '../database.ts';
-import { listRecords } from '../standing/work.ts';
+import { selectRecords } from '../standing/work.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { handInExplanation } from './submit.ts';
 import { selectOptionalWriting } from './queries.ts';
@@ -62,7 +62,7 @@ describe('a writing submitted in a cohort', () => {
     const id = await at(2, () => explained(learner));
     await at(3, leave);
     expect(await listWaiting(instructor)).toMatchObject([{ id }]);
-    const standing = (await listRecords([learner.id])).get(learner.id);
+    const standing = await selectRecords(learner);
     expect(standing?.records).toMatchObject([{ id, review: { kind: 'waiting', for: 'instructor' } }]);
     expect(await recordReview(instructor, reviewOf(id))).toEqual({ kind: 'recorded', outcome: 'accepted' });
     expect(await keyOf(learner, id)).not.toBeNull();

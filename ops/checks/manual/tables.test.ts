@@ -1,6 +1,6 @@
 /** The manual's tables and lists, compared with the code they describe. */
 import { expect, test } from 'vitest';
-import { keptPerMinute } from '#server/draft/merging.ts';
+import { keptPerMinute } from '#server/draft/revisions.ts';
 import { dailyBytes } from '#server/limit/quota.ts';
 import { fileLimitBytes } from '#contract/text/saved-report.ts';
 import { catalogue } from '#content/catalogue.ts';

@@ -8,7 +8,7 @@ import { readPasses } from '#server/standing/learner-rows.ts';
 import { readVersions } from '#server/standing/rows-by-learner.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
-import { selectStanding } from '#server/standing/queries.ts';
+import { selectStanding } from '#server/standing/work.ts';
 import { selectSurroundings } from '#server/history/surroundings.ts';
 import { listSubmissions, selectOptionalSubmission } from '#server/submission/queries.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { visibleText } from '#content/words/visible-text.ts';
 import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
-import { mailsLinks, shutLinkWords } from '#server/account/link-words.ts';
+import { mailsLinks, shutLinkWords } from '#server/account/password-links.ts';
 import { selectPasswordLink } from '#domain/account/password-link.ts';
 import { currentActor } from '#server/session/session.ts';
 import { database } from '#server/database.ts';

@@ -4,9 +4,8 @@
  */
 import { catalogue } from '#content/catalogue.ts';
 import { isVariant } from '#content/kata-definition/variants.ts';
-import { selectOptionalDemo } from '#server/account/demo.ts';
+import { selectOptionalDemo, installationIsNew } from '#server/account/queries.ts';
 import { maySignUp } from '#server/account/policy.ts';
-import { installationIsNew } from '#server/account/queries.ts';
 import { signUpSetting } from '#server/settings.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Mark } from '#ui/shell/brand.tsx';

@@ -4,7 +4,7 @@
  */
 import type { Language } from '#contract/language/languages.ts';
 import type { Actor } from '#server/session/session.ts';
-import { selectOptionalDraft } from '#server/history/attempts.ts';
+import { selectOptionalDraft } from '#server/draft/queries.ts';
 import { sightOfAttempt } from '#server/visibility/sight.ts';
 import { selectOptionalSubmission } from '#server/submission/queries.ts';
 import type { Prose } from '#contract/attempt/draft.ts';

@@ -9,7 +9,7 @@ import { requireActor } from '#server/session/session.ts';
 import { selectStartTerms } from '#server/assignment/start-terms.ts';
 import { compareCopy, endAttempt, openHint, postStart, startAttempt } from '#server/attempt/actions.ts';
 import { listAttempts } from '#server/history/attempts.ts';
-import { selectLastLanguage } from '#server/attempt/last-language.ts';
+import { selectLastLanguage } from '#server/attempt/work.ts';
 import { selectKataTexts, selectOpenAttempt, selectPracticeWork } from '#server/attempt/queries.ts';
 import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
 import { canAsk } from '#server/conversation/standpoint.ts';

@@ -3,7 +3,7 @@ import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
 import { requireActor } from '#server/session/session.ts';
 import { sightOfSubmission } from '#server/visibility/sight.ts';
-import { selectRuleGuide } from '#server/attempt/rule-guide.ts';
+import { selectRuleGuide } from '#server/attempt/queries.ts';
 import { selectWorkOwner } from '#server/cohort/sharing.ts';
 import { selectDiscussion } from '#server/conversation/discussion.ts';
 import { selectSurroundings } from '#server/history/surroundings.ts';

@@ -3,7 +3,7 @@ import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incide
 import type { Actor } from '#server/session/actor.ts';
 import { listHidings } from '#server/visibility/hiding.ts';
 import { listAtWork, type AtWork } from '#server/board/at-work.ts';
-import { countUnjoined } from '#server/cohort/unjoined.ts';
+import { countUnjoined } from '#server/roster/queries.ts';
 import { listOpenRequests, type OpenRequest } from '#server/conversation/open-requests.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 

@@ -6,7 +6,7 @@ import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { quotedIn } from '#server/publication/queries.ts';
 import { selectArgumentCode } from '#server/review/argument-code.ts';
 import { listEarlierVersions } from '#server/writing/earlier.ts';
-import { selectUnsentReview } from '#server/review/judgement-page.ts';
+import { selectUnsentReview } from '#server/writing/standalone-drafts.ts';
 import { selectOptionalWriting } from '#server/writing/queries.ts';
 import { filterOf, type Query } from '#server/review/queue-filter.ts';
 import { listSavedRemarks } from '#server/review/saved-remarks.ts';

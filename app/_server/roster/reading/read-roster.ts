@@ -10,15 +10,14 @@ import {
   type Reading,
 } from '#contract/roster/row.ts';
 import { asideByLabel } from './table/aside.ts';
-import { holdsAddress, isBlank } from './table/cells.ts';
+import { holdsAddress, isBlank, isAddress } from './table/cells.ts';
 import { decode } from './formats/decode.ts';
 import { foreignText, kindOfFile, pageWithoutTable } from './formats/foreign-file.ts';
 import type { Grid, NamedGrid } from './table/grid.ts';
-import { headingOf } from './table/headings.ts';
+import { headingOf, isAllHeadings, isHeading } from './table/headings.ts';
 import { readMessage } from './formats/mail-header.ts';
-import { pairLines } from './pair-lines.ts';
 import { readTable, type TableRead } from './table/read-table.ts';
-import { separate } from './formats/separate.ts';
+import { separate } from './table/separate.ts';
 
 export type Read = { kind: 'read'; reading: Reading } | Refused;
 
@@ -109,4 +108,21 @@ function howRead({ rows: { length }, regular, headings }: TableRead, separator: 
     headings &&
     (headings.titled ? `Title and headings in rows 1 to ${headings.row}.` : `Headings in row ${headings.row}.`);
   return [length === 0 ? null : regular ? rows : people, where].filter(Boolean).join(' ');
+}
+
+/**
+ * Web pages and address books put a name on one line and its address on the next. Joins each such pair if the whole
+ * text has that form.
+ */
+function pairLines(text: string): string {
+  const all = text.split('\n').filter((line) => line.trim() !== '');
+  const lines = all.slice(all.findIndex((line) => !isHeading(line) && !isAllHeadings([line])));
+  // A single name and a single address could equally be two incomplete people.
+  if (lines.length % 2 === 1 || lines.length < 4) return text;
+  const pairs = Array.from(
+    { length: lines.length / 2 },
+    (_, pair) => [lines[2 * pair]!, lines[2 * pair + 1]!] as const,
+  );
+  const named = (name: 0 | 1) => pairs.every((pair) => !holdsAddress(pair[name]) && isAddress(pair[1 - name]!));
+  return named(0) || named(1) ? pairs.map((pair) => pair.join('\t')).join('\n') : text;
 }

@@ -2,7 +2,7 @@
 import type { RosterRow } from '#contract/roster/row.ts';
 import { bareAddress, holdsAddress, maybeAddress, tidy, trimEnd } from './cells.ts';
 import { isAffix, sayName } from './names.ts';
-import { splitLine } from '../formats/separate.ts';
+import { splitLine } from './separate.ts';
 
 export type Entry = Pick<RosterRow, 'name' | 'email'>;
 

@@ -3,7 +3,7 @@ import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { requireActor } from '#server/session/session.ts';
-import { listDrafts, selectOptionalDraft } from '#server/history/attempts.ts';
+import { listDrafts, selectOptionalDraft } from '#server/draft/queries.ts';
 import { sightOfAttempt } from '#server/visibility/sight.ts';
 import { selectOptionalAttempt } from '#server/attempt/queries.ts';
 import { selectWorkOwner } from '#server/cohort/sharing.ts';

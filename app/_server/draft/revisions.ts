@@ -1,4 +1,7 @@
-/** Adds a revision to an attempt's history, beside the previous one or in its place. */
+/**
+ * Adds a revision to an attempt's history, beside the previous one or in its place. Editors save at every pause in
+ * typing, and only the kept revisions form the attempt's timeline.
+ */
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { pagesChannel, type PieceOfNews } from '#contract/job/queue.ts';
@@ -6,10 +9,10 @@ import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import type { Attempt, Draft, Prisma } from '#prisma/generated/client.ts';
 import { sizeOf, type NewDraft } from '#domain/attempt/stored-draft.ts';
-import { keptPerMinute, mergedUnsavedMs, replaces, type Saved, type Surroundings } from './merging.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { mayHaveArrivedAtOnce } from '#domain/attempt/pasted-percent.ts';
 import { untouched } from '#domain/attempt/untouched.ts';
+import { arrivedInTime } from '#contract/attempt/attempt.ts';
 
 type Transaction = Prisma.TransactionClient;
 type Times = Pick<Surroundings, 'lastSubmissionAt' | 'fullSince'>;
@@ -97,3 +100,69 @@ async function textAtStart({ kata, mode }: AttemptFacts, language: string | null
   const texts: Partial<Record<string, string>> = untouched(modeOf(mode), await readKataTexts(kata));
   return texts[language ?? ''] ?? '';
 }
+
+/** The facts about a revision that merging depends on. `bytes` is its size. */
+export interface Saved {
+  tab: string;
+  language: string | null;
+  bytes: number;
+  /** Its source is within a submission's limit. */
+  fits: boolean;
+  savedAt: Date;
+  /** It adds more text than anyone could type in that time: a paste. */
+  atOnce: boolean;
+  unsavedMs: number;
+}
+
+export interface Surroundings {
+  /** When the revision before the older one was saved, or else when the attempt began. */
+  since: Date;
+  /** The attempt's last submission; null if there is none. */
+  lastSubmissionAt: Date | null;
+  deadlineAt: Date | null;
+  /** When the oldest of the attempt's last `keptPerMinute` revisions was saved; null if there are fewer. */
+  fullSince: Date | null;
+}
+
+/** A timeline has about one draft per this interval. */
+const mergeMs = 30_000;
+
+/**
+ * The most revisions that an attempt keeps in any minute, however they are saved. This bounds its size on disk. Normal
+ * typing leaves two a minute; pasting, changing language or using several tabs leaves a few more.
+ */
+export const keptPerMinute = 10;
+const minuteMs = 60_000;
+
+/**
+ * Whether `newer` replaces `older`, the revision just before it. It does if the learner simply kept typing, or if the
+ * minute is full. A late or oversized revision never replaces one that the deadline would submit.
+ */
+export function replaces(newer: Saved, older: Saved, surroundings: Surroundings): boolean {
+  const { deadlineAt, fullSince } = surroundings;
+  if (arrivedInTime(deadlineAt, older.savedAt) !== arrivedInTime(deadlineAt, newer.savedAt)) return false;
+  if (older.fits && !newer.fits) return false;
+  const isFull = fullSince !== null && newer.savedAt.getTime() - fullSince.getTime() < minuteMs;
+  return isFull || isTypedOn(newer, older, surroundings);
+}
+
+/**
+ * True only if the same tab kept typing within half a minute. That time also counts from the previous kept revision, or
+ * steady typing would leave no trace. False if merging would lose something: a submitted text, another language, a
+ * paste, or a text that is now mostly deleted.
+ */
+function isTypedOn(newer: Saved, older: Saved, { since, lastSubmissionAt }: Surroundings): boolean {
+  const [from, to] = [older.savedAt, newer.savedAt];
+  if (newer.tab !== older.tab || newer.language !== older.language) return false;
+  if (newer.atOnce || older.atOnce) return false;
+  if (to.getTime() - from.getTime() >= mergeMs || from.getTime() - since.getTime() >= mergeMs) return false;
+  if (lastSubmissionAt !== null && lastSubmissionAt >= from) return false;
+  return newer.bytes * 2 >= older.bytes;
+}
+
+/**
+ * The unsaved time of two merged revisions. Typing time before or after a paste does not count, so a paste still looks
+ * like one.
+ */
+export const mergedUnsavedMs = (newer: Saved, older: Saved): number =>
+  newer.atOnce || older.atOnce ? Math.min(newer.unsavedMs, older.unsavedMs) : newer.unsavedMs + older.unsavedMs;

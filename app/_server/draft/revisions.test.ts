@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { keptPerMinute, mergedUnsavedMs, replaces, type Saved, type Surroundings } from './merging.ts';
+import { keptPerMinute, mergedUnsavedMs, replaces, type Saved, type Surroundings } from './revisions.ts';
 
 const at = (seconds: number): Date => new Date(Date.UTC(2026, 2, 1, 10) + seconds * 1000);
 const saved = (seconds: number, over: Partial<Saved> = {}): Saved => ({

@@ -5,7 +5,7 @@ import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
 import { after, startedAt } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { selectLastLanguage } from './last-language.ts';
+import { selectLastLanguage } from './work.ts';
 
 withServerDatabase();
 

@@ -1,8 +1,8 @@
 /** Splits text into rows and cells, and detects the separator. */
 import Papa from 'papaparse';
-import { isAddress, isBlank } from '../table/cells.ts';
-import { type Grid, gridOf, type Separator } from '../table/grid.ts';
-import { isHeading } from '../table/headings.ts';
+import { isAddress, isBlank } from './cells.ts';
+import { type Grid, gridOf, type Separator } from './grid.ts';
+import { isHeading } from './headings.ts';
 
 const separators: readonly Separator[] = ['\t', ';', ',', '|'];
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { startByForm } from './start-form.ts';
+import { startByForm } from './start.ts';
 
 withServerDatabase();
 

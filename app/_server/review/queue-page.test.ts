@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { neighboursOf } from './neighbours.ts';
+import { neighboursOf } from './queue-page.ts';
 
 const queue = ['a', 'b', 'c'];
 

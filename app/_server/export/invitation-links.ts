@@ -1,9 +1,9 @@
 /** Exports a cohort's unused invitation links as a file. */
 import type { Actor } from '../session/actor.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
-import { formats } from '../export/formats.ts';
 import { awaited } from '#contract/roster/person.ts';
-import { listPeople } from './queries.ts';
+import { listPeople } from '../roster/queries.ts';
+import { byteOrderMark, csvLines } from './formats.ts';
 
 /**
  * Returns CSV, or null unless the cohort exists and the actor manages it. The links use the host from the request's
@@ -21,14 +21,7 @@ export async function selectOptionalLinks(actor: Actor, cohortId: string, header
     studentId,
     section,
   ]);
-  let file = '';
-  for await (const piece of formats.csv.write(['name', 'email', 'link', 'student_id', 'section'], inOnePiece(rows)))
-    file += piece;
-  return file;
-}
-
-async function* inOnePiece<Row>(rows: Row[]) {
-  yield rows;
+  return byteOrderMark + csvLines([['name', 'email', 'link', 'student_id', 'section'], ...rows]);
 }
 
 /**

@@ -6,7 +6,7 @@ import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import type { Actor } from '../session/actor.ts';
-import { answerDraftText } from './read-request.ts';
+import { answerDraftText } from './requests.ts';
 import { saveDraft } from './save.ts';
 
 withServerDatabase();

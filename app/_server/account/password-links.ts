@@ -1,7 +1,23 @@
-/** What a user reads about password links. It depends on the settings alone, so it tells nothing about an account. */
+/** Requests for a password link. Their answers depend on the settings alone, so they tell nothing about an account. */
 import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
 import type { ShutLink } from '#domain/account/password-link.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
+import { now } from '#domain/clock.ts';
+import { queuePasswordLink } from '#domain/mail/outbox.ts';
+
+/**
+ * The operator sees the request on the People page, until a link has been mailed. It runs the same statements whether
+ * or not an account has this email. A repeated request updates the time, because an earlier link may have been lost.
+ */
+export const requestPassword = (database: PrismaClient, email: string): Promise<void> =>
+  database.$transaction(async (transaction) => {
+    await transaction.account.updateMany({
+      where: { email, removedAt: null, demo: false },
+      data: { passwordAskedAt: now() },
+    });
+    await queuePasswordLink(transaction, email, { onlyOperators: passwordsAreOff() });
+  });
 
 /** Whether people other than operators can have a link mailed. */
 export const mailsLinks = (): boolean => mailIsOn() && !passwordsAreOff();
