@@ -15,8 +15,8 @@ const work = (over: Partial<SavedWork> = {}): SavedWork => ({
 });
 const submission = { language: 'typescript' as const, source: 'handed in', createdAt: at(5) };
 
-describe('of code', () => {
-  it('the last draft is handed in', () => {
+describe('unsubmitted code', () => {
+  it('the last draft is submitted', () => {
     expect(leftToHandIn(code, work())).toEqual({ code: { language: 'typescript', source: 'draft' }, prose: null });
     expect(leftToHandIn(code, work({ submission })).code).not.toBeNull();
   });
@@ -38,11 +38,11 @@ describe('of code', () => {
   });
 });
 
-describe('of prose', () => {
+describe('unsubmitted prose', () => {
   const prose = { argument: 'Once, because …' };
   const written = work({ draft: { ...draft, prose } });
 
-  it('an argument goes beside the code, and nothing that the kata does not ask for', () => {
+  it('an argument is submitted with the code, but prose that the kata does not ask for is not', () => {
     expect(leftToHandIn(argument, written).prose).toEqual({ kind: 'argument', prose });
     const more = work({ draft: { ...draft, prose: { ...prose, more: 'x' } } });
     expect(leftToHandIn(argument, more).prose).toEqual({ kind: 'argument', prose });
@@ -54,7 +54,7 @@ describe('of prose', () => {
     ['was never begun', { draft: { ...draft, prose: {} } }],
     ['was handed in already', { writing: { prose, createdAt: at(5) } }],
     ['was handed in since', { writing: { prose: { argument: 'Newer' }, createdAt: at(11) } }],
-  ])('nothing is submitted if it %s', (_why, over) => {
+  ])('prose is not submitted if it %s', (_why, over) => {
     expect(leftToHandIn(argument, { ...written, ...over }).prose).toBeNull();
   });
 
@@ -69,7 +69,7 @@ describe('of prose', () => {
     });
   });
 
-  it('does not depend on the order of its fields', () => {
+  it('prose is not submitted again just because its fields are in another order', () => {
     const one = { incident: 'i', quotation: 'q', concepts: ['quorums'] };
     const other = { concepts: ['quorums'], quotation: 'q', incident: 'i' };
     const writing = { prose: other, createdAt: at(5) };

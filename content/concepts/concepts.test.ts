@@ -25,28 +25,28 @@ test('an unknown concept id is rejected at the boundary', () => {
 });
 
 describe.each(concepts)('$name', ({ id, name, definition, atWorkWhere, goesWrong, confusedWith, source, ...shown }) => {
-  test('is defined in two to four sentences', () => {
+  test('the concept is defined in two to four sentences', () => {
     expect(sentences(definition)).toBeGreaterThanOrEqual(2);
     expect(sentences(definition)).toBeLessThanOrEqual(4);
     expect(words(definition)).toBeLessThanOrEqual(100);
   });
 
-  test('goes wrong in a story of 60 to 120 words', () => {
+  test('the concept has a story of 60 to 120 words in which it goes wrong', () => {
     expect(words(goesWrong)).toBeGreaterThanOrEqual(60);
     expect(words(goesWrong)).toBeLessThanOrEqual(120);
   });
 
-  test('has a telltale sign that fits into the middle of a sentence', () => {
+  test('the concept has a telltale sign that fits into the middle of a sentence', () => {
     expect(atWorkWhere).toMatch(/^[a-z].*[a-z]$/);
     expect(words(atWorkWhere)).toBeLessThanOrEqual(30);
   });
 
-  test('names its original source, with a year', () => {
+  test('the concept names its original source, with a year', () => {
     expect(source.what.length).toBeGreaterThan(20);
     expect(source.where).toMatch(/\b(19|20)\d\d\b/);
   });
 
-  test('is contrasted only with other concepts', () => {
+  test('the concept is contrasted only with other concepts', () => {
     const others = confusedWith.map((one) => one.id);
     expect(others.length).toBeGreaterThanOrEqual(2);
     expect(others).not.toContain(id);
@@ -54,17 +54,17 @@ describe.each(concepts)('$name', ({ id, name, definition, atWorkWhere, goesWrong
     for (const { difference } of confusedWith) expect(difference, name).toMatch(/^[A-Z“].*[.]$/);
   });
 
-  test('is drilled by a kata of the catalogue', () => {
+  test('the concept is drilled by a kata of the catalogue', () => {
     expect(katasDrilling(id)).not.toEqual([]);
   });
 
-  test('points to incidents whose key agrees, and to no more than four, lest the list become a key itself', () => {
+  test('the concept points to at most four incidents, and their keys agree', () => {
     expect(shown.incidents.length).toBeLessThanOrEqual(4);
     expect(new Set(shown.incidents).size).toBe(shown.incidents.length);
     for (const slug of shown.incidents) expect(keyOf(slug)?.concepts, slug).toContain(id);
   });
 
-  test('retells no incident from the catalogue', () => {
+  test('the concept retells no incident from the catalogue', () => {
     const publishers =
       /\b(AWS|Amazon|Cloudflare|Facebook|GitHub|GitLab|Google|Kinesis|Mozilla|Firefox|PagerDuty|Roblox|Stripe)\b/;
     expect(goesWrong).not.toMatch(publishers);
@@ -72,7 +72,7 @@ describe.each(concepts)('$name', ({ id, name, definition, atWorkWhere, goesWrong
   });
 });
 
-test('the files of the folder and the list agree', () => {
+test('every concept has a file, and every file is listed', () => {
   const own = [
     'accuracy.ts',
     'concept.ts',

@@ -54,7 +54,7 @@ test('only the cohort’s languages earn points, even within one attempt', () =>
   expect(creditFor(raft, [first, second, explained(raft)], python).metMs).toBe(second.at.getTime());
 });
 
-test('clocks is met with the pass that completes the pair, and a faster pass later changes nothing', () => {
+test('a learner meets clocks with the pass that completes the pair, not with a faster one later', () => {
   const [one, two] = [submission(attempt(clocks, 'timed')), submission(attempt(clocks, 'timed'))];
   const remembered = submission(attempt(clocks, 'from-memory'), { part: 'process' });
   const faster = submission(attempt(clocks, 'from-memory'), { usedMs: 1 });
@@ -62,7 +62,7 @@ test('clocks is met with the pass that completes the pair, and a faster pass lat
   expect(creditFor(clocks, [one, two, remembered, faster, explained(clocks)]).metMs).toBe(remembered.at.getTime());
 });
 
-test('payments is met with the first argument of enough words in the attempt that passed', () => {
+test('a learner meets payments with the first long enough argument of the passing attempt', () => {
   const sitting = attempt(payments, 'timed');
   const texts = [argument(sitting, { words: 3, at: into(sitting, 12) }), argument(sitting, { at: into(sitting, 15) })];
   const records = [submission(sitting), ...texts, argument(sitting), explained(payments)];
@@ -77,7 +77,7 @@ test('the outage kata needs accepted analyses of two of the cohort’s incidents
   expect(metMs(['a', 'b'])).toBeNull();
 });
 
-test('no review makes a learner late who submitted in time', () => {
+test('a learner who submitted in time never becomes late through a review', () => {
   const pass = submission(attempt(raft, 'timed'));
   const dueMs = pass.at.getTime() + dayMs;
   const revised = explanation(raft, { review: accepted, at: new Date(dueMs + 9 * dayMs) });
@@ -99,7 +99,7 @@ test('a learner stays late after the work is done, until an instructor excuses i
   expect(lateness([explained(raft), pass], dueMs + 30 * dayMs, true)).toBe('excused');
 });
 
-test('accepting a later analysis does not make a learner late who submitted two in time', () => {
+test('a learner with two analyses in time does not become late when a later one is accepted', () => {
   for (const review of [waiting, returned])
     for (const later of ['b', 'c']) {
       const inTime = [explained(outage), analysed('a'), analysed('b', review)];

@@ -23,7 +23,7 @@ const alreadyFollowed = existsSync(join(import.meta.dirname, '../katas', kata.sl
 
 // It builds and tests a second copy of the product.
 test.skipIf(alreadyFollowed || !isFull)(
-  'the steps in “Adding a kata” lead to a working kata, and touch only its folder and the catalogue',
+  '“Adding a kata” leads to a working kata, and touches only its folder and the catalogue',
   { timeout: 600_000 },
   () => {
     const copy = mkdtempSync(join(tmpdir(), 'dojo-recipe-'));

@@ -33,7 +33,7 @@ test('a variant takes code, and adds nothing to the standard', () => {
   }
 });
 
-test('every open kata has its content contract tried', () => {
+test('every open kata has a test of its content contract', () => {
   for (const { slug } of catalogue.filter(({ status }) => status === 'open'))
     expect(existsSync(join(import.meta.dirname, '../katas', slug, 'content.test.ts')), slug).toBe(true);
 });

@@ -9,12 +9,12 @@ import { readRules } from './read-rules.ts';
 const wordsPerMinute = 200;
 
 describe.each(catalogue.filter(({ status }) => status === 'open'))('the prompt of $slug', ({ slug, limitMinutes }) => {
-  test('is short, ties every promise to a rule, and gives every rule a sentence and a hint', async () => {
+  test('the prompt is short, ties each promise to a rule, and each rule has a sentence and a hint', async () => {
     const rules = ((await readRules())[slug] ?? []).map(({ id }) => id);
     expect(promptFaults(await readKataTexts(slug), rules)).toEqual([]);
   });
 
-  test('takes less than a quarter of the time limit to read', async () => {
+  test('the prompt takes less than a quarter of the time limit to read', async () => {
     const { prompt } = await readKataTexts(slug);
     expect(countWords(plainText(parseMarkdown(prompt))) / wordsPerMinute).toBeLessThan(limitMinutes / 4);
   });

@@ -24,11 +24,11 @@ describe.each(judgedKatas.flatMap((kata) => guestsOf(kata).map((language) => ({ 
     const javaScriptIn = (text: string) =>
       (text.match(javaScript) ?? []).filter((word) => !shared[language]?.includes(word));
 
-    test('the prompt and the hints use no word of JavaScript’s', () => {
+    test('the prompt and the hints use no JavaScript terms', () => {
       expect(javaScriptIn([worded.prompt, ...worded.hints].join('\n'))).toEqual([]);
     });
 
-    test('the rules use no word of JavaScript’s', () => {
+    test('the rules use no JavaScript terms', () => {
       const words = rules
         .map((rule) => ruleIn(language, slug, rule))
         .flatMap(({ title, explanation, source }) => [title, explanation, source])

@@ -17,16 +17,19 @@ const exportIn: Record<EngineKind, RegExp> = {
 const namesIn = (language: Language, source = ''): string[] =>
   [...source.matchAll(exportIn[engineOf(language)])].map(([, a, b]) => a ?? b!).sort();
 
-test.each(katas)('$slug: type-checks against the contract, as the editor would', async ({ slug, languages }) => {
-  const { contracts, signatures } = await readKataTexts(slug);
-  const files = languages
-    .filter((language) => !isGuest(language))
-    .map((language) => [fileNameIn(language, 'memory'), signatures[language] ?? ''] as const);
-  expect(typeProblems(slug, contracts.typescript!, files)).toEqual([]);
-});
+test.each(katas)(
+  'the signatures of $slug type-check against the contract, as in the editor',
+  async ({ slug, languages }) => {
+    const { contracts, signatures } = await readKataTexts(slug);
+    const files = languages
+      .filter((language) => !isGuest(language))
+      .map((language) => [fileNameIn(language, 'memory'), signatures[language] ?? ''] as const);
+    expect(typeProblems(slug, contracts.typescript!, files)).toEqual([]);
+  },
+);
 
 test.each(katas)(
-  '$slug: exports what the judge asks for, in every language',
+  'the signatures of $slug export what the judge asks for, in every language',
   async ({ slug, languages, fromMemory }) => {
     const { contracts, signatures } = await readKataTexts(slug);
     const part = fromMemory && (await import(`../katas/${slug}/suite/parts/${fromMemory.part}.ts`));
@@ -41,7 +44,7 @@ test.each(katas)(
   },
 );
 
-test.each(katas)('$slug: explains nothing', async ({ slug, languages }) => {
+test.each(katas)('the signatures of $slug explain nothing', async ({ slug, languages }) => {
   const { signatures } = await readKataTexts(slug);
   for (const language of languages.filter(isGuest)) expect(signatures[language]).not.toMatch(/#|"""|\/[/*]/);
   for (const language of languages.filter((one) => !isGuest(one))) {

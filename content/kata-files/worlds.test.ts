@@ -45,7 +45,7 @@ test.each(worlds)('%s has the same settings and stages as its suite', async (ent
   expect(await behaviourOf(entry)).toEqual(await behaviourOf(entry.replace('/world/', '/suite/')));
 });
 
-test('exactly the katas that can be steered say so in their records', () => {
+test('a kata is marked as steerable exactly if its world can be steered', () => {
   const said = catalogue.flatMap(({ slug, steerable }) =>
     steerable ? `content/katas/${slug}/world/steering/index.ts` : [],
   );

@@ -42,7 +42,7 @@ describe.each(levelSets)('$name', (set) => {
       expect(await failedBy(level.shortest.slice(0, -1))).not.toContain(level.goal);
     });
 
-    test('the same moves break neither the fixed program nor any solution', async () => {
+    test('the winning moves break neither the fixed program nor any solution', async () => {
       const opening = { kind: 'level', setup: level.setup } as const;
       for (const play of rightPlayers) {
         const moves: string[] = [];

@@ -4,21 +4,21 @@ import { checkArgument } from './argument.ts';
 import { checkSentence, findExplanationTask } from './explanations.ts';
 import { requiredKatas } from '../standing/required-katas.ts';
 
-it('asks for a sentence about every required kata', () => {
+it('every required kata asks for an explanation', () => {
   for (const slug of requiredKatas) expect(findExplanationTask(slug), slug).toBeDefined();
   expect(findExplanationTask('nothing')).toBeUndefined();
 });
 
-it('starts each audience in lower case, because it follows a colon', () => {
+it('each audience starts in lower case, because it follows a colon', () => {
   for (const { reader } of catalogue.flatMap(({ explanation }) => explanation ?? [])) expect(reader).toMatch(/^[a-z]/);
 });
 
-it('takes one sentence of six to sixty words', () => {
+it('an explanation may be one sentence of six to sixty words', () => {
   expect(checkSentence('Take the larger counter, then count the event itself.')).toEqual({ kind: 'ready', words: 9 });
   expect(checkSentence('One two three\nfour five six')).toEqual({ kind: 'ready', words: 6 });
 });
 
-it('takes one that names, abbreviates and quotes', () => {
+it('an explanation may contain names, abbreviations and quotations', () => {
   const sentence =
     'A key is kept in a database, e.g. PostgreSQL, before “Was I charged?” can be asked, cf. Helland et al. 2012.';
   expect(checkSentence(sentence)).toMatchObject({ kind: 'ready' });
@@ -31,11 +31,11 @@ it.each([
   ['Take the larger counter.', 'Write at least 6 words. You have 4.'],
   ['word '.repeat(61), 'Write at most 60 words. You have 61.'],
   ['w'.repeat(100_000), 'This is too long for one sentence.'],
-])('refuses %j', (text, message) => {
+])('the explanation %j is refused', (text, message) => {
   expect(checkSentence(text)).toEqual({ kind: 'refused', message });
 });
 
-it('counts an argument to fifty words', () => {
+it('an argument needs fifty words', () => {
   expect(checkArgument({ argument: 'word '.repeat(49) })).toMatchObject({
     kind: 'too-short',
     words: 49,
@@ -49,7 +49,7 @@ it('counts an argument to fifty words', () => {
   });
 });
 
-it('counts an argument’s visible words, ignoring zero-width spaces', () => {
+it('zero-width spaces add no words to an argument', () => {
   const split = [...'effectively'].join('\u200B');
   expect(checkArgument({ argument: `${split} `.repeat(5) })).toMatchObject({ kind: 'too-short', words: 5 });
   expect(checkArgument({ argument: '\u200B '.repeat(60) })).toMatchObject({ kind: 'too-short', words: 0 });

@@ -15,22 +15,22 @@ it.each([
   ['A vote is\u2028durable before it is sent.', 1],
   ['Wait 1.5 times the period, i.e. longer than any message takes.', 1],
   ['A vote is durable.\u200BThen it is sent.', 1],
-])('counts the sentences of %j', (text, count) => {
+])('%j has the expected number of sentences', (text, count) => {
   expect(countSentences(text)).toBe(count);
 });
 
-it.each(sentenceCases)('counts as a reader does in %j', (text, count) => {
+it.each(sentenceCases)('%j has as many sentences as a reader would count', (text, count) => {
   expect(countSentences(text)).toBe(count);
 });
 
-it('counts words, not punctuation, and numbers as words', () => {
+it('numbers count as words, but punctuation does not', () => {
   expect(countWords('One node, one vote — 2 of 3; that’s all.')).toBe(9);
   expect(countWords('')).toBe(0);
   // Unicode treats bare underscores as a word, but no reader would.
   expect(countWords('__ ___ snake_case')).toBe(1);
 });
 
-it('ignores invisible characters, which neither make nor split words', () => {
+it('invisible characters neither make nor split words', () => {
   expect(countWords('a ma\u200Bjority of no\u00ADdes \u202E \uFEFF')).toBe(4);
 });
 
@@ -38,10 +38,10 @@ it.each([
   ['It was late, i.e. too late.', 7],
   ['node.js, at blog.example.com, says a:b', 9],
   ['From 18:03 on, 1,200 of 1.5 million', 8],
-])('counts the words of %j alike in every engine, whether or not it joins words at a full stop', (text, count) => {
+])('%j has the same word count whether or not an engine joins words at a full stop', (text, count) => {
   expect(countWords(text)).toBe(count);
 });
 
-it('returns only the visible part of a text', () => {
+it('the visible part of a text leaves out its invisible characters', () => {
   expect(visible('a\u0000b\u202Ec\u00ADd \n\t e\uD800')).toBe('a\uFFFDbcd e\uFFFD');
 });

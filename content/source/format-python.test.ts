@@ -25,7 +25,7 @@ test('formatting sets quotes and indentation, and keeps Windows line endings', (
   expect(format("if a:\r\n\tb('c')\r\n")).toBe('if a:\r\n    b("c")\r\n');
 });
 
-test('a syntax error is reported with its place, and an unused import is none', () => {
+test('formatting reports where a syntax error is, and ignores an unused import', () => {
   expect(formatPython('import json\nb = = 1\n')).toMatchObject({ kind: 'syntax-error', line: 2 });
   expect(syntaxErrorsIn('import json\n"𝒜" + $\n')[0]).toMatchObject({ startLineNumber: 2, startColumn: 8 });
 });

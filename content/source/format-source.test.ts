@@ -43,10 +43,10 @@ test('code that is nested too deeply for the formatter is not called a syntax er
   expect(await formatSource('['.repeat(30_000) + ']'.repeat(30_000), 'javascript', null)).toEqual({ kind: 'failed' });
 });
 
-describe('in the payments kata', () => {
+describe('the payments kata', () => {
   const answer = "return { status: 422, body: { error: 'this key was used with a different request body' } };";
 
-  test('a handler that would count as longer at 80 columns stays wide, while its helpers are wrapped', async () => {
+  test('a handler stays wide if wrapping would raise its count, but its helpers are wrapped', async () => {
     const source = `function refuse() { ${answer} }\nexport const handlePayment = async () => { ${answer} }`;
     const formatted = await format(source, 'typescript', handlerLimit.function);
     expect(formatted.keptWide).toBe(true);

@@ -41,11 +41,11 @@ test.each<[string, number, string[]]>([
     5,
     ['var Pay = func() {}', 'func init() {', '\tPay = func() {', '\t\ta()', '\t}', '}'],
   ],
-])('counts %s', (_, lines, source) => {
+])('Go’s line counter counts %s', (_, lines, source) => {
   expect(count(...source)).toBe(lines);
 });
 
-test('finds no function in a method or a local variable', () => {
+test('Go’s line counter finds no function in a method or a local variable', () => {
   expect(count('func (s server) Pay() {}', 'func other() {', '\tvar Pay = func() {}', '}')).toBe('absent');
 });
 
@@ -55,4 +55,4 @@ test.each([
   'func Pay() { "',
   'var Pay = a\nvar a = Pay',
   `func Pay() ${'{'.repeat(60_000)}`,
-])('counts text that does not compile (%#)', (source) => expect(count(source)).toBe(1));
+])('Go’s line counter counts text that does not compile (%#)', (source) => expect(count(source)).toBe(1));

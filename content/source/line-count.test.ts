@@ -7,18 +7,18 @@ const lines = async (source: string, language: 'typescript' | 'javascript' = 'ty
 };
 const statements = (count: number) => Array.from({ length: count }, (_, index) => `  a(${index});`).join('\n');
 
-test('counts from the signature to the closing brace, in either language', async () => {
+test('the line counter counts from the signature to the closing brace, in either language', async () => {
   const source = `export async function handlePayment(a) {\n${statements(27)}\n}\n${statements(50)}`;
   expect(await lines(source)).toBe(29);
   expect(await lines(source, 'javascript')).toBe(29);
 });
 
-test('counts the formatted function, not the original layout', async () => {
+test('the line counter counts the formatted function, not the original layout', async () => {
   expect(await lines('export function handlePayment(a){a(1);a(2);a(3)}')).toBe(5);
   expect(await lines('export function handlePayment(\na\n)\n{\n\n\na(\n1\n)\n}')).toBe(3);
 });
 
-test('leaves out blank lines and comments, and counts code beside a comment', async () => {
+test('the line counter leaves out blank lines and comments, and counts code beside a comment', async () => {
   const source = `export function handlePayment(a) {
     // one
 
@@ -32,12 +32,12 @@ test('leaves out blank lines and comments, and counts code beside a comment', as
   expect(await lines(source)).toBe(6);
 });
 
-test('exempts nothing from being formatted', async () => {
+test('no comment exempts code from formatting before the count', async () => {
   const source = 'export function handlePayment(a) {\n  // prettier-ignore\n  a(1); if (a) { a(2); a(3) }\n}';
   expect(await lines(source)).toBe(7);
 });
 
-test('finds the function however it is exported', async () => {
+test('the line counter finds the function however it is exported', async () => {
   const body = '{\n  a(1);\n}';
   expect(await lines(`export const handlePayment = async (a) => ${body};`)).toBe(3);
   expect(await lines(`export const handlePayment: Handler = function (a) ${body};`)).toBe(3);
@@ -47,16 +47,16 @@ test('finds the function however it is exported', async () => {
   expect(await lines(`export function handlePayment(a: 1): 1;\nexport function handlePayment(a: any) ${body}`)).toBe(3);
 });
 
-test('counts the whole of a call that makes the function', async () => {
+test('the line counter counts the whole call that creates the function', async () => {
   expect(await lines(`export const handlePayment = guarded(async (a) => {\n${statements(40)}\n});`)).toBe(42);
 });
 
-test('is not taken in by another function of that name', async () => {
+test('the line counter ignores another function of the same name', async () => {
   const inner = `function outer() {\n  function handlePayment() {\n    return 1;\n  }\n  return handlePayment;\n}`;
   expect(await lines(`${inner}\nexport function handlePayment(a) {\n${statements(35)}\n}`)).toBe(37);
 });
 
-test('reports a missing function, and a source that cannot be formatted', async () => {
+test('the line counter reports a missing function, and a source that cannot be formatted', async () => {
   expect(await lines('export const { handlePayment } = makeHandlers();')).toBe('absent');
   expect(await lines('const handlePayment = handlePayment; export { handlePayment };')).toBe('absent');
   expect(await lines('export function handlePayment( {')).toBe('unformattable');

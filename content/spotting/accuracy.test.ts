@@ -12,35 +12,35 @@ const answers = (...given: [string, ...string[]][]): PickedAnswer[] =>
   given.map(([vignette, ...picked], index) => ({ vignette, picked, answeredAt: index }));
 const of = (id: string, given: PickedAnswer[]) => accuracyByConcept(given).find(({ concept }) => concept === id);
 
-test('the examples show what they are said to show', () => {
+test('the stories in these tests show the expected concepts', () => {
   expect(findStory(single)?.concepts).toEqual(['quorums']);
   expect(findStory(pair)?.concepts).toEqual(['quorums', 'replication']);
 });
 
-test('all fifteen are listed before anything was answered', () => {
+test('all fifteen concepts are listed before the first answer', () => {
   const none = accuracyByConcept([]);
   expect(none.map(({ concept }) => concept)).toEqual(conceptIds);
   for (const { asked, right, lastTenRight } of none) expect([asked, right, lastTenRight]).toEqual([0, 0, 0]);
 });
 
-test('an answer counts for what its vignette shows, not for what was picked', () => {
+test('an answer counts towards the story’s concept, not the picked one', () => {
   const given = answers([single, 'partitions']);
   expect(of('quorums', given)).toMatchObject({ asked: 1, right: 0 });
   expect(of('partitions', given)).toMatchObject({ asked: 0, right: 0 });
 });
 
-test('of a vignette with two concepts each counts for itself', () => {
+test('a story’s two concepts are counted separately', () => {
   const given = answers([pair, 'quorums', 'overload']);
   expect(of('quorums', given)).toMatchObject({ asked: 1, right: 1 });
   expect(of('replication', given)).toMatchObject({ asked: 1, right: 0 });
 });
 
-test('who picks more than was asked for has named nothing', () => {
+test('an answer with too many picks names no concept', () => {
   expect(of('quorums', answers([single, 'quorums', 'partitions']))).toMatchObject({ asked: 1, right: 0 });
   expect(of('quorums', answers([single, ...conceptIds]))).toMatchObject({ asked: 1, right: 0 });
 });
 
-test('the last ten are the latest ten, however the answers are ordered', () => {
+test('recent accuracy uses the latest ten answers, in any order of input', () => {
   const misses = Array.from({ length: 4 }, () => [single, 'overload'] as [string, string]);
   const hits = Array.from({ length: 8 }, () => [single, 'quorums'] as [string, string]);
   const given = answers(...misses, ...hits);
@@ -49,6 +49,6 @@ test('the last ten are the latest ten, however the answers are ordered', () => {
   expect(of('quorums', answers(...hits, ...misses))).toMatchObject({ right: 8, lastTenRight: 6 });
 });
 
-test('an answer to a vignette that is no more counts nowhere', () => {
+test('an answer to a removed story does not count', () => {
   expect(accuracyByConcept(answers(['withdrawn', 'quorums']))).toEqual(accuracyByConcept([]));
 });

@@ -5,20 +5,20 @@ import { findStory, stories } from './stories/stories.ts';
 
 const shown = (id: string): readonly string[] => findStory(id)?.concepts ?? [];
 
-test('every vignette is introduced once', () => {
+test('every story is introduced once', () => {
   expect([...introduction].sort()).toEqual(stories.map(({ id }) => id).sort());
 });
 
-test('the order is that of no file, and the same however the stories are listed', () => {
+test('stories are introduced in a shuffled order that does not depend on their listing', () => {
   expect(introduction).not.toEqual(stories.map(({ id }) => id));
   expect(introductionOf([...stories].reverse())).toEqual(introduction);
 });
 
-test('every concept is met within the first two dozen', () => {
+test('a learner meets every concept within the first 24 stories', () => {
   expect(new Set(introduction.slice(0, 24).flatMap(shown))).toEqual(new Set(conceptIds));
 });
 
-test('in the first forty, no concept comes again within seven', () => {
+test('no concept repeats within seven stories among the first forty', () => {
   const first = introduction.slice(0, 40);
   for (const [index, id] of first.entries())
     for (const earlier of first.slice(Math.max(0, index - 6), index))
@@ -28,6 +28,6 @@ test('in the first forty, no concept comes again within seven', () => {
       ).toEqual([]);
 });
 
-test('which concept comes last in a round is not settled by the others', () => {
+test('a learner cannot deduce a round’s last concept from the others', () => {
   expect(new Set(introduction.slice(0, 15).flatMap(shown)).size).toBeLessThan(15);
 });

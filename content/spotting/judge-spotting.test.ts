@@ -13,16 +13,16 @@ const one: SpottingStory = {
 };
 const two: SpottingStory = { ...one, id: 'two', concepts: ['quorums', 'replication'] };
 
-describe('a vignette that shows one concept', () => {
-  test('is right when that one is picked, and nothing else', () => {
+describe('stories with one concept', () => {
+  test('an answer is right if it picks only the story’s concept', () => {
     expect(judgeSpotting(one, ['quorums'])).toEqual({ right: true, met: ['quorums'], missed: [], wrong: [] });
   });
 
-  test('is wrong when nothing is picked', () => {
+  test('an empty answer is wrong', () => {
     expect(judgeSpotting(one, [])).toEqual({ right: false, met: [], missed: ['quorums'], wrong: [] });
   });
 
-  test('is wrong when another is picked, with the author’s reason for a tempting one', () => {
+  test('another concept is wrong, and a tempting one gets the author’s reason', () => {
     expect(judgeSpotting(one, ['partitions'])).toEqual({
       right: false,
       met: [],
@@ -31,18 +31,18 @@ describe('a vignette that shows one concept', () => {
     });
   });
 
-  test('is wrong with an extra pick, but still credits the concepts it found', () => {
+  test('an answer with an extra pick is wrong, but gets credit for the concept that it found', () => {
     expect(judgeSpotting(one, ['quorums', 'partitions'])).toMatchObject({ right: false, met: ['quorums'], missed: [] });
   });
 });
 
-describe('a vignette that shows two concepts', () => {
-  test('is right when both are picked, in either order', () => {
+describe('stories with two concepts', () => {
+  test('an answer is right if it picks both concepts, in either order', () => {
     expect(judgeSpotting(two, ['quorums', 'replication'])).toMatchObject({ right: true, missed: [], wrong: [] });
     expect(judgeSpotting(two, ['replication', 'quorums'])).toMatchObject({ right: true, missed: [], wrong: [] });
   });
 
-  test('is wrong when one of them is missing', () => {
+  test('an answer is wrong if it misses one of two concepts', () => {
     expect(judgeSpotting(two, ['replication'])).toEqual({
       right: false,
       met: ['replication'],
@@ -52,7 +52,7 @@ describe('a vignette that shows two concepts', () => {
   });
 });
 
-test('a pick that nobody foresaw is answered with what the story would have to contain', () => {
+test('an unforeseen pick is told what the story would have to contain', () => {
   const { wrong } = judgeSpotting(one, ['physical-clocks']);
   expect(wrong).toEqual([
     {
@@ -69,7 +69,7 @@ test('a repeated pick counts once, and an unknown id is wrong', () => {
   expect(wrong.map(({ id }) => id)).toEqual(['__proto__', '<script>']);
 });
 
-test('every pick in every vignette is judged with a reason', () => {
+test('every pick in every story is judged with a reason', () => {
   for (const vignette of stories) {
     expect(judgeSpotting(vignette, vignette.concepts).right).toBe(true);
     for (const { why } of judgeSpotting(vignette, conceptIds).wrong) expect(why).toMatch(/^[A-Z“].*[.?]$/);

@@ -8,7 +8,7 @@ const two = stories.find(({ concepts }) => concepts.length === 2)!;
 const [shown] = one.concepts;
 const other = one.tempting[0]!.id;
 
-it('counts answers and learners, and says what a concept was taken for most often', () => {
+it('a missed concept shows its answers, its learners and its most common mix-up', () => {
   const missed = missedConcepts([
     { vignette: one.id, picked: [shown], answers: 3, learners: ['a', 'b'] },
     { vignette: one.id, picked: [other], answers: 2, learners: ['b', 'c'] },
@@ -18,7 +18,7 @@ it('counts answers and learners, and says what a concept was taken for most ofte
   ]);
 });
 
-it('counts each concept of a story that shows two for itself', () => {
+it('a story’s two concepts are counted separately', () => {
   const [named, left] = two.concepts as [string, string];
   const missed = missedConcepts([{ vignette: two.id, picked: [named], answers: 1, learners: ['a'] }]);
   expect(missed.map(({ concept, missed }) => [concept, missed])).toEqual([
@@ -27,7 +27,7 @@ it('counts each concept of a story that shows two for itself', () => {
   ]);
 });
 
-it('misses exactly what each learner’s own accuracy does not count as right', () => {
+it('a cohort’s misses agree with its learners’ own accuracy', () => {
   const answers = stories.flatMap((vignette, index) => [
     { vignette: vignette.id, picked: [...vignette.concepts], answeredAt: index },
     { vignette: vignette.id, picked: [vignette.tempting[index % vignette.tempting.length]!.id], answeredAt: index },

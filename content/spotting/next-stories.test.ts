@@ -14,7 +14,7 @@ const answer = (vignette: string, right: boolean, minutes = 0): SpottingAnswer =
 });
 const ids = (answers: SpottingAnswer[], now: number) => nextStories(answers, now).map(({ id }) => id);
 
-test('at the start everything is new, in the order of introduction', () => {
+test('a new learner gets every story as new, in order of introduction', () => {
   const next = nextStories([], start);
   expect(next.map(({ id }) => id)).toEqual(introduction);
   expect(new Set(next.map(({ kind }) => kind))).toEqual(new Set(['new']));
@@ -41,7 +41,7 @@ test('a miss comes back after ten minutes, before anything new', () => {
   });
 });
 
-test('a miss comes back until it is got right', () => {
+test('a missed story comes back until the learner gets it right', () => {
   const answers = [answer(first, false), answer(first, false, 10), answer(first, false, 20)];
   expect(ids(answers, start + 30 * minuteMs)[0]).toBe(first);
   expect(ids([...answers, answer(first, true, 30)], start + 60 * minuteMs)).not.toContain(first);
@@ -54,7 +54,7 @@ test('a story that was once missed comes back sooner than one that never was', (
   expect(mended).toBeLessThan(easy);
 });
 
-test('the longest overdue is asked first', () => {
+test('the most overdue story is asked first', () => {
   const answers = [answer(second, false, 0), answer(first, false, 3), answer(third, false, 1)];
   expect(ids(answers, start + dayMs).slice(0, 3)).toEqual([second, third, first]);
 });
@@ -64,7 +64,7 @@ test('stories due at the same moment come in order of introduction', () => {
   expect(ids(answers, start + dayMs).slice(0, 3)).toEqual([first, second, third]);
 });
 
-test('nothing is asked when all is known and nothing is due', () => {
+test('the drill asks nothing if every story is known and none is due', () => {
   const answers = introduction.map((id, index) => answer(id, true, index));
   expect(nextStories(answers, start + 60 * minuteMs)).toEqual([]);
   expect(nextReturn(answers, start + 60 * minuteMs)).toBe(start + 2 * dayMs);
@@ -79,7 +79,7 @@ test('the same answers give the same list, in any order', () => {
   expect(nextStories([...answers].reverse(), now)).toEqual(nextStories(answers, now));
 });
 
-test('an answer to a vignette that is no more changes nothing', () => {
+test('an answer to a removed story changes nothing', () => {
   expect(nextStories([answer('withdrawn', false)], start + dayMs)).toEqual(nextStories([], start));
   expect(nextReturn([answer('withdrawn', false)], start)).toBeUndefined();
 });
@@ -107,7 +107,7 @@ test('due stories are asked however many new ones there were', () => {
   expect(newToday(repeated, start + 2 * dayMs)).toEqual({ left: newPerDay });
 });
 
-test('a learner who took extra new stories gets no more until the last day’s count drops below the limit', () => {
+test('extra new stories hold back others until the day’s count drops below the limit', () => {
   const answers = met(newPerDay + 3);
   const now = start + 60 * minuteMs;
   expect(newToday(answers, now)).toEqual({ left: 0, moreAt: start + 3 * minuteMs + dayMs });

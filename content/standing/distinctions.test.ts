@@ -25,14 +25,14 @@ describe('Fluent', () => {
   const inPython = ['logical-clocks', 'raft-election', 'idempotent-payments'].map((kata) =>
     pass(kata, { language: 'python' }),
   );
-  it('is earned once every coding kata is also passed in Python', () => {
+  it('Fluent is earned once every coding kata is also passed in Python', () => {
     expect(distinction('fluent', ...everyKataTwice, ...inPython.slice(1))).toMatchObject({
       text: expect.stringContaining('4 of 4 katas passed twice, 2 of 3 in two languages or with a variant.'),
       state: { kind: 'open' },
     });
     expect(distinction('fluent', ...everyKataTwice, ...inPython).state.kind).toBe('earned');
   });
-  it('counts Go as a language of its own, beside TypeScript or Python', () => {
+  it('Fluent counts Go as a language of its own, beside TypeScript or Python', () => {
     const inGo = inPython.map(({ kata }) => pass(kata, { language: 'go' }));
     const analyses = everyKataTwice.filter(({ kind }) => kind !== 'submission');
     const inGoAgain = inPython.map(({ kata }) => pass(kata, { language: 'go' }));
@@ -40,14 +40,14 @@ describe('Fluent', () => {
     expect(distinction('fluent', ...analyses, ...inPython, ...inGo).state.kind).toBe('earned');
     expect(distinction('fluent', ...analyses, ...inGo, ...inGoAgain).state.kind).toBe('open');
   });
-  it('is not offered if a kata has one language only', () => {
+  it('Fluent is not offered if a kata has one language only', () => {
     const katas = allOpen.map((kata) => ({
       ...kata,
       languages: kata.languages.filter((one) => one !== 'python' && one !== 'go'),
     }));
     expect(distinctionsOf(everyKataTwice, katas).map(({ id }) => id)).not.toContain('fluent');
   });
-  it('names the language that a kata still lacks', () => {
+  it('Fluent names the language that a kata still lacks', () => {
     const raft = allOpen.find(({ slug }) => slug === 'raft-election')!;
     const practised = submission(attempt(raft.slug, 'practice'), { language: 'python' });
     expect(secondWayFor([], raft, allOpen)).toBeNull();
@@ -55,7 +55,7 @@ describe('Fluent', () => {
     expect(secondWayFor(inPython, raft, allOpen)?.language).toBe('typescript');
     expect(secondWayFor([...everyKataTwice, ...inPython], raft, allOpen)).toBeNull();
   });
-  it('names a kata’s open variants, until one of them is passed', () => {
+  it('Fluent names a kata’s open variants, until one of them is passed', () => {
     const [raft, etcd] = ['raft-election', 'election-on-etcd'].map((slug) => allOpen.find((one) => one.slug === slug)!);
     const offered = (records: WorkItem[], katas: Kata[] = allOpen) =>
       secondWayFor(records, raft!, katas)?.variants.map(({ shortTitle }) => shortTitle);
@@ -74,7 +74,7 @@ describe('Fluent', () => {
     ['Raft, and etcd in practice', 'open', [pass('raft-election'), etcd('practice')]],
     ['Raft, and etcd given up', 'open', [pass('raft-election'), etcd('timed', { end: 'abandoned' })]],
     ['Raft in practice, and etcd', 'open', [submission(attempt('raft-election', 'practice')), etcd('timed')]],
-  ])('with %s is %s', (_what, state, family) => {
+  ])('Fluent with %s is %s', (_what, state, family) => {
     const rest = [...everyKataTwice, ...inPython].filter(({ kata }) => kata !== 'raft-election');
     expect(distinction('fluent', ...rest, ...family).state.kind).toBe(state);
   });
@@ -83,11 +83,11 @@ describe('Fluent', () => {
     ['earned', ['idempotent-payments', 'payments-on-dynamodb']],
     ['open', ['payments-on-redis', 'payments-on-dynamodb']],
     ['open', ['idempotent-payments', 'election-on-etcd']],
-  ])('is %s with %j for payments', (state, katas) => {
+  ])('Fluent is %s with %j for payments', (state, katas) => {
     const rest = [...everyKataTwice, ...inPython].filter(({ kata }) => kata !== 'idempotent-payments');
     expect(distinction('fluent', ...rest, ...katas.map((kata) => pass(kata))).state.kind).toBe(state);
   });
-  it('needs two attempts that count, in a catalogue that lacks no language', () => {
+  it('Fluent needs two attempts that count, in a catalogue that lacks no language', () => {
     const prose = allOpen.filter(({ languages }) => languages.length === 0);
     expect(distinctionsOf([analysed('gitlab-2017-01-31')], prose)[0]).toMatchObject({
       id: 'fluent',
@@ -99,10 +99,10 @@ describe('Fluent', () => {
 
 describe('a bonus', () => {
   const bonus = ['partition-majority-elects'];
-  it('needs a whole pass', () => {
+  it('a bonus needs a whole pass', () => {
     expect(distinction('raft-partition', pass('raft-election', { bonus, part: 'votes' })).state.kind).toBe('open');
   });
-  it('is earned by the first pass in time in which it held', () => {
+  it('a learner earns a bonus with the first pass in time that keeps its rule', () => {
     const started = attempt('raft-election', 'timed');
     const withBonus = submission(started, { at: into(started, 30), bonus });
     expect(distinction('raft-partition', submission(started), withBonus).state).toEqual({
@@ -110,16 +110,16 @@ describe('a bonus', () => {
       submission: withBonus,
     });
   });
-  it('is not earned in practice, nor by another kata', () => {
+  it('neither practice nor another kata earns a bonus', () => {
     const practised = submission(attempt('raft-election', 'practice'), { bonus });
     expect(distinction('raft-partition', practised, pass('logical-clocks', { bonus })).state).toEqual({ kind: 'open' });
     expect(distinction('claim-recovery', pass('raft-election', { bonus })).state).toEqual({ kind: 'open' });
   });
-  it('is not earned by a variant that shares its rule', () => {
+  it('a bonus is not earned by a variant that shares its rule', () => {
     const onRedis = pass('payments-on-redis', { bonus: [staleClaimRecovered.id] });
     expect(distinction('claim-recovery', onRedis).state).toEqual({ kind: 'open' });
   });
-  it('is offered by any open kata that declares it, even an optional one', () => {
+  it('a bonus is offered by any open kata that declares it, even an optional one', () => {
     const distinctions = [{ id: 'tidy', invariant: 'no-waste', title: 'Tidy', text: 'Nothing is wasted.' }];
     const kata = { ...allOpen[0]!, required: false, distinctions };
     const records = [pass(kata.slug, { bonus: ['no-waste'] })];
@@ -127,11 +127,11 @@ describe('a bonus', () => {
     expect(tidy([kata])).toMatchObject({ title: 'Tidy', state: { kind: 'earned' } });
     expect(tidy([{ ...kata, status: 'coming' }])).toBeUndefined();
   });
-  it('has a unique id', () => {
+  it('a bonus has a unique id', () => {
     const ids = distinctionsOf([], allOpen).map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
   });
-  it('is named as the suites name it', () => {
+  it('a bonus is named as the suites name it', () => {
     const held = [
       pass('raft-election', { bonus: [partitionMajorityElects.id] }),
       pass('idempotent-payments', { bonus: [staleClaimRecovered.id] }),

@@ -26,7 +26,7 @@ const explained = (...katas: string[]) => katas.map((kata) => explanation(kata, 
 const clocksMet = [pass('logical-clocks'), pass('logical-clocks', 'from-memory')];
 const everySentence = explained(...allOpen.map(({ slug }) => slug));
 
-it('begins with the first kata, without a clock', () => {
+it('the next step begins with the first kata, without a clock', () => {
   expect(next()).toEqual({
     kind: 'begin',
     kata: 'logical-clocks',
@@ -37,7 +37,7 @@ it('begins with the first kata, without a clock', () => {
   });
 });
 
-it('offers the clock only after a first pass that was not given up', () => {
+it('the next step offers the clock only after a first pass that was not given up', () => {
   const failed = submission(attempt('logical-clocks', 'timed'), { outcome: 'failed' });
   const givenUp = submission(attempt('logical-clocks', 'timed', { end: 'abandoned' }));
   expect(next(failed, givenUp).href).toBe('/katas/logical-clocks?start=practice');
@@ -47,11 +47,11 @@ it('offers the clock only after a first pass that was not given up', () => {
   });
 });
 
-it('moves on to an untouched requirement before repeating the first kata from memory', () => {
+it('the next step moves on to an untouched requirement before repeating the first kata from memory', () => {
   expect(next(pass('logical-clocks'))).toMatchObject({ kata: 'raft-election', act: 'Open kata' });
 });
 
-it('asks for the repetition from memory once everything has been begun', () => {
+it('the next step is the repetition from memory once every requirement is begun', () => {
   const begun = [pass('logical-clocks'), pass('raft-election'), ...paid(), analysed('a'), analysed('b')];
   expect(next(...begun, ...everySentence)).toMatchObject({
     kind: 'begin',
@@ -60,23 +60,23 @@ it('asks for the repetition from memory once everything has been begun', () => {
   });
 });
 
-it('asks for a timed attempt if the pass from memory is done', () => {
+it('the next step asks for a timed attempt if the pass from memory is done', () => {
   const begun = [pass('logical-clocks', 'from-memory'), pass('raft-election'), ...paid(), analysed('a'), analysed('b')];
   expect(next(...begun, ...everySentence).href).toBe('/katas/logical-clocks?start=timed');
 });
 
-it('asks for a kata’s explanation as soon as its requirement is met', () => {
+it('the next step asks for a kata’s explanation as soon as its requirement is met', () => {
   expect(next(...clocksMet)).toMatchObject({ kind: 'explain', href: '/explanations/logical-clocks' });
   expect(next(...clocksMet, explanation('logical-clocks'))).toMatchObject({ kind: 'begin', kata: 'raft-election' });
 });
 
-it('sends a learner with a pass but no argument back to the running attempt', () => {
+it('the next step sends a learner with a pass but no argument back to the running attempt', () => {
   const running = attempt('idempotent-payments', 'timed', { end: null, endedAt: null });
   expect(next(submission(running))).toMatchObject({ kind: 'resume', href: '/katas/idempotent-payments' });
   expect(next(submission({ ...running, end: 'expired' }))).toMatchObject({ kind: 'begin', kata: 'logical-clocks' });
 });
 
-it('puts self-assessment first, then returned work', () => {
+it('the next step puts self-assessment first, then returned work', () => {
   const own = analysed('a', { kind: 'waiting', for: 'writer' });
   const back = explanation('raft-election', { review: returned });
   expect(next(own, back)).toMatchObject({ kind: 'assess', href: `/writings/${own.id}` });
@@ -86,14 +86,14 @@ it('puts self-assessment first, then returned work', () => {
   });
 });
 
-it('lets another incident be chosen while an analysis waits for its reader', () => {
+it('the next step offers another incident while an analysis awaits review', () => {
   const rest = [...clocksMet, pass('raft-election'), ...paid(), ...everySentence];
   const unread = analysed('a', { kind: 'waiting', for: 'instructor' });
   expect(next(...rest, unread)).toMatchObject({ act: 'Choose an incident', href: '/katas/outage-postmortem' });
   expect(next(...rest, unread, analysed('b'))).toMatchObject({ kind: 'wait', kata: null });
 });
 
-it('never sends anybody to a kata that is not open yet', () => {
+it('the next step never leads to a kata that is not open yet', () => {
   const onlyClocks = allOpen.map((kata) =>
     kata.slug === 'logical-clocks' ? kata : { ...kata, status: 'coming' as const },
   );
@@ -102,16 +102,16 @@ it('never sends anybody to a kata that is not open yet', () => {
   expect(step.title).toBe('The remaining katas aren’t open yet');
 });
 
-it('leads to the record of completion once all is met', () => {
+it('the next step leads to the record of completion once all is met', () => {
   const all = [...clocksMet, pass('raft-election'), ...paid(), analysed('a'), analysed('b'), ...everySentence];
   expect(next(...all)).toMatchObject({ kind: 'complete', href: '/standing#record' });
 });
 
-it('names the explanation so that it cannot be mistaken for the kata', () => {
+it('the next step names the explanation so that it cannot be mistaken for the kata', () => {
   expect(next(...clocksMet).title).toBe('Explain Lamport and vector clocks');
 });
 
-it('suggests assessing an argument only after all that the standard needs', () => {
+it('assessing an argument comes after every step that the standard needs', () => {
   const started = attempt('idempotent-payments', 'timed');
   const own = argument(started, { review: { kind: 'waiting', for: 'writer' } });
   const rest = [pass('raft-election'), analysed('a'), analysed('b'), ...everySentence, submission(started), own];
@@ -123,14 +123,14 @@ it('suggests assessing an argument only after all that the standard needs', () =
   expect(next(...rest, ...clocksMet).kind).toBe('complete');
 });
 
-it('asks for no revision that would add nothing', () => {
+it('the next step asks for no revision that would add nothing', () => {
   const unread = analysed('a', { kind: 'waiting', for: 'instructor' });
   expect(next(analysed('a'), analysed('b', returned)).kind).toBe('revise');
   expect(next(analysed('a'), analysed('a', returned)).kind).toBe('begin');
   expect(next(unread, analysed('b'), analysed('c', returned)).kind).toBe('begin');
 });
 
-it('offers one step per requirement after a pass, starting with that kata’s explanation', () => {
+it('a pass offers one step per requirement, starting with that kata’s explanation', () => {
   const steps = nextSteps(requirementsOf([pass('logical-clocks')], allOpen), allOpen, 'logical-clocks');
   expect(steps.map(({ standing, step }) => [standing.requirement.number, step.href])).toEqual([
     [5, '/explanations/logical-clocks'],

@@ -26,7 +26,7 @@ describe('repetition', () => {
     expect(repetition([], monday)).toEqual({ kind: 'never' });
   });
 
-  test('the better the first try, the later the second', () => {
+  test('a better first try postpones the second for longer', () => {
     expect([days([0, 'again']), days([0, 'hard']), days([0, 'good']), days([0, 'easy'])]).toEqual([1, 2, 3, 8]);
   });
 
@@ -49,13 +49,13 @@ describe('repetition', () => {
     expect(days([0, 'good'], [3, 'good'], [14, 'again'])).toBeLessThan(4);
   });
 
-  test('it is due from its moment on, and not a millisecond before', () => {
+  test('an item is due from its due time on, and not a millisecond before', () => {
     const dueAt = monday + 3 * dayMs;
     expect(repetition(results([0, 'good']), dueAt - 1)).toMatchObject({ dueAt, due: false, reviews: 1 });
     expect(repetition(results([0, 'good']), dueAt)).toMatchObject({ dueAt, due: true });
   });
 
-  test('the order in which results are given changes nothing, and the list is left as it was', () => {
+  test('the order of results does not matter, and their list is not modified', () => {
     const tries = results([0, 'again'], [1, 'good'], [4, 'hard'], [9, 'easy']);
     const backwards = Object.freeze([...tries].reverse());
     expect(repetition(backwards, monday)).toEqual(repetition(tries, monday));
@@ -80,7 +80,7 @@ describe('repetition', () => {
     expect(repetition(tries, monday)).toMatchObject({ intervalDays: 180 });
   });
 
-  test('at the pace of minutes, a miss comes back after ten minutes, and by days once it was right', () => {
+  test('at the pace of minutes, a miss returns in ten minutes and a right answer in days', () => {
     const missed = repetition([{ at: monday, rating: 'again' }], monday + 10 * minuteMs, 'by-minute');
     expect(missed).toMatchObject({ dueAt: monday + 10 * minuteMs, due: true });
     const mended = repetition(
@@ -125,11 +125,11 @@ describe('the rating of an attempt', () => {
     expect(rated({ usedMs: limitMs / 2, mode: 'from-memory' })).toBe('easy');
   });
 
-  test('practice is good at best', () => {
+  test('a practice pass is rated “good” at best', () => {
     expect(rated({ usedMs: 1, mode: 'practice' })).toBe('good');
   });
 
-  test('hints make no difference', () => {
+  test('hints do not affect the rating', () => {
     for (const usedMs of [limitMs / 4, limitMs, 2 * limitMs])
       expect(rated({ usedMs, hintsUsed: 7 })).toBe(rated({ usedMs, hintsUsed: 0 }));
   });

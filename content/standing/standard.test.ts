@@ -38,30 +38,30 @@ const countings = (number: 1 | 2 | 3 | 4 | 5, ...records: WorkItem[]) =>
   );
 const passed = (kata: string, mode: 'timed' | 'from-memory' | 'practice' = 'timed') => submission(attempt(kata, mode));
 
-it('has five requirements, in order', () => {
+it('the standard has five requirements, in order', () => {
   expect(standard.map(({ number }) => number)).toEqual([1, 2, 3, 4, 5]);
   const nobody = standingOf([], allOpen);
   expect(nobody.requirements.map(({ state, have }) => [state, have])).toEqual(Array(5).fill(['open', 0]));
   expect([nobody.met, nobody.waiting]).toEqual([0, 0]);
 });
 
-describe('“Only passes in `timed` or `from-memory` attempts within the limit count”', () => {
+describe('passes that count', () => {
   it.each(['timed', 'from-memory'] as const)('a pass in a %s attempt counts', (mode) => {
     expect(countings(2, passed(raft, mode))).toEqual(['counts']);
   });
-  it('up to the last millisecond of the 3 s of grace, and no longer', () => {
+  it('a pass counts up to the last millisecond of the 3 s of grace', () => {
     expect(graceMs).toBe(3000);
     const started = attempt(raft, 'timed');
     expect(countings(2, submission(started, { at: afterDeadline(started, 0) }))).toEqual(['counts']);
     expect(countings(2, submission(started, { at: afterDeadline(started, graceMs) }))).toEqual(['counts']);
     expect(countings(2, submission(started, { at: afterDeadline(started, graceMs + 1) }))).toEqual(['overtime']);
   });
-  it('with granted minutes the limit is later', () => {
+  it('extra time extends the limit', () => {
     const started = attempt(raft, 'timed');
     const granted = { ...started, deadlineAt: afterDeadline(started, 600_000) };
     expect(countings(2, submission(granted, { at: afterDeadline(started, 599_999) }))).toEqual(['counts']);
   });
-  it('the last draft, handed in at the deadline, counts', () => {
+  it('the last draft counts when the deadline submits it', () => {
     const started = attempt(raft, 'timed', { end: 'expired' });
     expect(countings(2, submission(started, { at: afterDeadline(started, 0) }))).toEqual(['counts']);
   });
@@ -76,12 +76,12 @@ describe('“Only passes in `timed` or `from-memory` attempts within the limit c
   });
 });
 
-describe('“`practice` and overtime passes are kept and shown, not counted”', () => {
-  it('practice is evidence that does not count', () => {
+describe('practice and overtime', () => {
+  it('a practice pass is shown as evidence, but does not count', () => {
     expect(state(2, passed(raft, 'practice'))).toBe('open, 0 of 1');
     expect(countings(2, passed(raft, 'practice'))).toEqual(['practice']);
   });
-  it('counted evidence comes first, fastest at the top, then the rest, newest first and with a reason', () => {
+  it('counted evidence comes first, by speed, then the rest, newest first and with a reason', () => {
     const [slow, quick] = [attempt(raft, 'timed'), attempt(raft, 'timed')];
     const late = attempt(raft, 'timed');
     const evidence = requirement(
@@ -104,7 +104,7 @@ describe('“`practice` and overtime passes are kept and shown, not counted”',
   it('an attempt that was given up counts for nothing', () => {
     expect(countings(2, submission(attempt(raft, 'timed', { end: 'abandoned' })))).toEqual(['given-up']);
   });
-  it('a pass in time is not undone by what follows it in the same attempt', () => {
+  it('later submissions in the same attempt do not undo a pass in time', () => {
     const started = attempt(raft, 'timed');
     const later = { at: into(started, 30), outcome: 'failed' as const };
     expect(countings(2, submission(started), submission(started, later))).toEqual(['counts']);
@@ -116,18 +116,18 @@ describe('“`practice` and overtime passes are kept and shown, not counted”',
   });
 });
 
-describe('“An internal error never ends an attempt”: the judge’s own failure says nothing about the learner', () => {
-  it('is distinguished from a fail', () => {
+describe('internal errors', () => {
+  it('the judge’s own failure is not shown as the learner’s fail', () => {
     expect(countings(2, submission(attempt(raft, 'timed'), { outcome: 'internal-error' }))).toEqual(['our-fault']);
   });
 });
 
-describe('“1. `logical-clocks` passed in two attempts, at least one of them `from-memory`”', () => {
-  it('is met by a timed one and one from memory, in either order', () => {
+describe('requirement 1: clocks twice, once from memory', () => {
+  it('a timed pass and one from memory meet the clocks requirement, in either order', () => {
     expect(state(1, passed(clocks), passed(clocks, 'from-memory'))).toBe('met, 2 of 2');
     expect(state(1, passed(clocks, 'from-memory'), passed(clocks))).toBe('met, 2 of 2');
   });
-  it('needs one whole pass beside a pass of `Process` from memory, and shows the whole one first', () => {
+  it('a pass of `Process` from memory needs a whole pass beside it, which is shown first', () => {
     const part = () => {
       const started = attempt(clocks, 'from-memory');
       return submission(started, { part: 'process', at: into(started, 3) });
@@ -137,37 +137,37 @@ describe('“1. `logical-clocks` passed in two attempts, at least one of them `f
     const whole = passed(clocks);
     expect(requirement(1, part(), whole)).toMatchObject({ state: 'met', evidence: [{ submission: whole }, {}] });
   });
-  it('is met by two whole passes from memory, which released versions gave', () => {
+  it('two whole passes from memory, as released versions gave, meet the clocks requirement', () => {
     expect(state(1, passed(clocks, 'from-memory'), passed(clocks, 'from-memory'))).toBe('met, 2 of 2');
   });
-  it('is one from memory short after two timed ones, or ten', () => {
+  it('no number of timed passes replaces the pass from memory', () => {
     const timed = Array.from({ length: 10 }, () => passed(clocks));
     expect(state(1, ...timed.slice(0, 2))).toBe('partly, 1 of 2');
     expect(state(1, ...timed)).toBe('partly, 1 of 2');
     expect(requirement(1, ...timed).missing).toBe('Pass it once more, from memory.');
   });
-  it('is one attempt short after one from memory', () => {
+  it('one pass from memory leaves the learner one attempt short', () => {
     const once = passed(clocks, 'from-memory');
     expect(state(1, once)).toBe('partly, 1 of 2');
     expect(requirement(1, once).missing).toBe('Pass it in one more attempt, timed or from memory.');
   });
-  it('two passes in one attempt are one', () => {
+  it('two passes in one attempt count once', () => {
     const started = attempt(clocks, 'from-memory');
     expect(state(1, submission(started), submission(started, { at: into(started, 12) }))).toBe('partly, 1 of 2');
   });
-  it('neither practice nor overtime from memory stands in for the second', () => {
+  it('neither practice nor overtime from memory counts as the second pass', () => {
     const started = attempt(clocks, 'from-memory');
     const late = submission(started, { at: afterDeadline(started, graceMs + 1) });
     expect(state(1, passed(clocks), passed(clocks, 'practice'), late)).toBe('partly, 1 of 2');
   });
 });
 
-describe('“2. `raft-election` passed once: no schedule saw two leaders in a term”', () => {
-  it('is met by one pass', () => {
+describe('requirement 2: Raft', () => {
+  it('one pass meets the Raft requirement', () => {
     expect(state(2, passed(raft))).toBe('met, 1 of 1');
     expect(requirement(2, passed(raft)).missing).toBeNull();
   });
-  it('is not met by any number of fails', () => {
+  it('no number of fails meets the Raft requirement', () => {
     const failed = { outcome: 'failed' as const, headline: 'single-leader-per-term' };
     expect(state(2, submission(attempt(raft, 'timed'), failed), submission(attempt(raft, 'timed'), failed))).toBe(
       'open, 0 of 1',
@@ -175,21 +175,21 @@ describe('“2. `raft-election` passed once: no schedule saw two leaders in a te
   });
 });
 
-describe('“3. `idempotent-payments` passed within its 30 minutes with four failure modes that hold and an argument handed in”', () => {
+describe('requirement 3: payments with an argument', () => {
   const started = attempt(payments, 'timed');
-  it('is met by a pass, which four failure modes that hold are part of, and an argument in the same attempt', () => {
+  it('a pass and an argument in the same attempt meet the payments requirement', () => {
     expect(state(3, submission(started), argument(started))).toBe('met, 2 of 2');
     expect(state(3, argument(started, { at: into(started, 2) }), submission(started))).toBe('met, 2 of 2');
   });
-  it('needs only a submitted argument, which may still await review or be returned', () => {
+  it('a submitted argument counts, even if it awaits review or was returned', () => {
     for (const review of [waiting, returned, accepted, selfAssessed])
       expect(state(3, submission(started), argument(started, { review }))).toBe('met, 2 of 2');
   });
-  it('is half there with the pass alone', () => {
+  it('a pass without an argument meets half of the payments requirement', () => {
     expect(state(3, submission(started))).toBe('partly, 1 of 2');
     expect(countings(3, submission(started))).toEqual(['no-argument']);
   });
-  it('is not there with the argument alone', () => {
+  it('an argument without a pass does not meet the payments requirement', () => {
     expect(state(3, argument(started))).toBe('open, 0 of 2');
     expect(state(3, argument(started), submission(started, { outcome: 'failed' }))).toBe('open, 0 of 2');
   });
@@ -204,7 +204,7 @@ describe('“3. `idempotent-payments` passed within its 30 minutes with four fai
     expect(countings(3, submission(started), at(0))).toEqual(['counts']);
     expect(countings(3, submission(started), at(1))).toEqual(['argument-in-overtime']);
   });
-  it('“50 words or more”: one of 49 does not count, and does not take the place of a longer one before it', () => {
+  it('an argument of 49 words neither counts nor replaces a longer one', () => {
     expect(countings(3, submission(started), argument(started, { words: 49 }))).toEqual(['argument-too-short']);
     expect(countings(3, submission(started), argument(started, { words: 50 }))).toEqual(['counts']);
     const shorter = argument(started, { words: 3, at: into(started, 25) });
@@ -220,20 +220,20 @@ describe('“3. `idempotent-payments` passed within its 30 minutes with four fai
   });
 });
 
-describe('“4. Two postmortem analyses of different incidents accepted”', () => {
+describe('requirement 4: two analyses', () => {
   const started = (incident: string, mode: 'timed' | 'practice' = 'timed') => attempt(postmortem, mode, { incident });
   const one = analysis(started('gitlab-2017-01-31'), { review: accepted });
   const two = analysis(started('github-2018-10-21'), { review: accepted });
-  it('is met by two that are accepted', () => {
+  it('two accepted analyses meet the postmortem requirement', () => {
     expect(state(4, one, two)).toBe('met, 2 of 2');
   });
-  it('the same incident twice is one', () => {
+  it('two analyses of the same incident count once', () => {
     const again = analysis(started('gitlab-2017-01-31'), { review: accepted });
     expect(state(4, one, again)).toBe('partly, 1 of 2');
     expect(countings(4, one, again)).toEqual(['counts', 'same-incident']);
     expect(state(4, one, again, two)).toBe('met, 2 of 2');
   });
-  it('a second analysis of the same incident does not count as waiting, because it could never count', () => {
+  it('a second analysis of the same incident is not shown as waiting, since it cannot count', () => {
     const again = analysis(started('gitlab-2017-01-31'), { review: waiting });
     expect(state(4, one, again)).toBe('partly, 1 of 2');
     expect(countings(4, one, again)).toEqual(['counts', 'same-incident']);
@@ -241,7 +241,7 @@ describe('“4. Two postmortem analyses of different incidents accepted”', () 
     expect(countings(4, ...both)).toEqual(['waits', 'same-incident']);
     expect(requirement(4, ...both).missing).toBe('Analyse a different incident in a timed attempt.');
   });
-  it('is in review while one of them waits, and then says so', () => {
+  it('the postmortem requirement shows as in review while an analysis waits', () => {
     const unread = { ...two, review: waiting };
     expect(state(4, one, unread)).toBe('in-review, 1 of 2');
     expect(state(4, unread)).toBe('in-review, 0 of 2');
@@ -250,7 +250,7 @@ describe('“4. Two postmortem analyses of different incidents accepted”', () 
     expect(requirement(4, one, own).missing).toBe('One analysis is awaiting self-assessment.');
     expect(requirement(4, unread).missing).toBe('Analyse a different incident in a timed attempt.');
   });
-  it('one that came back does not count until its revision is accepted, which belongs to the same attempt', () => {
+  it('a returned analysis counts once its revision, in the same attempt, is accepted', () => {
     const first = analysis(started('github-2018-10-21'), { review: returned });
     expect(state(4, one, first)).toBe('partly, 1 of 2');
     expect(countings(4, one, first)).toEqual(['counts', 'returned']);
@@ -264,14 +264,14 @@ describe('“4. Two postmortem analyses of different incidents accepted”', () 
     const later = analysis(two.attempt!, { at: afterDeadline(two.attempt!, 1000), review: returned });
     expect(state(4, one, two, later)).toBe('met, 2 of 2');
   });
-  it('one that was incomplete at its deadline neither counts nor awaits review', () => {
+  it('an analysis that was incomplete at its deadline neither counts nor awaits review', () => {
     const unfinished = analysis(started('github-2018-10-21'), { review: { kind: 'incomplete' } });
     expect(state(4, one, unfinished)).toBe('partly, 1 of 2');
     expect(countings(4, one, unfinished)).toEqual(['counts', 'incomplete']);
     const whole = analysis(unfinished.attempt!, { at: afterDeadline(unfinished.attempt!, 60_000), review: accepted });
     expect(countings(4, one, unfinished, whole)).toEqual(['counts', 'overtime']);
   });
-  it('one that was first handed in after its time, or in practice, does not count', () => {
+  it('an analysis does not count if it was first submitted in overtime or in practice', () => {
     const late = started('github-2018-10-21');
     const overtime = analysis(late, { at: afterDeadline(late, graceMs + 1), review: accepted });
     expect(countings(4, overtime)).toEqual(['overtime']);
@@ -281,24 +281,24 @@ describe('“4. Two postmortem analyses of different incidents accepted”', () 
   });
 });
 
-describe('“5. A one-sentence explanation of each kata’s core technique accepted”', () => {
+describe('requirement 5: explanations', () => {
   const four = [clocks, raft, payments, postmortem].map((kata) => explanation(kata!, { review: accepted }));
-  it('is met by one for each of the four', () => {
+  it('an accepted explanation of each of the four katas meets the requirement', () => {
     expect(state(5, ...four)).toBe('met, 4 of 4');
   });
-  it('is one short of three', () => {
+  it('the standing names the katas that still lack an explanation', () => {
     expect(state(5, ...four.slice(1))).toBe('partly, 3 of 4');
     expect(requirement(5, ...four.slice(1)).missing).toBe('Explain Lamport and vector clocks in one sentence.');
     expect(requirement(5, ...four.slice(2)).missing).toBe(
       'Explain Lamport and vector clocks and Raft leader election in one sentence each.',
     );
   });
-  it('four of one kata are one', () => {
+  it('four explanations of one kata count once', () => {
     expect(state(5, ...Array.from({ length: 4 }, () => explanation(clocks!, { review: accepted })))).toBe(
       'partly, 1 of 4',
     );
   });
-  it('one that came back leaves its place empty until another is accepted', () => {
+  it('a returned explanation leaves its kata unexplained until another is accepted', () => {
     const back = explanation(clocks!, { review: returned });
     expect(state(5, back, ...four.slice(1))).toBe('partly, 3 of 4');
     expect(state(5, back, ...four)).toBe('met, 4 of 4');
@@ -306,27 +306,27 @@ describe('“5. A one-sentence explanation of each kata’s core technique accep
   });
 });
 
-describe('“Prose is accepted by the cohort’s instructor; a learner in no cohort assesses it against the shown key, and the record says so”', () => {
-  it('one’s own acceptance counts, and says whose it is', () => {
+describe('self-assessment', () => {
+  it('a learner’s own acceptance counts, and is marked as their own', () => {
     const own = requirement(5, explanation(clocks!, { review: selfAssessed }));
     expect(own.have).toBe(1);
     expect(own.evidence[0]).toMatchObject({ writing: { review: { by: { kind: 'writer' } } } });
   });
 });
 
-it('“Every requirement links to its evidence”: each piece names the record behind it', () => {
+it('each piece of evidence names the work behind it', () => {
   const pass = passed(raft);
   expect(requirement(2, pass).evidence).toEqual([
     { kind: 'attempt', counting: { kind: 'counts' }, attempt: pass.attempt, submission: pass, argument: null },
   ]);
 });
 
-it('counts met requirements and waiting prose', () => {
+it('a standing counts met requirements and waiting prose', () => {
   const standing = standingOf([passed(raft), explanation(clocks!), explanation(raft!)], allOpen);
   expect([standing.met, standing.waiting]).toEqual([1, 2]);
 });
 
-it('does not depend on the order of the records', () => {
+it('a standing does not depend on the order of the learner’s work', () => {
   const started = attempt(payments, 'timed');
   const records = [passed(clocks), passed(clocks, 'from-memory'), passed(raft), submission(started), argument(started)];
   expect(standingOf(records.toReversed(), allOpen)).toEqual(standingOf(records, allOpen));

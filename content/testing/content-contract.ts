@@ -29,7 +29,7 @@ export async function testContentOf(slug: string, expectTypical?: ExpectTypical)
   const kata = catalogue.find((one) => one.slug === slug);
   if (!kata) throw new Error(`${slug} is not listed in content/catalogue.ts`);
   if (kata.status === 'coming') return test.todo('meets the content contract once it is open');
-  test('has a contract if it accepts code', async () => {
+  test('the kata has a contract if it accepts code', async () => {
     const { contracts } = await readKataTexts(slug);
     expect(Object.keys(contracts)).toEqual(kata.languages);
     for (const contract of Object.values(contracts)) expect(contract).toMatch(/^(export declare|__all__|package) /m);
@@ -40,14 +40,14 @@ export async function testContentOf(slug: string, expectTypical?: ExpectTypical)
 }
 
 function testTextsOf({ slug }: Kata): void {
-  test('has a prompt and graded hints', async () => {
+  test('the kata has a prompt and graded hints', async () => {
     const { prompt, hints } = await readKataTexts(slug);
     expect(prompt).toMatch(/^# /);
     expect(hints.length).toBeGreaterThanOrEqual(3);
     expect(hints.length).toBeLessThanOrEqual(7);
   });
 
-  test('does not reveal in its prompt or hints how the suite works', async () => {
+  test('neither the prompt nor a hint reveals how the suite works', async () => {
     const { prompt, hints } = await readKataTexts(slug);
     for (const text of [prompt, ...hints]) expect(text).not.toMatch(/mutant|schedule|scenario|directed|seed/i);
   });
@@ -60,7 +60,7 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
   const solutions = solutionsOf(slug);
   const mutants = await mutantsOf(slug);
 
-  test('has a starter per language, four solutions and thirty mutants', async () => {
+  test('the kata has a starter per language, four solutions and thirty mutants', async () => {
     const { starters } = await readKataTexts(slug);
     for (const language of kata.languages)
       expect(starters[language]).toMatch(/^(export )?(async )?(class|function|const|def|func) /m);
@@ -68,7 +68,7 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     expect(mutants.length).toBeGreaterThanOrEqual(30);
   });
 
-  test('shows solutions in every language after a pass, each with one sentence about lines that it has', async () => {
+  test('a pass unlocks solutions in every language, each with a sentence about its own lines', async () => {
     const shown = await readSolutions(kata);
     expect(new Set(shown.map(({ language }) => language))).toEqual(new Set(kata.languages));
     expect(new Set(shown.map(({ id }) => id)).size).toBe(shown.length);
@@ -79,12 +79,12 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     }
   });
 
-  test('awards distinctions only for bonus rules that its suite has', async () => {
+  test('the kata awards distinctions only for bonus rules that its suite has', async () => {
     for (const { invariant } of kata.distinctions ?? [])
       expect(await findRule(slug, invariant), invariant).toMatchObject({ bonus: true });
   });
 
-  test('type-checks: starters and solutions against the contract, as the editor would', timeout, () => {
+  test('starters and solutions type-check against the contract, as in the editor', timeout, () => {
     // `npm run types` checks the other languages.
     const starters = languages.map((language) => fileNameIn(language, 'starter'));
     const files = [...starters, ...solutions.map(({ file }) => `solutions/${file}`)];
@@ -97,30 +97,30 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     ).toEqual([]);
   });
 
-  test.each(languages)('admits the %s starter and does not pass it', timeout, (language) =>
+  test.each(languages)('the judge admits the %s starter and does not pass it', timeout, (language) =>
     expected.starterFails(language),
   );
 
-  test.each(solutions)('passes solutions/$file, and puts every rule to the test', timeout, (solution) =>
+  test.each(solutions)('the judge passes solutions/$file, and puts every rule to the test', timeout, (solution) =>
     expected.passes(solution),
   );
 
   // Variants share most of their shrinking and their diagrams with their family.
   const sampled = sampleOf(mutants).slice(0, kata.variantOf && !isFull ? 2 : undefined);
   test.each(sampled)(
-    'kills $file for the invariant it names, in at most twice the shortest known, and shows it legibly',
+    '$file breaks its rule in a legible counterexample of at most twice the shortest known',
     timeout,
     // State leaking from one job to the next would show in any mutant, so comparing one in ten is enough.
     (mutant) => expected.isKilledLegibly(mutant, sampled.indexOf(mutant) % 10 === 0),
   );
 
   test.each(mutants.filter((mutant) => !sampled.includes(mutant)))(
-    'kills $file for the invariant it names',
+    '$file breaks the rule that it names',
     timeout,
     (mutant) => expected.isKilled(mutant),
   );
 
-  test('runs its visible scenario', timeout, async () => {
+  test('Run plays the visible scenario', timeout, async () => {
     const { language, source } = solutions[0]!;
     expect(await judge.run({ kata: slug, language, source })).toMatchObject({ kind: 'ran', complaints: [] });
   });

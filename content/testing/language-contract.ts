@@ -22,16 +22,16 @@ export async function testGuestOf(kata: Kata, language: Language, expected: Expe
   const twins = await findTwins(slug, engine);
   const { contracts, signatures } = await readKataTexts(slug);
 
-  test(`has three solutions and ten mutants in ${name}, and the twin of a JavaScript solution`, () => {
+  test(`the kata has three solutions and ten mutants in ${name}, and the twin of a JavaScript solution`, () => {
     expect(solutions.length).toBeGreaterThanOrEqual(3);
     expect(mutants.length).toBeGreaterThanOrEqual(10);
     expect(twins, 'Name the twin in solutions.json, with twinOf').toBeDefined();
   });
 
   describe(optional ? `in ${name} @${language}` : `in ${name}`, () => {
-    test('admits the starter and does not pass it', timeout, () => expected.starterFails(language));
+    test('the judge admits the starter and does not pass it', timeout, () => expected.starterFails(language));
 
-    test('admits the signatures of an attempt from memory', timeout, async () => {
+    test('the judge admits the signatures of an attempt from memory', timeout, async () => {
       const request = {
         kata: slug,
         language,
@@ -44,16 +44,18 @@ export async function testGuestOf(kata: Kata, language: Language, expected: Expe
 
     const isTwin = ({ file }: { file: string }) => file === twins?.twin.file;
     test.each(solutions.filter((solution) => isFull || isTwin(solution)))(
-      'passes solutions/$file, and puts every rule to the test',
+      'the judge passes solutions/$file, and puts every rule to the test',
       timeout,
       (solution) => expected.passes(solution, isTwin(solution) ? twins?.original : undefined),
     );
 
-    test.each(sampleOf(mutants))('kills $file for the invariant it names, and shows it legibly', timeout, (mutant) =>
-      expected.isKilledLegibly(mutant, true),
+    test.each(sampleOf(mutants))(
+      '$file breaks the rule that it names, in a legible counterexample',
+      timeout,
+      (mutant) => expected.isKilledLegibly(mutant, true),
     );
 
-    test('runs its visible scenario', timeout, async () => {
+    test('Run plays the visible scenario', timeout, async () => {
       const source = twins!.twin.source + (engine === 'python' ? importOfAll(slug, contracts[language]!) : '');
       expect(await judge.run({ kata: slug, language, source })).toMatchObject({ kind: 'ran', complaints: [] });
     });

@@ -76,7 +76,7 @@ test.each([
     'word '.repeat(346),
     'The short part has 351 words without its example, and may have 350.',
   ],
-])('a prompt with %s is at fault', (_name, before, after, fault) => {
+])('the check finds fault with a prompt that has %s', (_name, before, after, fault) => {
   expect(promptFaults({ prompt: prompt.replace(before, after), hints }, rules)).toContain(fault);
 });
 

@@ -5,7 +5,7 @@ import type { Try } from './stuck.ts';
 const failed = (...rules: string[]): Try => ({ outcome: 'failed', rules });
 const crashed: Try = { outcome: 'crashed', rules: [] };
 
-it('counts every submission that broke a rule, and calls it mended once a later one keeps it', () => {
+it('a rule counts each submission that broke it, and is mended once a later one keeps it', () => {
   expect(brokenRulesOf([failed('a', 'b'), failed('b'), failed('b', 'c')])).toMatchObject([
     { rule: 'a', tries: 1, mended: true },
     { rule: 'b', tries: 3, mended: false },
@@ -13,18 +13,18 @@ it('counts every submission that broke a rule, and calls it mended once a later 
   ]);
 });
 
-it('takes a crash for no sign that a rule holds', () => {
+it('a crash is no sign that a rule holds', () => {
   expect(brokenRulesOf([failed('a'), crashed])).toMatchObject([{ rule: 'a', tries: 1, mended: false }]);
   expect(brokenRulesOf([failed('a'), { outcome: 'passed', rules: [] }, crashed])[0]!.mended).toBe(true);
   expect(brokenRulesOf([crashed])).toEqual([]);
 });
 
-it('takes no rule for mended because a verdict had no room for it', () => {
+it('a rule is not mended just because a verdict had no room for it', () => {
   const [first] = brokenRulesOf([failed('a'), failed('b', 'c', 'd', 'e', 'f')]);
   expect(first).toMatchObject({ rule: 'a', tries: 1, mended: false });
 });
 
-it('takes an unwritten part neither for a broken rule nor for a mended one', () => {
+it('an unwritten part neither breaks nor mends a rule', () => {
   const tries = ['a,b', 'not-started'].map((column) => failed(...rulesIn(column)));
   expect(brokenRulesOf(tries)).toMatchObject([
     { rule: 'a', tries: 1, mended: false },
@@ -32,7 +32,7 @@ it('takes an unwritten part neither for a broken rule nor for a mended one', () 
   ]);
 });
 
-it('takes a rule for mended by a verdict that skips stages only if it held there', () => {
+it('a verdict that skips stages mends a rule only if the rule held in it', () => {
   const progress = { unfinished: false, stages: 4, started: 2, held: 1, heldRules: ['a'] };
   const partial: Try[] = [
     { ...crashed, progress: { ...progress, unfinished: true } },
@@ -44,6 +44,6 @@ it('takes a rule for mended by a verdict that skips stages only if it held there
   expect(brokenRulesOf([failed('a'), { ...crashed, progress }])).toMatchObject([{ mended: false }]);
 });
 
-it('finds the middle', () => {
+it('the median is the middle value, or the mean of the middle two', () => {
   expect([[], [7], [9, 1, 5], [4, 1]].map(medianOf)).toEqual([null, 7, 5, 2.5]);
 });

@@ -25,7 +25,7 @@ test('a mark that contradicts its sentence is dropped if there is no better exam
   expect(clearestOf([stray])!.counterexample).toMatchObject({ causes: [2], cited: [twoLeaders.length - 1] });
 });
 
-test('two leaders that are both drawn beat one that the judge played, unless they take far longer', () => {
+test('an example that draws both leaders beats one with a scripted leader, unless far longer', () => {
   const played = violation('Node 1 leads, and so does node 0 at 312 ms.', on(0, 0), on(0, 312));
   const filler = Array.from({ length: 20 }, (_, at) => on(1, at));
   const long = violation(twoLeaders, on(0, 0), ...filler, on(1, 311), on(0, 312));
@@ -33,7 +33,7 @@ test('two leaders that are both drawn beat one that the judge played, unless the
   expect(clearestOf([played, long])).toEqual(played);
 });
 
-test('a single dot loses to a short story, and otherwise the shortest wins', () => {
+test('the shortest example wins, unless it is a single event and a short story exists', () => {
   const [dot, two, three] = [1, 2, 3].map((length) =>
     violation('It broke.', ...Array.from({ length }, (_, at) => on(0, at))),
   );

@@ -34,8 +34,8 @@ const wordsOf = (stuck: Stuck) => stuckWords(stuck, (_, rule) => `“${rule}”`
 const marksOf = (work: Partial<LearnerWork>): string[] =>
   stuckOn({ left: true, katas: [], open: [], seenAt: ago(1), ...work }, now).map((stuck) => wordsOf(stuck).mark);
 
-describe('a learner is stuck', () => {
-  it('when the last tries all break one rule, even if they break others too', () => {
+describe('stuck learners', () => {
+  it('a learner is stuck when the last tries all break one rule, even if they break others too', () => {
     const tries = [failed(40, 'x'), failed(30, 'a', 'b'), failed(20, 'b'), failed(10, 'c', 'b'), failed(5, 'b', 'c')];
     expect(marksOf({ katas: [raft(tries)] })).toEqual(['4 tries, same rule']);
     const [stuck] = stuckOn({ left: true, katas: [raft(tries)], open: [], seenAt: ago(1) }, now);
@@ -43,7 +43,7 @@ describe('a learner is stuck', () => {
     expect(marksOf({ katas: [raft(tries.slice(2))] })).toEqual([]);
   });
 
-  it('when the code ends in the same way each time', () => {
+  it('a learner is stuck when the code ends in the same way each time', () => {
     const tries = [failed(50, 'a'), ...[40, 30, 20, 10].map((at) => ended(at, 'crashed'))];
     expect(marksOf({ katas: [raft(tries)] })).toEqual(['4 tries, an error each time']);
     const [stuck] = stuckOn({ left: true, katas: [raft(tries)], open: [], seenAt: ago(1) }, now);
@@ -51,30 +51,30 @@ describe('a learner is stuck', () => {
     expect(exportedStuckWords(stuck!).why).toBe('Raft leader election: each of the last 4 tries threw an error.');
   });
 
-  it('when many tries fail, each by something else', () => {
+  it('a learner is stuck when many tries fail, each for another reason', () => {
     const tries = [...'abcdef'].map((rule, index) => failed(80 - index, rule));
     expect(marksOf({ katas: [raft(tries)] })).toEqual(['6 tries, 6 rules']);
     expect(marksOf({ katas: [raft([ended(90, 'passed'), ...tries.slice(1)])] })).toEqual([]);
   });
 
-  it('when many tries stay at one stage, whether or not some of them fail', () => {
+  it('a learner is stuck when many tries stay at one stage, whether or not some of them fail', () => {
     const tries = [staged(1), staged(2), staged(2, 'a'), staged(2, 'b'), staged(2, 'a'), staged(2, 'c')];
     expect(marksOf({ katas: [raft(tries)] })).toEqual([]);
     const [stuck] = stuckOn({ left: true, katas: [raft([...tries, staged(2, 'a')])], open: [], seenAt: ago(1) }, now);
     expect(wordsOf(stuck!).why).toBe('Raft leader election: still at 2 of 4 stages after 6 tries.');
   });
 
-  it('when they add a broken stage and take it out again, over and over', () => {
+  it('a learner is stuck when they add a broken stage and take it out again, over and over', () => {
     const tries = [...'abc'].flatMap((rule) => [staged(1), staged(1, rule)]);
     expect(marksOf({ katas: [raft(tries)] })).toEqual(['6 tries, same stage']);
   });
 
-  it('when each fix breaks another stage', () => {
+  it('a learner is stuck when each fix breaks another stage', () => {
     const tries = [...'abcdef'].map((rule, index) => staged(3 - (index % 2), rule, 4));
     expect(marksOf({ katas: [raft(tries)] })).toEqual(['6 tries, 6 rules']);
   });
 
-  it('when time runs out and nothing has passed in this attempt', () => {
+  it('a learner is stuck when time runs out and nothing has passed in this attempt', () => {
     const soon = open({ deadlineAt: ago(-3.5) });
     expect(marksOf({ open: [soon], katas: [raft([ended(day, 'passed')])] })).toEqual(['4 min left']);
     expect(marksOf({ open: [soon], katas: [raft([ended(20, 'passed')])] })).toEqual([]);
@@ -83,7 +83,7 @@ describe('a learner is stuck', () => {
     expect(marksOf({ open: [{ ...soon, kata: 'outage-postmortem' }] })).toEqual([]);
   });
 
-  it('when nothing comes after a failure, at once in an attempt and after two days without one', () => {
+  it('a learner who stops after a failure is soon stuck in an attempt, and otherwise in two days', () => {
     const tries = [failed(15, 'a')];
     expect(marksOf({ katas: [raft(tries)], open: [open({ workedAt: ago(12) })] })).toEqual([
       'inactive 12 min after a failure',
@@ -94,7 +94,7 @@ describe('a learner is stuck', () => {
     expect(marksOf({ ...left, seenAt: ago(3 * day) })).toEqual([]);
   });
 
-  it('when a week goes by with something left to do', () => {
+  it('a learner is stuck when a week goes by with something left to do', () => {
     const katas = [raft([ended(9 * day, 'passed')])];
     expect(marksOf({ katas, seenAt: ago(9 * day) })).toEqual(['inactive 9 days']);
     expect(marksOf({ katas, seenAt: ago(6 * day) })).toEqual([]);
@@ -103,35 +103,35 @@ describe('a learner is stuck', () => {
   });
 });
 
-describe('a learner is not stuck', () => {
-  it('before they have begun', () => {
+describe('learners who are not stuck', () => {
+  it('a learner is not stuck before they have begun', () => {
     expect(marksOf({ katas: [raft([])], seenAt: null })).toEqual([]);
   });
 
-  it('while they get further, stage after stage, even with failures on the way', () => {
+  it('a learner is not stuck while they pass stage after stage, even with failures', () => {
     const unfinished = [0, 0, 1, 1, 2, 2, 3, 3].map((held) => staged(held));
     const failing = [...'abcdefgh'].map((rule, index) => staged(index >> 1, rule));
     for (const tries of [unfinished, failing]) expect(marksOf({ katas: [raft(tries)] })).toEqual([]);
   });
 
-  it('when they begin again and climb the same stages', () => {
+  it('a learner is not stuck when they begin again and climb the same stages', () => {
     const tries = [3, 3, 1, 1, 2, 2, 3].map((held) => staged(held));
     expect(marksOf({ katas: [raft(tries)] })).toEqual([]);
   });
 
-  it('when they pause after an unfinished try, which is no failure', () => {
+  it('a learner is not stuck when they pause after an unfinished try, which is no failure', () => {
     const katas = [raft([staged(0, 'a'), staged(1)])];
     expect(marksOf({ katas, open: [open({ workedAt: ago(12) })] })).toEqual([]);
   });
 
-  it('on a finished kata, however it went, or with nothing left to do', () => {
+  it('a learner is not stuck on a finished kata, or with nothing left to do', () => {
     const tries = [10, 9, 8, 7].map((days) => failed(days * day, 'a'));
     expect(marksOf({ katas: [raft(tries, true)] })).toEqual([]);
     expect(marksOf({ left: false, seenAt: ago(9 * day) })).toEqual([]);
   });
 });
 
-it('says every threshold', () => {
+it('the explanation of “stuck” states every threshold', () => {
   expect(stuckRules).toEqual([
     '4 tries in a row break the same rule or end the same way',
     '6 tries in a row fail',

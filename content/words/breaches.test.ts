@@ -31,7 +31,7 @@ const needNone = [
   'handler-under-30-lines',
 ];
 
-test('every rule of the judge has its own words for the event that breaks it, and no word is left of a rule that is gone', async () => {
+test('every rule has a label for the event that breaks it, and every label has a rule', async () => {
   const rules = await readRules();
   for (const [kata, words] of Object.entries(worded)) {
     const ids = rules[kata]!.map(({ id }) => id).filter((id) => !needNone.includes(id));

@@ -28,7 +28,7 @@ test('a correct event is labelled with all its values, even an empty string', ()
   expect(tellingOf({ nodes: 1, events }).event(0).label).toEqual(['"", 1']);
 });
 
-test('its state table marks only the field that is wrong', () => {
+test('a new kata’s state table marks only the field that is wrong', () => {
   expect(stateReaderOf(trace)(1).parts[0]!.rows).toMatchObject([
     {
       name: 'value',

@@ -19,7 +19,7 @@ test.each([
   expect(words).toContain(expected);
 });
 
-test('a learner’s text is never spelt, nor is a name that every object inherits', () => {
+test('the viewer never respells a learner’s text, or a name that every object inherits', () => {
   const trace = { nodes: 1, events: [], spelling: { null: 'None' } };
   expect([null, 'null', 3].map((value) => valueInLine(trace, value, 9))).toEqual(['None', 'null', '3']);
   expect(sentenceIn(trace, 'key is null, not "null"')).toBe('key is None, not "null"');

@@ -79,7 +79,7 @@ test('a new kata’s words name the lanes, events, messages and signs of the dia
   expect(legendOf(layout, 806).entries[0]).toMatchObject({ sign: 'thick', text: 'has the baton' });
 });
 
-test('its columns make the verdict’s table and the viewer’s state', () => {
+test('a new kata’s columns appear in the verdict’s table and the viewer’s state', () => {
   expect(tableOf('relay')).toEqual([
     ['Leg', 'Batons held'],
     ['Runner 0', '0'],
@@ -88,13 +88,13 @@ test('its columns make the verdict’s table and the viewer’s state', () => {
   expect(stateReaderOf(trace)(1)).toMatchObject({ parts: [{ title: 'Hands' }], notes: ['Mind the zone.'] });
 });
 
-test('its words tell the story', () => {
+test('a new kata’s words tell the story', () => {
   const story = storyText({ kata: 'relay', suite: '', ...violation, ...counterexample });
   expect(story).toContain('5 ms  Runner 0  Hands over to the anchor (1)');
   expect(story).toContain('→ 9 ms  Anchor    Grabs the baton; holds a second baton (2)');
 });
 
-test('a kata that only names its lanes gets the generic table, although another kata recognises the trace', () => {
+test('a kata that only names its lanes gets the generic table, even for a trace like another’s', () => {
   expect(tableOf('sprint')[0]).toEqual(['Time', 'Sprinter', 'Event', 'Message', 'Baton']);
 });
 

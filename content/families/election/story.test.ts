@@ -6,7 +6,7 @@ test.each([
   ['election-on-etcd', 'one-key.ts', 'lease A1'],
   ['election-on-zookeeper', 'owners.ts', 'session A1'],
 ])(
-  'a run of %s tells of a paused leader, with whole messages and no routine',
+  'a run of %s shows a paused leader, keeps messages whole and omits routine events',
   { timeout: 60_000 },
   async (kata, file, hold) => {
     const source = readFileSync(new URL(`../../katas/${kata}/solutions/${file}`, import.meta.url), 'utf8');

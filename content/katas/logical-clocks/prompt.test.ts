@@ -28,12 +28,12 @@ test('a reference solution stamps the example’s events as the table shows', ()
   expect(rows.map(([index]) => Number(index))).toEqual([...trace.keys()]);
 });
 
-test('it returns the pairs that the example lists', () => {
+test('a reference solution returns the pairs that the example lists', () => {
   const listed = read(/`concurrentPairs` returns `(.+?)` and `verify` returns `(.+?)`/);
   expect([concurrentPairs(trace), verify(trace)].map((pairs) => JSON.stringify(pairs))).toEqual(listed);
 });
 
-test('it reports the example’s wrong stamp', () => {
+test('a reference solution reports the example’s wrong stamp', () => {
   const [index, lamport, pairs] = read(/If event (\d) had Lamport time (\d+), `verify` would return `(.+?)`/);
   const wrong = trace.with(Number(index), { ...trace[Number(index)]!, lamport: Number(lamport) });
   expect(JSON.stringify(verify(wrong))).toBe(pairs);

@@ -3,34 +3,34 @@ import { conceptIds } from '#content/concepts/concept-ids.ts';
 import { citationOf, citedIn, conceptNumber, piecesOf, withoutCitations } from './citations.ts';
 import { wordsPerAnswer } from './structure.ts';
 
-it('finds each cited concept once, in glossary order', () => {
+it('each cited concept is found once, in glossary order', () => {
   const texts = ['It was out of reach. [[failure-detectors]] Really.', '[[consensus]][[failure-detectors]]', ''];
   expect(citedIn(texts)).toEqual(['failure-detectors', 'consensus']);
   expect(citedIn(conceptIds.map(citationOf).toReversed())).toEqual(conceptIds);
 });
 
-it('treats brackets around an unknown id as text', () => {
+it('brackets around an unknown id are plain text', () => {
   for (const text of ['[[blockchain]]', '[[quorums]', '[quorums]', '[[ quorums ]]', '[[constructor]]', '[[QUORUMS]]'])
     expect(piecesOf(text)).toEqual([{ kind: 'text', text }]);
 });
 
-it('gives back every character of any text', () => {
+it('splitting a text at its citations loses no character', () => {
   const text = 'a [[quorums]] \u202E<b>[[[[partitions]]]]\u0000 \uD800 [[';
   const again = piecesOf(text).map((piece) => (piece.kind === 'text' ? piece.text : citationOf(piece.concept)));
   expect(again.join('')).toBe(text);
 });
 
-it('counts no citation as a word', () => {
+it('a citation does not count as a word', () => {
   const text = 'Neither was true[[failure-models]] at all. [[happens-before]]';
   expect(withoutCitations(text)).toBe('Neither was true  at all.  ');
   expect(wordsPerAnswer({ answers: [text, '', '', '', '', '[[overload]]'] })).toEqual([5, 0, 0, 0, 0, 0]);
 });
 
-it('numbers the concepts as the glossary does', () => {
+it('citations number the concepts as the glossary does', () => {
   expect([conceptNumber('fallacies'), conceptNumber('blast-radius')]).toEqual([1, 15]);
 });
 
-it('counts a concept that is named in words as cited', () => {
+it('a concept that is named in words counts as cited', () => {
   expect(citedIn(['It lost its quorum. [[overload]]', 'Quorums again.'])).toEqual(['quorums', 'overload']);
   expect(citedIn(['It ends with a vector', 'Clocks were not involved.'])).toEqual([]);
 });

@@ -20,7 +20,7 @@ const keyFor = (slug: string) => {
   return key;
 };
 
-test('every file of an incident and of a key is in its list, once, and in the same order', () => {
+test('every incident and every key is listed once, in the same order', () => {
   const slugs = incidents.map(({ slug }) => slug);
   expect(new Set(slugs).size).toBe(slugs.length);
   expect(keys.map(({ incident }) => incident)).toEqual(slugs);
@@ -35,7 +35,7 @@ test('an unknown slug has neither an incident nor a key', () => {
   }
 });
 
-test('the module’s own outages are among them', () => {
+test('the incidents include the course module’s own outages', () => {
   for (const slug of [
     'github-2018-10-21',
     'cloudflare-2023-10-30',
@@ -62,7 +62,7 @@ describe.each(incidents)('$slug', (incident: Incident) => {
   const publishers = sources.filter(({ copy }) => copy !== 'retelling');
   const retold = sources.some(({ copy }) => copy === 'retelling');
 
-  test('is well-formed, and so is its key', () => {
+  test('the incident is well-formed, and so is its key', () => {
     expect(incidentSchema.parse(incident)).toEqual(incident);
     expect(keySchema.parse(key)).toEqual(key);
     // The slug contains the date, and a wrong one would send readers to another outage.
@@ -70,25 +70,25 @@ describe.each(incidents)('$slug', (incident: Incident) => {
     expect(slug === 'etcd-2022-04' || incident.began === day).toBe(true);
   });
 
-  test('has a summary of 60 to 160 words', () => {
+  test('the incident has a summary of 60 to 160 words', () => {
     expect(countWords(summary)).toBeGreaterThanOrEqual(60);
     expect(countWords(summary)).toBeLessThanOrEqual(160);
     expect(countSentences(summary)).toBeGreaterThanOrEqual(4);
   });
 
-  test.each(questions)('gives nothing of the answer on $id away', ({ id }) => {
+  test.each(questions)('the incident does not give away the answer on $id', ({ id }) => {
     const named = slug.startsWith('etcd') ? summary.replaceAll('etcd', '') : summary;
     expect(named.match(revealing[id]) ?? []).toEqual([]);
   });
 
-  test('names what was read, its publisher’s page first', () => {
+  test('the incident lists its sources, the publisher’s page first', () => {
     expect(sources[0]?.url).toBe(url);
     // If we read only the start of a report, the rest comes from a retelling, and the key must say so.
     if (publishers.every(({ read }) => read === 'opening')) expect(retold).toBe(true);
     if (retold) expect(JSON.stringify(key)).toMatch(/reportedly/i);
   });
 
-  test('quotes only the publisher, at a permitted length', () => {
+  test('the key quotes only the publisher, at a permitted length', () => {
     expect(key.quotes.length > 0).toBe(publishers.length > 0);
     const tags = new Set(publishers.map(({ copy }) => (copy === 'publisher' ? 'P' : 'A')));
     for (const { text, tag } of key.quotes) {
@@ -99,7 +99,7 @@ describe.each(incidents)('$slug', (incident: Incident) => {
     }
   });
 
-  test('has a key that a reviewer can mark: every rubric line short and a claim of its own', () => {
+  test('each rubric line of the key is short and makes its own claim', () => {
     const lines = key.questions.flatMap(({ lookFor }) => lookFor);
     expect(new Set(lines).size).toBeGreaterThan(6);
     for (const line of lines) {
@@ -115,7 +115,7 @@ describe.each(incidents)('$slug', (incident: Incident) => {
     expect(key.concepts.length).toBeGreaterThanOrEqual(2);
   });
 
-  test('says yes and no in its key as its flags say', () => {
+  test('the key’s yes and no answers agree with its flags', () => {
     const [, , time, detector, consensus] = key.questions;
     expect(key.about.time === 'cause').toBe(time.answer.startsWith('Yes, it is the cause'));
     expect(/^(Not |None )/.test(detector.answer)).toBe(key.about.detector === 'no');
@@ -123,7 +123,7 @@ describe.each(incidents)('$slug', (incident: Incident) => {
   });
 });
 
-test('in at least two time is the cause, and in at least three consensus or an election', () => {
+test('time causes at least two incidents, and consensus or an election at least three', () => {
   expect(keys.filter(({ about }) => about.time === 'cause').length).toBeGreaterThanOrEqual(2);
   expect(keys.filter(({ about }) => about.consensus === 'cause').length).toBeGreaterThanOrEqual(3);
 });
@@ -135,7 +135,7 @@ test('every question is a yes for some incidents and a no for others', () => {
   }
 });
 
-test('the six questions come with guidance, and with no answer to any of them', () => {
+test('the six questions come with guidance that answers none of them', () => {
   expect(questions.length).toBe(6);
   expect(new Set(questions.map(({ id }) => id)).size).toBe(6);
   const publishers = new RegExp(incidents.map(({ publisher }) => publisher).join('|'));

@@ -21,7 +21,7 @@ const rubricOf = (slug: string): string =>
       .join(' '),
   );
 
-test('the DynamoDB summary distinguishes the end of the last period, of the event and of Redshift’s recovery', () => {
+test('the DynamoDB summary tells apart when the last period, the event and Redshift’s recovery ended', () => {
   const summary = summaryOf('aws-dynamodb-2025-10-19');
   expect(summary).toContain('periods ended at 2:09 PM on 20 October');
   expect(summary).toContain('end of the event at 2:20 PM');
@@ -73,7 +73,7 @@ test.each([
   expect(findIncident(slug)).toMatchObject({ title, published });
 });
 
-test('etcd is quoted as it wrote, without tidying its grammar', () => {
+test('the key quotes etcd word for word, without tidying its grammar', () => {
   expect(keyOf('etcd-2022-04')?.quotes.map(({ text }) => text)).toEqual([
     'they depend on HashKV grpc method, which might fail causing the check to pass',
     'There is no mechanism or tool for verifying that state database matches WAL.',

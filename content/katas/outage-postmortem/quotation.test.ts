@@ -5,7 +5,7 @@ const report = `We build with the assumption that parts fail.
   Orchestrator’s actions behaved as configured — despite our application tier
 being un\u00ADable to support “this” topology change… We are sorry.`;
 
-describe('a line that stands in the report', () => {
+describe('quotations from the report', () => {
   test.each([
     ['as it is', 'the assumption that parts fail'],
     ['across a line break', 'behaved as configured — despite our application tier being'],
@@ -22,25 +22,25 @@ describe('a line that stands in the report', () => {
     ],
     ['with breaks where a page had a link', 'the assumption\nthat\nparts\nfail\n. Orchestrator\n’s actions'],
     ['composed otherwise', 'We build with the assumption'.normalize('NFD')],
-  ])('is found %s', (_how, quotation) => {
+  ])('a quotation is found %s', (_how, quotation) => {
     expect(standsIn(quotation, report)).toBe(true);
   });
 
-  test('is found if the report composes its characters differently', () => {
+  test('a quotation is found if the report composes its characters differently', () => {
     expect(standsIn('the caf\u00E9 was closed', 'Then the cafe\u0301 was closed.')).toBe(true);
   });
 
-  test('is found if importing the report broke its lines around a link', () => {
+  test('a quotation is found if importing the report broke its lines around a link', () => {
     const taken = 'On 21 September, as part of\na known and planned change\n, a record (\nnew\n) came.';
     expect(standsIn('as part of a known and planned change, a record (new) came', taken)).toBe(true);
   });
 
-  test('is found later in the text if its first match begins inside a word', () => {
+  test('a quotation is found later in the text if its first match begins inside a word', () => {
     expect(standsIn('all failed', 'small failed, and all failed')).toBe(true);
   });
 });
 
-describe('a line as it is typed or copied', () => {
+describe('typed and copied quotations', () => {
   const page = 'Then the proxy did not read the file again, and stopped.';
   test.each([
     '…did not read the file again.',
@@ -68,7 +68,7 @@ describe('a line as it is typed or copied', () => {
     '→ Then the proxy',
     '✓ Then the proxy',
     '✔️ Then the proxy',
-  ])('is found despite the marks around it: %s', (quotation) => {
+  ])('a quotation is found despite the marks around it: %s', (quotation) => {
     expect(standsIn(quotation, page)).toBe(true);
   });
 
@@ -99,7 +99,7 @@ describe('a line as it is typed or copied', () => {
     ['two steps:\nDrain it\nStop it', 'two steps:\n- Drain it\n- Stop it'],
     ['two steps:\nDrain it.\nStop it', 'two steps: 1. Drain it. 2. Stop it'],
     ['Drain it\nStop it', 'Drain it • Stop it'],
-  ])('is found whichever side has %j for %j', (one, other) => {
+  ])('a quotation is found if either it or the report has %j for %j', (one, other) => {
     expect([standsIn(one, `So ${other} then.`), standsIn(other, `So ${one} then.`)]).toEqual([true, true]);
   });
 
@@ -115,11 +115,11 @@ describe('a line as it is typed or copied', () => {
     ['we had to resign it', 'we had to re-sign it'],
     ['it is nowhere', 'it is now here'],
     ['servers, of them', 'servers, 12 of them'],
-  ])('is not found if it says something else: %j for %j', (quotation, text) => {
+  ])('a quotation is not found if it says something else: %j for %j', (quotation, text) => {
     expect(standsIn(quotation, text)).toBe(false);
   });
 
-  test('is found for every run of words copied straight from a report', () => {
+  test('every run of words copied straight from a report is found', () => {
     const text =
       'At 10:32 (UTC), node1 — the “old” one[3] — held 1,204 rows: 98.5 %.\n1. Run `a_b *` vs. v2.1; -5 °C… ½ of it¹ was ﬁne';
     const words = text.split(' ');
@@ -130,7 +130,7 @@ describe('a line as it is typed or copied', () => {
   });
 });
 
-describe('a line that does not stand in the report', () => {
+describe('false quotations', () => {
   test.each([
     ['other words', 'the assumption that parts never fail'],
     ['another case', 'The assumption that parts fail'],
@@ -141,23 +141,23 @@ describe('a line that does not stand in the report', () => {
     ['nothing', ''],
     ['only marks', ' “ … ” '],
     ['only what nobody sees', '\u200B\u2066\u00AD'],
-  ])('is not found: %s', (_how, quotation) => {
+  ])('a false quotation is not found: %s', (_how, quotation) => {
     expect(standsIn(quotation, report)).toBe(false);
   });
 
-  test('is not found in nothing', () => {
+  test('no quotation is found in an empty report', () => {
     expect(standsIn('parts fail', '')).toBe(false);
   });
 });
 
-test('hostile lines are looked for as text', () => {
+test('a hostile quotation is searched for as plain text', () => {
   expect(standsIn('.*+?^${}()|[\\]\\\\', 'a .*+?^${}()|[\\]\\\\ b')).toBe(true);
   expect(standsIn('<script>alert(1)</script>', 'a <script>alert(1)</script> b')).toBe(true);
   expect(standsIn('\uD800 lone', 'a \uD800 lone half')).toBe(true);
   expect(standsIn('nul\u0000led', 'it was nulled')).toBe(true);
 });
 
-test('a line and a text of nothing but marks take about as long as plain ones', () => {
+test('a quotation and a report made only of marks take about as long as plain ones', () => {
   const processorTimeOf = (quotation: string, text: string): number => {
     const before = process.cpuUsage();
     for (let time = 0; time < 5; time += 1) expect(standsIn(quotation, text)).toBe(false);

@@ -15,13 +15,16 @@ const blocking = (analysis: Analysis, publisherText?: string) =>
 const messages = (analysis: Analysis) => checkAnalysis(analysis).map(({ message }) => message);
 
 describe('a complete analysis', () => {
-  test.each([goodGithubAnalysis, goodResolverAnalysis])('of $incident may be handed in', (sample) => {
-    const analysis = analysisSchema.parse(sample);
-    expect(analysis).toEqual(sample);
-    expect(blocking(analysis)).toEqual([]);
-  });
+  test.each([goodGithubAnalysis, goodResolverAnalysis])(
+    'a complete analysis of $incident may be submitted',
+    (sample) => {
+      const analysis = analysisSchema.parse(sample);
+      expect(analysis).toEqual(sample);
+      expect(blocking(analysis)).toEqual([]);
+    },
+  );
 
-  test('gets a finding for each check, in the page’s order', () => {
+  test('a complete analysis gets a finding for each check, in the page’s order', () => {
     expect(messages(good)).toEqual([
       'Incident chosen.',
       'All six questions are answered.',
@@ -33,7 +36,7 @@ describe('a complete analysis', () => {
     ]);
   });
 
-  test('is looked up in the publisher’s text if there is one, and may be submitted either way', () => {
+  test('a quotation is looked up in the report if there is one, but never blocks submission', () => {
     const verbatim = (text: string | undefined) =>
       checkAnalysis(good, { publisherText: text }).find(({ check }) => check === 'verbatim');
     expect(verbatim(`They were ${good.quotation} for most calls.`)).toMatchObject({ state: 'held', blocks: false });
@@ -43,8 +46,8 @@ describe('a complete analysis', () => {
   });
 });
 
-describe('an analysis with', () => {
-  test.each(structuralFailings)('$failing blocks submission, with a message', (sample) => {
+describe('incomplete analyses', () => {
+  test.each(structuralFailings)('an analysis with $failing cannot be submitted, and a message says why', (sample) => {
     const { finding, overlay = {}, answers = {}, everyAnswer } = sample;
     const replaced =
       everyAnswer === undefined ? answers : Object.fromEntries([0, 1, 2, 3, 4, 5].map((at) => [at, everyAnswer]));
@@ -54,13 +57,13 @@ describe('an analysis with', () => {
   });
 });
 
-describe('words', () => {
+describe('word counts', () => {
   test.each([
     [totalWords.least - 1, 'too-few', '399 words (400 to 1,200 required): 1 to go.'],
     [totalWords.least, 'held', '400 words (400 to 1,200 required).'],
     [totalWords.most, 'held', '1,200 words (400 to 1,200 required).'],
     [totalWords.most + 1, 'too-many', '1,201 words (400 to 1,200 required): 1 too many.'],
-  ])('in all: %i are %s', (total, state, message) => {
+  ])('an analysis of %i words gets the finding “%s”', (total, state, message) => {
     const rest = words(total - 5 * leastWordsPerAnswer);
     const answers = withAnswers(
       Object.fromEntries([0, 1, 2, 3, 4, 5].map((at) => [at, at === 5 ? rest : words(leastWordsPerAnswer)])),
@@ -70,7 +73,7 @@ describe('words', () => {
     );
   });
 
-  test('of an answer: twenty are enough, nineteen are not', () => {
+  test('twenty words are enough for an answer, but nineteen are not', () => {
     const open = (count: number) =>
       checkAnalysis({ ...good, answers: withAnswers({ 0: words(count), 3: words(count) }) })[1];
     expect(open(20)).toMatchObject({ state: 'held', answered: 6, open: [] });
@@ -82,7 +85,7 @@ describe('words', () => {
     });
   });
 
-  test('count only words, not punctuation or invisible characters', () => {
+  test('punctuation and invisible characters do not count as words', () => {
     const counts = (text: string) => wordsPerAnswer({ answers: withAnswers({ 0: text }) })[0];
     expect(counts('It stopped, at 22:52 — “for 43 s”. …')).toBe(8);
     expect(counts('# - * > | `` ~~ __ ![]() 🙂')).toBe(0);
@@ -90,7 +93,7 @@ describe('words', () => {
     expect(counts("don’t can't")).toBe(2);
   });
 
-  test('of the quotation do not count', () => {
+  test('the quotation’s words do not count', () => {
     const at = (analysis: Analysis) => checkAnalysis(analysis)[2];
     expect(at({ ...good, quotation: words(50) })).toEqual(at({ ...good, quotation: words(5) }));
   });
@@ -111,7 +114,7 @@ test('concepts that are named in words are enough to submit', () => {
   expect(messages({ ...good, answers, concepts: [] })).toContain('3 of 15 concepts cited.');
 });
 
-test('the same concept twice is one', () => {
+test('a concept that is cited twice counts once', () => {
   const found = checkAnalysis({ ...good, answers: naming('A quorum.'), concepts: ['quorums', 'quorums'] }).at(-1);
   expect(found).toMatchObject({
     state: 'held',
@@ -134,7 +137,7 @@ describe('hostile input', () => {
     ['the incident', { incident: hundredKilobytes }, 'The incident’s name has 100,000 characters; the limit is 100.'],
     ['a concept', { concepts: [hundredKilobytes] }, 'The name of a concept has 100,000 characters; the limit is 100.'],
     ['a list of concepts', { concepts: Array<string>(51).fill('quorums') }, 'You can only cite the fifteen concepts.'],
-  ])('of 100 kB in %s is refused with a clear message', (_where, overlay, message) => {
+  ])('a text of 100 kB in %s is refused with a clear message', (_where, overlay, message) => {
     const parsed = analysisSchema.safeParse({ ...good, ...overlay });
     expect(parsed.error?.issues.map((issue) => issue.message)).toEqual([message]);
     const found = checkAnalysis({ ...good, ...overlay });
@@ -147,7 +150,7 @@ describe('hostile input', () => {
     return [first, answer, ...rest];
   }
 
-  test('a size names the answer that is too long, and is the limit itself allowed', () => {
+  test('an answer may reach its size limit, and the finding names one that exceeds it', () => {
     const answers = withAnswers({ 5: 'x '.repeat(fieldLimits.answer / 2) });
     expect(checkAnalysis({ ...good, answers }).some(({ check }) => check === 'size')).toBe(false);
     const longer = checkAnalysis({
@@ -157,14 +160,14 @@ describe('hostile input', () => {
     expect(longer.map(({ message }) => message)).toEqual(['Answer 6 has 10,001 characters; the limit is 10,000.']);
   });
 
-  test('markup and bidirectional characters are text: kept as they are, counted as words', () => {
+  test('markup and bidirectional characters are kept and counted as plain text', () => {
     const answer = '<script>alert("one")</script> \u202Eevil\u202C <img src=x onerror=y>';
     const parsed = analysisSchema.parse({ ...good, answers: withAnswers({ 0: answer }) });
     expect(parsed.answers[0]).toBe(answer);
     expect(wordsPerAnswer(parsed)[0]).toBe(10);
   });
 
-  test('half a surrogate pair and U+0000, which no database keeps, become U+FFFD', () => {
+  test('a lone surrogate and U+0000, which the database cannot store, become U+FFFD', () => {
     const parsed = analysisSchema.parse({
       ...good,
       answers: withAnswers({ 1: 'a\uD800b\u0000c 🙂' }),
@@ -187,11 +190,11 @@ describe('hostile input', () => {
     ['a number for an answer', { answers: [1, '', '', '', '', ''] }],
     ['another field', { key: 'please' }],
     ['no list of concepts', { concepts: 'quorums' }],
-  ])('%s are not an analysis', (_what, overlay) => {
+  ])('the schema refuses an analysis with %s', (_what, overlay) => {
     expect(analysisSchema.safeParse({ ...good, ...overlay }).success).toBe(false);
   });
 
-  test('an id of Object’s own is no concept', () => {
+  test('a name that every object inherits is not a concept', () => {
     for (const id of ['__proto__', 'constructor', 'toString', '0'])
       expect(blocking({ ...good, concepts: [id] })).toEqual([
         expect.objectContaining({ check: 'concepts', state: 'unknown' }),

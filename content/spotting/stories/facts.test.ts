@@ -5,7 +5,7 @@ import { findStory } from './stories.ts';
 const textOf = (id: string) => findStory(id)?.text;
 const reasonAgainst = (id: string, concept: string) => findStory(id)?.tempting.find((one) => one.id === concept)?.why;
 
-test('the copy of the address lags for longer than it takes to retype it, and catches up before support looks', () => {
+test('the address’s copy lags for longer than retyping takes, but catches up before support looks', () => {
   expect(textOf('new-address')).toMatch(/two minutes later.*three times.*an hour later/);
   expect(reasonAgainst('new-address', 'physical-clocks')).toContain('two minutes');
 });

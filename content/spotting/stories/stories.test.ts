@@ -28,7 +28,7 @@ const givesAway: Readonly<Record<ConceptId, RegExp>> = {
 const words = (text: string) => text.trim().split(/\s+/).length;
 const sentence = /^[A-Z“0-9].*[.”?!]$/;
 
-test('there are 45 stories at least, and each concept is shown three times at least', () => {
+test('there are at least 45 stories, and at least three per concept', () => {
   expect(stories.length).toBeGreaterThanOrEqual(45);
   for (const id of conceptIds)
     expect(stories.filter(({ concepts }) => concepts.some((shown) => shown === id)).length, id).toBeGreaterThanOrEqual(
@@ -36,24 +36,24 @@ test('there are 45 stories at least, and each concept is shown three times at le
     );
 });
 
-test('ids and texts are unique', () => {
+test('every story has a unique id and text', () => {
   expect(new Set(stories.map(({ id }) => id)).size).toBe(stories.length);
   expect(new Set(stories.map(({ text }) => text)).size).toBe(stories.length);
 });
 
-test('every file of stories is in the list, one for each concept', () => {
+test('each concept has one file of stories, and every file is listed', () => {
   const files = readdirSync(import.meta.dirname).filter((file) => !/^stor(y|ies)\.|\.test\./.test(file));
   expect(files.sort()).toEqual(conceptIds.map((id) => `${id}.ts`).sort());
   for (const id of conceptIds) expect(stories.map(({ concepts }) => concepts[0])).toContain(id);
 });
 
 describe.each(stories)('$id', ({ id, text, concepts, tempting, why }) => {
-  test('has 60 to 120 words', () => {
+  test('the story has 60 to 120 words', () => {
     expect(words(text)).toBeGreaterThanOrEqual(60);
     expect(words(text)).toBeLessThanOrEqual(120);
   });
 
-  test('does not name what it shows, neither in its text nor in the id that a browser sees', () => {
+  test('neither the story’s text nor its id names its concept', () => {
     for (const concept of concepts) {
       expect(text.match(givesAway[concept])?.[0]).toBeUndefined();
       expect(id.replaceAll('-', ' ')).not.toMatch(givesAway[concept]);
@@ -61,12 +61,12 @@ describe.each(stories)('$id', ({ id, text, concepts, tempting, why }) => {
     expect(conceptIds.some((concept) => id.includes(concept))).toBe(false);
   });
 
-  test('shows one or two different concepts', () => {
+  test('the story shows one or two different concepts', () => {
     expect([1, 2]).toContain(concepts.length);
     expect(new Set(concepts).size).toBe(concepts.length);
   });
 
-  test('has tempting answers that are wrong here, each with its reason', () => {
+  test('the story has tempting wrong answers, each with a reason', () => {
     const ids = tempting.map((one) => one.id);
     expect(ids.length).toBeGreaterThanOrEqual(2);
     expect(new Set(ids).size).toBe(ids.length);
@@ -77,18 +77,18 @@ describe.each(stories)('$id', ({ id, text, concepts, tempting, why }) => {
     }
   });
 
-  test('says why the right answer is right', () => {
+  test('the story says why the right answer is right', () => {
     expect(why).toMatch(sentence);
     expect(words(why)).toBeGreaterThanOrEqual(15);
     expect(words(why)).toBeLessThanOrEqual(70);
   });
 
-  test('is asked without a word of its answer', () => {
+  test('the story’s question reveals nothing of its answer', () => {
     expect(questionFor(id)).toEqual({ id, text, picks: concepts.length });
   });
 });
 
-test('an unknown vignette is neither found nor asked', () => {
+test('an unknown story is neither found nor asked', () => {
   for (const id of ['', 'nothing', '__proto__', 'constructor']) {
     expect(findStory(id)).toBeUndefined();
     expect(() => questionFor(id)).toThrow(RangeError);

@@ -11,7 +11,7 @@ import { smallerSchedules } from './schedules/smaller.ts';
 const seeded = Array.from({ length: 200 }, (_, seed) => seededSchedule(randomOf(seed), ['put']));
 const read = (data: ReturnType<typeof asData>) => fromData(data.map((entry, index) => new Entry(entry, index)));
 
-test('a schedule comes back from its data, also after it was shrunk', () => {
+test('a schedule can be rebuilt from its data, even after shrinking', () => {
   for (const schedule of [...seeded, ...seeded.slice(0, 20).flatMap((one) => [...smallerSchedules(one)])])
     expect(read(JSON.parse(JSON.stringify(asData(schedule))))).toEqual(schedule);
 });
@@ -59,7 +59,7 @@ test.each([
   });
 });
 
-test('a rejection that is handled before the node waits again is no error', async () => {
+test('a node may handle a rejection at any time before it waits again', async () => {
   const { request } = startingWith('const early = Promise.reject(new Error()); await null; early.catch(() => {});');
   expect(await judge.grade(request)).toMatchObject({ kind: 'passed' });
 });
@@ -71,7 +71,7 @@ test('a run says which error ended a node', async () => {
   });
 });
 
-test('a token that is no number is a crash at its line, even if the node catches every error', async () => {
+test('a non-numeric token crashes at its line, even if the node catches every error', async () => {
   const { line, request } = startingWith('try { this.env.lead("7" as never); } catch {}');
   expect(await judge.grade(request)).toMatchObject({
     kind: 'crashed',
@@ -85,7 +85,7 @@ test('a node that calls in a loop without awaiting is told so', async () => {
   expect(verdict).toMatchObject({ kind: 'crashed', error: expect.stringContaining('more than 1,000 calls') });
 });
 
-test('a candidate without stop is told so', async () => {
+test('the verdict says so if a candidate has no stop method', async () => {
   const request = { ...startingWith('').request, source: right.replace('async stop(', 'async halt(') };
   expect(await judge.grade(request)).toMatchObject({ kind: 'crashed', error: 'Candidate has no stop() method.' });
 });

@@ -21,12 +21,12 @@ test('a value that JSON omits hashes like null', () => {
   expect(hashOf(undefined)).toBe(trusted('null'));
 });
 
-test('agrees with Node at every length around a block boundary', () => {
+test('the hash agrees with Node at every length around a block boundary', () => {
   for (let length = 0; length < 200; length++)
     expect(hashOf('a'.repeat(length))).toBe(trusted(`"${'a'.repeat(length)}"`));
 });
 
-test('agrees with Node on characters of every width, percent signs and lone surrogates', () => {
+test('the hash agrees with Node on characters of every width, percent signs and lone surrogates', () => {
   const random = randomOf(1);
   const codes = [0, 0x25, 0x41, 0xe9, 0x20ac, 0xd800, 0xdc00, 0x1f600, 0xfffd];
   for (let round = 0; round < 200; round++) {
@@ -35,7 +35,7 @@ test('agrees with Node on characters of every width, percent signs and lone surr
   }
 });
 
-test('gives the same digest inside the hardened isolate', { timeout: 60_000 }, async () => {
+test('the hash is the same inside the hardened isolate', { timeout: 60_000 }, async () => {
   const json = JSON.stringify('é € 😀 %41 \ud800'.repeat(20));
   const source = `export const schema = '', failureModes = [];
     export const handlePayment = async (_, { hash }) => ({ status: 503, body: hash(${json}) });`;

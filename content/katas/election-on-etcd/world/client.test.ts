@@ -50,7 +50,7 @@ test('a later call may overtake a slow one', async () => {
   ]);
 });
 
-test('a revoke resolves with nothing, and after it only a keep-alive does not reject', async () => {
+test('a revoke resolves with nothing, and afterwards only a keep-alive still resolves', async () => {
   const noted = await play(async (etcd, note) => {
     const { ID } = await etcd.leaseGrant(3);
     note(await etcd.leaseRevoke(ID));
@@ -78,7 +78,7 @@ test('a broken watch says so within 3 s', async () => {
   expect(noted).toEqual([[3_000, { canceled: true, code: 'UNAVAILABLE' }]]);
 });
 
-test('a cancelled watch does not even hear what was on its way', async () => {
+test('a cancelled watch receives no events, not even those already in flight', async () => {
   const noted = await play((etcd, note) => {
     const watch = etcd.watch('a', {}, (response) => {
       note(!response.canceled && response.revision);

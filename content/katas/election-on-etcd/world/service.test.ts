@@ -49,31 +49,34 @@ function expectedOf({ call, answer }: Recorded): Data {
   return canceled ? { canceled, code: 'COMPACTED', compactRevision } : { canceled: false, revision, events };
 }
 
-test.each(readdirSync(folder).filter((file) => file.endsWith('.json')))('answers as etcd did in %s', (file) => {
-  const { steps } = JSON.parse(readFileSync(join(folder, file), 'utf8')) as { steps: Recorded[] };
-  const [first] = steps as [Recorded];
-  // Revisions count by their difference, and leases by their identity.
-  const server = serverAt(emptyStore(Number(first.answer['revision']) - (first.call === 'put' ? 1 : 0)), lateSeconds);
-  const ids = new Map<unknown, string>();
-  const ours = (data: Data): Data =>
-    JSON.parse(JSON.stringify(data), (key, value) => (key === 'count' ? undefined : (ids.get(value) ?? value)));
-  const told: { line: number; notice: Data }[] = [];
+test.each(readdirSync(folder).filter((file) => file.endsWith('.json')))(
+  'the simulated etcd answers as the real one did in %s',
+  (file) => {
+    const { steps } = JSON.parse(readFileSync(join(folder, file), 'utf8')) as { steps: Recorded[] };
+    const [first] = steps as [Recorded];
+    // Revisions count by their difference, and leases by their identity.
+    const server = serverAt(emptyStore(Number(first.answer['revision']) - (first.call === 'put' ? 1 : 0)), lateSeconds);
+    const ids = new Map<unknown, string>();
+    const ours = (data: Data): Data =>
+      JSON.parse(JSON.stringify(data), (key, value) => (key === 'count' ? undefined : (ids.get(value) ?? value)));
+    const told: { line: number; notice: Data }[] = [];
 
-  for (const step of steps.filter(isInContract)) {
-    const { call, args, at_ms, client } = step;
-    const line = client.charCodeAt(0);
-    if (call === 'watchEvent') {
-      if (!step.answer['created']) told.push({ line, notice: ours(expectedOf(step)) });
-      continue;
+    for (const step of steps.filter(isInContract)) {
+      const { call, args, at_ms, client } = step;
+      const line = client.charCodeAt(0);
+      if (call === 'watchEvent') {
+        if (!step.answer['created']) told.push({ line, notice: ours(expectedOf(step)) });
+        continue;
+      }
+      const answer = server.call({ name: names[call] ?? call, ...ours(args) } as Call, at_ms, line);
+      if (call === 'grant' && 'ID' in answer) ids.set(step.answer['ID'], answer.ID);
+      if (call !== 'watch') expect(answer, `${call} at ${at_ms} ms`).toEqual(ours(expectedOf(step)));
     }
-    const answer = server.call({ name: names[call] ?? call, ...ours(args) } as Call, at_ms, line);
-    if (call === 'grant' && 'ID' in answer) ids.set(step.answer['ID'], answer.ID);
-    if (call !== 'watch') expect(answer, `${call} at ${at_ms} ms`).toEqual(ours(expectedOf(step)));
-  }
-  // Nothing orders one watch's responses with another's.
-  const byLine = (one: { line: number }, other: { line: number }): number => one.line - other.line;
-  expect(server.heard.toSorted(byLine)).toEqual(told.toSorted(byLine));
-});
+    // Nothing orders one watch's responses with another's.
+    const byLine = (one: { line: number }, other: { line: number }): number => one.line - other.line;
+    expect(server.heard.toSorted(byLine)).toEqual(told.toSorted(byLine));
+  },
+);
 
 const leaseOf = (answer: object): string => (answer as { ID: string }).ID;
 
@@ -87,7 +90,7 @@ test.each([
   expect(etcdService.expiresAt(server.store())).toBe(endsAt);
 });
 
-test('lease ids differ even for the same draw, and fit 64 bits but no number', () => {
+test('lease ids differ even for the same draw, and fit 64 bits but not a JavaScript number', () => {
   const server = serverAt(emptyStore(), 0.9999);
   const ids = Array.from({ length: 100 }, () => leaseOf(server.call({ name: 'leaseGrant', TTL: 2 })));
   expect(new Set(ids).size).toBe(100);
@@ -106,7 +109,7 @@ test('a transaction whose put names a dead lease changes nothing, unless that br
   expect(server.store()).toBe(before);
 });
 
-test('a watch whose line is gone hears no more', () => {
+test('a watch receives nothing once its connection is gone', () => {
   const watching = serverAt(emptyStore(), 0);
   for (const line of [1, 2]) watching.call({ name: 'watch', key: 'a' }, 0, line);
   const server = serverAt(etcdService.hangUp(watching.store(), 1), 0);

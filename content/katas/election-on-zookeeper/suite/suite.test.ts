@@ -16,7 +16,7 @@ async function judge(source: string, schedules: number) {
   return inTime(session.concluding!(), suite);
 }
 
-test('the same seed gives the same bytes', async () => {
+test('the same seed always gives the same bytes', async () => {
   const { source } = solutions.find(({ file }) => file === 'callbacks.js')!;
   const result = await judge(source, 20);
   expect(result).toMatchObject({ kind: 'explored', schedules: 20, violations: [] });
@@ -39,6 +39,6 @@ test.each([
 /** Fewer than 500 schedules are directed, so at least 3,000 of these are seeded. */
 const schedules = 3_500;
 
-test.runIf(isFull).each(solutions)('3,000 seeded schedules pass $file', { timeout: 300_000 }, async ({ source }) => {
+test.runIf(isFull).each(solutions)('$file passes 3,000 seeded schedules', { timeout: 300_000 }, async ({ source }) => {
   expect(await judge(source, schedules)).toMatchObject({ kind: 'explored', schedules, violations: [] });
 });

@@ -47,7 +47,7 @@ async function play(program: (scene: Scene) => unknown, fates: Record<string, Fa
 
 const codeOf = (error: unknown): string => (error as { code: string }).code;
 
-test('a client has no session and refuses calls until CONNECTED, and its pings then keep the session', async () => {
+test('a client refuses calls until CONNECTED gives it a session, which its pings keep alive', async () => {
   const noted = await play(({ zk, note, at }) => {
     note(zk.sessionId);
     void zk.exists('/').catch(codeOf).then(note);
@@ -106,7 +106,7 @@ test('a watcher is called once, before the answer that shows the change', async 
   expect(noted.slice(1)).toEqual(['140 NODE_CREATED', '140 /a']);
 });
 
-test('a watch whose event was lost fires after CONNECTED, even if the first try to set it again fails', async () => {
+test('a watch whose event was lost fires after CONNECTED, even if setting it again fails once', async () => {
   const program = ({ zk, note, at }: Scene): void =>
     at(100, async () => {
       await zk.getChildren('/', ({ type }) => note(type));

@@ -111,12 +111,15 @@ class Replay {
 
 const folder = join(import.meta.dirname, '../recorded');
 
-test.each(globSync('*.json', { cwd: folder }).sort())('answers as the real server did in %s', (file) => {
-  const { steps } = JSON.parse(readFileSync(join(folder, file), 'utf8')) as { steps: Step[] };
-  const replay = new Replay();
-  for (const step of steps) replay.play(step);
-  expect([...replay.peers.values()].flatMap(({ due }) => due)).toEqual([]);
-});
+test.each(globSync('*.json', { cwd: folder }).sort())(
+  'the simulated ZooKeeper answers as the real one did in %s',
+  (file) => {
+    const { steps } = JSON.parse(readFileSync(join(folder, file), 'utf8')) as { steps: Step[] };
+    const replay = new Replay();
+    for (const step of steps) replay.play(step);
+    expect([...replay.peers.values()].flatMap(({ due }) => due)).toEqual([]);
+  },
+);
 
 test('a session ends between its timeout and a second later', () => {
   const call = { name: 'connect', session: null, timeoutMs: 3_000 } as const;

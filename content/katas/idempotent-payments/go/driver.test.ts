@@ -22,7 +22,7 @@ const lineOf = (source: string, part: string): number => source.slice(0, source.
 const sample = <Case>(cases: Case[]): Case[] => cases.slice(0, byDepth(1, cases.length));
 
 describe('a right handler @go', timeout, () => {
-  test.each(sample(Object.entries(oddHabits)))('passes although it %s', async (_, habit) => {
+  test.each(sample(Object.entries(oddHabits)))('a right handler passes although it %s', async (_, habit) => {
     // The first directed schedules are retries under odd keys.
     const verdict = await judge.grade({ ...requestOf(habit), schedules: byDepth(40, undefined) });
     expect(violationsOf(verdict).flatMap(({ bonus, message }) => (bonus ? [] : message))).toEqual([]);
@@ -46,13 +46,13 @@ describe('a run @go', timeout, () => {
         'the response is not JSON (unsupported type: func(',
       ],
     ]),
-  )('complains of %s', async (_, edit, words) => {
+  )('a run complains of %s', async (_, edit, words) => {
     const report = await judge.run(edited(edit));
     expect(report.kind === 'ran' && report.complaints[0]).toContain(words);
   });
 });
 
-describe('a verdict names the line @go', timeout, () => {
+describe('the line in a verdict @go', timeout, () => {
   const neverRejects = (code: string, words: string) => [beforeTheCharge(code), code, 'never-rejects', words] as const;
   const asserts = 'Body: earlier.Body.(payments.Charge)';
 
@@ -105,7 +105,7 @@ describe('a verdict names the line @go', timeout, () => {
         'the Delete that releases its key',
       ],
     ]),
-  )('%s', async (_, edit, culprit, invariant, words) => {
+  )('a verdict names the line %s', async (_, edit, culprit, invariant, words) => {
     const request = edited(edit);
     const verdict = await judge.grade({ ...request, schedules: 40 });
     expect(violationsOf(verdict).find((violation) => violation.invariant === invariant)).toMatchObject({
@@ -114,7 +114,7 @@ describe('a verdict names the line @go', timeout, () => {
     });
   });
 
-  test.runIf(isFull)('of a panic after the response', async () => {
+  test.runIf(isFull)('a verdict names the line of a panic after the response', async () => {
     const request = edited(beforeTheCharge('time.AfterFunc(time.Minute, func() { panic("late") })'));
     expect(await judge.grade(request)).toMatchObject({
       kind: 'crashed',

@@ -48,7 +48,7 @@ describe.each(set.levels)('level $id', (level) => {
   const isWon = ({ breaches }: Position): boolean => breaches.some(({ check }) => check === level.goal);
   const par = level.shortest.length;
 
-  test('the judge fails its program', async () => {
+  test('the judge fails the level’s program', async () => {
     expect(await rulesBrokenBy(source)).toContain(ruleFor[level.goal]);
   });
 

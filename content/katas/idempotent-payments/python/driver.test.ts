@@ -22,7 +22,7 @@ describe('a run', timeout, () => {
     ['an unknown field', ['status="completed",', 'state="completed",'], 'update() cannot change state'],
     ['an endless ttl_ms', ['ttl_ms=DAY_MS', 'ttl_ms=float("inf")'], 'ttl_ms is inf, not'],
     ['an exception', ['paid.id', 'paid.number'], `'number' (line ${lineOf(solution, 'paid.id')}, in charge).`],
-  ])('complains of %s', async (_, edit, words) => {
+  ])('a run complains of %s', async (_, edit, words) => {
     const report = await judge.run(requestOf(edit));
     expect(report.kind === 'ran' && report.complaints[0]).toContain(words);
   });
@@ -32,20 +32,20 @@ describe('a run', timeout, () => {
     ['await store.insert(', 'store.insert('],
     ['await store.get(', 'store.get('],
     ['response = await charge(', 'return charge('],
-  ])('remarks on the line that lacks await: %s', async (part, without) => {
+  ])('a run remarks on the line that lacks await: %s', async (part, without) => {
     const message = expect.stringContaining('() is never awaited') as unknown;
     const remarks = [{ message, line: lineOf(solution, part as string) }];
     expect(await judge.run(requestOf([part, without]))).toMatchObject({ remarks });
   });
 
-  test('makes no remark on a coroutine that is awaited later', async () => {
+  test('a run makes no remark on a coroutine that is awaited later', async () => {
     const later: Edit = ['found = await store.get(key)', ['reading = store.get(key)', 'found = await reading']];
     const report = await judge.run(requestOf(later));
     expect(report).toMatchObject({ kind: 'ran', complaints: [] });
     expect(report).not.toHaveProperty('remarks');
   });
 
-  test('shows the line at which the module raises', async () => {
+  test('a run shows the line at which the module raises', async () => {
     const report = await judge.run(requestOf(['86_400_000', '1 / 0']));
     expect(report).toMatchObject({ kind: 'crashed', line: lineOf(solution, '86_400_000') });
   });
@@ -61,7 +61,7 @@ test('a violation has the line of its call, even if a task makes the call', time
   });
 });
 
-test('a killed handler runs no except, not even when it is freed', timeout, async () => {
+test('a killed handler runs no except block, even when it is freed', timeout, async () => {
   const endless = ['except GeneratorExit:', '    while True:', '        pass', 'except CardDeclined:'];
   // The directed schedules come first, and kill it at every step.
   const request = { ...requestOf(['except CardDeclined:', endless]), schedules: byDepth(540, undefined) };

@@ -25,7 +25,7 @@ test.each(sample)('the counterexamples of %s replay', async (name) => {
   await expectToReplay(suite, inProcessProgram(source), mended);
 });
 
-test('every directed schedule, and three hundred seeded ones, come back from their data', () => {
+test('every directed schedule and 300 seeded ones can be rebuilt from their data', () => {
   const random = randomOf(1);
   const seeded = Array.from({ length: 300 }, () => seededSchedule(random));
   const { alone, crashes, duplicates, otherBodies, otherKeys, retries, withoutAKey } = directed;

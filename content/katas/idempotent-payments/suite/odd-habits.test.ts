@@ -52,7 +52,7 @@ test.each([
   ['now() + 0.02', true],
   ['now() + 1', false],
   ['now() - 1', false],
-])('a createdAt of %s counts as the clock’s: %s', async (createdAt, counts) => {
+])('the judge decides whether a createdAt of %s came from the clock (%s)', async (createdAt, counts) => {
   const history = await inTime(playSchedule(table, schedule([request(at0)]), plain(createdAt, 0), silent));
   expect(callsAsAgreed.check(history) === null).toBe(counts);
 });
@@ -71,7 +71,7 @@ test('a timer that outlasts the response does not keep its request in flight', a
   expect(isBefore(runs[1]!, runs[2]!)).toBe(true);
 });
 
-test('a claim, three charges and a last write take at most the 117 seconds that the prompt promises', async () => {
+test('a claim, three charges and a last write take at most the prompt’s 117 seconds', async () => {
   const triesThreeTimes = readFileSync(join(import.meta.dirname, '../solutions/state-machine.js'), 'utf8');
   const subject = subjectOf(inProcessProgram(triesThreeTimes));
   const totalsMs: number[] = [];

@@ -25,12 +25,12 @@ test('failure modes wait for a handler to test them on', async () => {
   expect(await outcomesOf(noHandler + table + modes)).toEqual(['not-started', 'held', 'not-reached']);
 });
 
-test('a handler that calls the store is started, with any answer', async () => {
+test('a handler counts as started once it calls the store, regardless of its answer', async () => {
   const source = noHandler.replace('() => (', "(_, { store }) => (await store.get('a'), ");
   expect(await outcomesOf(source + noTable + noModes)).toEqual(['broken', 'not-started', 'not-started']);
 });
 
-test('the static checks learn how long a hash the handler writes', async () => {
+test('the static checks learn the length of the hash that the handler writes', async () => {
   const shortened = applied([['hash(request.body)', 'hash(request.body).slice(0, 32)']], plain);
   expect(await judge(shortened, { schedules: 1 })).toMatchObject({
     texts: { claimHash: expect.stringMatching(/^[0-9a-f]{32}$/) as string, claimResponse: 'null' },

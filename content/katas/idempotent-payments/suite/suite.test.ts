@@ -29,7 +29,7 @@ const modest = `export const failureModes = [
 ];`;
 const submission = (code: string) => `${helpers}${code}\n${rows}${modest}`;
 
-test('every event of five hundred schedules is pinned: the same seed gives the same bytes, today and tomorrow', async () => {
+test('the same seed always gives the same events in 500 schedules', async () => {
   const result = await judge(plain, { seed: 7301, schedules: 500 });
   expect(result).toMatchObject({ kind: 'explored', schedules: 500 });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
@@ -45,17 +45,20 @@ test('every event of five hundred schedules is pinned: the same seed gives the s
 const rowsFor = (code: string, source: string) =>
   code.includes('status: 200') ? source.replaceAll(': 201', ': 200') : source;
 
-describe('the suite passes a correct handler that', () => {
+describe('unusual handlers', () => {
   const typical = [
     'is chained of then, without async, and settles after some hops',
     'takes over, loses its claim gracefully, and repeats what the other one stored',
     'goes on saving in the background when the store was away after the charge',
     'does not promise anything where nothing has to be waited for',
   ];
-  test.each(sample(Object.entries(unusualHandlers), typical, ([habit]) => habit))('%s', async (_, code) => {
-    for (const seed of byDepth([1], [1, 2]))
-      expect(await brokenBy(rowsFor(code, submission(code)), { seed })).toEqual([]);
-  });
+  test.each(sample(Object.entries(unusualHandlers), typical, ([habit]) => habit))(
+    'the suite passes a correct handler that %s',
+    async (_, code) => {
+      for (const seed of byDepth([1], [1, 2]))
+        expect(await brokenBy(rowsFor(code, submission(code)), { seed })).toEqual([]);
+    },
+  );
 });
 
 describe('a hostile or broken handler', () => {
@@ -98,7 +101,7 @@ describe('a hostile or broken handler', () => {
       'charged-with-a-claim',
     ],
   };
-  test.each(Object.entries(cases))('%s is told so', async (_, [handler, invariant]) => {
+  test.each(Object.entries(cases))('a handler that %s is told so', async (_, [handler, invariant]) => {
     const broken = await brokenBy(submission(`export const handlePayment = ${handler};`), { schedules: 60 });
     expect(broken.map((one) => one.split(':')[0])).toContain(invariant);
   });
@@ -117,7 +120,7 @@ describe('a hostile or broken handler', () => {
 });
 
 describe('a finding', () => {
-  test('says who did what when, with a minimal counterexample', async () => {
+  test('a finding says who did what when, with a minimal counterexample', async () => {
     const { source } = await mutantOf('idempotent-payments', 'releases-after-a-time-out-without-a-downstream-key');
     const result = await judge(source);
     if (result.kind === 'crashed') throw new Error(result.error);
@@ -144,25 +147,25 @@ describe('a finding', () => {
     ['gives-up-on-a-slow-read', 'answered while that call was pending'],
     ['second-claim-skips-the-hash', 'Compare the hash on every read'],
     ['stores-key-reused', 'with a different amount (45.00 EUR, not 19.99 EUR), was refused with KEY_REUSED'],
-  ])('about %s begins with the cause', async (name, words) => {
+  ])('a finding about %s begins with the cause', async (name, words) => {
     const [first] = await brokenBy((await mutantOf('idempotent-payments', name)).source, { schedules: 540 });
     expect(first).toContain(words);
   });
 
-  test('shows the double charge of a handler that also breaks an earlier rule', async () => {
+  test('a finding shows the double charge of a handler that also breaks an earlier rule', async () => {
     const result = await judge(plain.replace('if (!(await store.insert(', 'if (false && !(await store.insert('));
     if (result.kind === 'crashed') throw new Error(result.error);
     expect(result.violations[0]?.invariant).toBe('charged-with-a-claim');
     expect(result.violations.find(({ harm }) => harm)?.invariant).toBe('money-moves-once-per-key');
   });
 
-  test('says why a response that the diagram shows counts as none', async () => {
+  test('a finding says why a response that the diagram shows counts as none', async () => {
     const waits = readFileSync(join(folder, 'solutions/waits-with-sleep.ts'), 'utf8');
     const [late] = await brokenBy(waits.replace('retryResponse: null', 'retryResponse: 409'), { schedules: 540 });
     expect(late).toMatch(/got 409 at .*, but that took more than 60 seconds, so the row must say null/);
   });
 
-  test('is the same, byte for byte, when it is judged again', async () => {
+  test('a finding is the same, byte for byte, when it is judged again', async () => {
     const { source } = await mutantOf('idempotent-payments', 'check-then-act');
     expect(JSON.stringify(await judge(source))).toBe(JSON.stringify(await judge(source)));
   });

@@ -13,7 +13,7 @@ const { events, lanes = [] } = result.trace;
 const ledgers = (lane: string) =>
   events.filter(({ node }) => lanes[node] === lane).flatMap(({ ledger }) => (ledger ? [ledger] : []));
 
-test('each write to the store says what became of the record, who wrote it, and until when it lives', () => {
+test('a trace shows each write’s effect on the record, its writer and its expiry', () => {
   const day = 86_400_000;
   const [claimed, completed] = ledgers('Store').map((ledger) => ledger['record']);
   const expires = events.find(({ ledger }) => ledger?.['record'])!.at + day;
@@ -29,11 +29,11 @@ test('each write to the store says what became of the record, who wrote it, and 
   expect(ledgers('Store')).toHaveLength(2);
 });
 
-test('money that moved is named with its charge, its amount and the key that its request came with', () => {
+test('a trace names the charge, the amount and the key each time money moves', () => {
   expect(ledgers('Processor')).toEqual([{ moved: { charge: 'ch_1', amount: '19.99 EUR', for: 'A', key: 'order-81' } }]);
 });
 
-test('a call says when it arrives, and so does its answer', () => {
+test('a trace says when each call and each answer arrives', () => {
   for (const { sent = [] } of events)
     for (const { id, arrives } of sent)
       expect(events.filter(({ message }) => message?.id === id).map(({ at }) => at)).toEqual(arrives);

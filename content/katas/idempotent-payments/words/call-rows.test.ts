@@ -5,7 +5,7 @@ import { words } from './words.ts';
 
 const callRowsOf = words.calls!.rows;
 
-test('payments are a row per call, at the moment it takes effect', () => {
+test('the table has a row per call, at the moment when the call takes effect', () => {
   expect(callRowsOf(paidTwice).map(({ at, from, call, answer }) => `${at} ${from} ${call} | ${answer}`)).toEqual([
     '3 A get | null',
     '5 B get | null',
@@ -17,7 +17,7 @@ test('payments are a row per call, at the moment it takes effect', () => {
   ]);
 });
 
-test('a call whose handler was killed is answered, but unheard', () => {
+test('the answer to a killed handler’s call shows as “not received”', () => {
   const events = paidTwice.events.map((event, index) => (index === 13 ? { ...event, sent: undefined } : event));
   expect(callRowsOf({ ...paidTwice, events }).at(-1)?.answer).toBe('not received');
 });

@@ -16,6 +16,6 @@ test('a takeover shows the createdAt that it wrote, beside the one that it repla
   expect(createdAtRow({ ...claim, created: 5 }, { ...claim, by: 'B', created: 40 })).toEqual(['5 ms', '40 ms']);
 });
 
-test('a stored trace that does not have the time has no such row', () => {
+test('a stored trace without createdAt has no row for it', () => {
   expect(createdAtRow(claim, { ...claim, by: 'B' })).toBeUndefined();
 });

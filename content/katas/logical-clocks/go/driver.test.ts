@@ -41,12 +41,12 @@ const merge = 'p.now.Lamport = max(p.now.Lamport, m.Lamport)';
 const timeout = 120_000;
 
 describe('stages @go', { timeout }, () => {
-  test('the signatures alone are not started', async () => {
+  test('bare signatures count as not started', async () => {
     const error = '`Process` is not started.';
     expect(await judge.grade(part(textOf('memory.go')))).toMatchObject({ kind: 'crashed', unfinished: true, error });
   });
 
-  test.runIf(isFull)('a method that is still a signature is named as not started', async () => {
+  test.runIf(isFull)('the verdict names a method that is still a bare signature as not started', async () => {
     const verdict = await judge.grade(part(applied([[merge, 'panic("Receive is not written yet")']], process)));
     expect(verdict).toMatchObject({ unfinished: true, error: '`Process.Receive` is not started.' });
   });
@@ -56,13 +56,16 @@ describe('stages @go', { timeout }, () => {
     ConcurrentPairs: 'held held not-started not-started',
     Verify: 'held held held not-started',
   };
-  test.each(sample(Object.keys(outcomes), []))('all before %s get credit without it', async (name) => {
-    expect(outcomesOf(await grade(writtenUpTo(name)))).toBe(outcomes[name]);
-  });
+  test.each(sample(Object.keys(outcomes), []))(
+    'the stages before %s get credit while it is unwritten',
+    async (name) => {
+      expect(outcomesOf(await grade(writtenUpTo(name)))).toBe(outcomes[name]);
+    },
+  );
 });
 
 describe('Run @go', { timeout }, () => {
-  test('drives a Process itself until Simulate is written, and shows what it prints', async () => {
+  test('Run drives a Process itself until Simulate is written, and shows what it prints', async () => {
     const source = applied([[merge, ['fmt.Println("got", m.From)', merge]]], writtenUpTo('Simulate'));
     const report = await run(importing(['fmt'], source));
     if (report.kind !== 'ran') throw new Error(report.kind);
@@ -72,7 +75,7 @@ describe('Run @go', { timeout }, () => {
     );
   });
 
-  test.runIf(isFull)('draws the same trace and pairs as the TypeScript twin', async () => {
+  test.runIf(isFull)('Run draws the same trace and pairs as the TypeScript twin', async () => {
     const twin = await judge.run({ ...request(textOf('solutions/class-and-loops.ts')), language: 'typescript' });
     if (twin.kind !== 'ran') throw new Error(twin.kind);
     expect(await run(solution)).toMatchObject({ trace: { events: twin.trace.events }, pairs: twin.pairs });
@@ -81,7 +84,7 @@ describe('Run @go', { timeout }, () => {
 
 describe('a right program @go', { timeout }, () => {
   test.each(sample(Object.keys(habits), ['leaves a goroutine with a roomy channel behind for every process']))(
-    'passes if it %s',
+    'a right program passes if it %s',
     async (name) => {
       const verdict = await judge.grade({ ...request(solutionWith(habits[name]!)), schedules: byDepth(150, 1000) });
       expect(said(verdict)).toBe('passed');
@@ -117,7 +120,7 @@ describe('a wrong program @go', { timeout }, () => {
     ],
   };
   test.each(sample(Object.keys(crashes), ['sends on a channel that nobody reads']))(
-    'is shown the line on which it %s',
+    'a wrong program is shown the line on which it %s',
     async (name) => {
       const [edit, error, imports = []] = crashes[name]!;
       const verdict = await grade(importing(imports, applied([edit], solution)));
@@ -157,12 +160,12 @@ describe('a wrong program @go', { timeout }, () => {
       /^A package-level variable keeps state from an earlier call/,
     ],
   };
-  test.each(sample(Object.keys(wrong), []))('is told if it %s', async (name) => {
+  test.each(sample(Object.keys(wrong), []))('a wrong program is told if it %s', async (name) => {
     const [edit, sentence] = wrong[name]!;
     expect(said(await grade(applied([edit], solution) + variables))).toMatch(sentence);
   });
 
-  test.runIf(isFull)('fails the part if its processes share a package-level variable', async () => {
+  test.runIf(isFull)('a wrong program fails the part if its processes share a package-level variable', async () => {
     const source = `${process.replaceAll('p.now', 'now')}var now clocks.Stamp`;
     const shared = applied(
       [['return &process{', 'now = clocks.Stamp{Vector: make([]int, processes)}; return &process{']],

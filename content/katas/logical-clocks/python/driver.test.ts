@@ -42,17 +42,17 @@ const zeros = 'self.vector = [0] * process_count';
 const timeout = 120_000;
 
 describe('stages', { timeout }, () => {
-  test('the signatures alone are not started', async () => {
+  test('bare signatures count as not started', async () => {
     const error = '`Process` is not started.';
     expect(await judge.grade(part(signatures))).toMatchObject({ kind: 'crashed', unfinished: true, error });
   });
 
-  test('a method that is still a signature is named as not started', async () => {
+  test('the verdict names a method that is still a bare signature as not started', async () => {
     const verdict = await gradeProcess(['return self._tick(0)', 'raise NotImplementedError']);
     expect(verdict).toMatchObject({ unfinished: true, error: '`Process.local_event` is not started.' });
   });
 
-  test('the placeholder of a function that a method calls is a crash, with its line', async () => {
+  test('a method that calls an unwritten function crashes, and the verdict names the line', async () => {
     const verdict = await gradeProcess([stamp, 'raise NotImplementedError']);
     const line = upTo(process, stamp).split('\n').length;
     expect(verdict).toMatchObject({ kind: 'crashed', line });
@@ -65,7 +65,7 @@ describe('stages', { timeout }, () => {
 });
 
 describe('Run', { timeout }, () => {
-  test('drives a Process itself until simulate is written, and shows what it prints', async () => {
+  test('Run drives a Process itself until simulate is written, and shows what it prints', async () => {
     const report = await run(
       applied([[received, ['print("got", message.sender)', received]]], writtenUpTo('simulate')),
     );
@@ -76,7 +76,7 @@ describe('Run', { timeout }, () => {
     );
   });
 
-  test('draws the same trace and pairs as the TypeScript twin', async () => {
+  test('Run draws the same trace and pairs as the TypeScript twin', async () => {
     const twin = await judge.run({ ...request(textOf('solutions/class-and-loops.ts')), language: 'typescript' });
     if (twin.kind !== 'ran') throw new Error(twin.kind);
     expect(await run(solution)).toMatchObject({ trace: { events: twin.trace.events }, pairs: twin.pairs });
@@ -113,11 +113,11 @@ describe('Run', { timeout }, () => {
       /^RuntimeError: simulate drew from the random module\./,
     ],
     ['is async', changed(['def simulate', 'async def simulate']), /simulate\(\) returned a coroutine/],
-  ])('explains a simulate that %s', async (_, source, error) => {
+  ])('Run explains a simulate that %s', async (_, source, error) => {
     expect(await run(source)).toMatchObject({ kind: 'crashed', error: expect.stringMatching(error) as string });
   });
 
-  test('lets a subclass of Random draw from random()', async () => {
+  test('Run lets a subclass of Random draw from random()', async () => {
     const dice = `from random import Random
 
 class Dice(Random):
@@ -175,12 +175,12 @@ describe('a Process', { timeout }, () => {
     ],
   };
   const quick = ['modifies a message as it receives it', 'modifies a message at a later event', 'lacks a method'];
-  test.each(sample(Object.keys(wrong), [...quick, 'returns a dict']))('that %s is told so', async (name) => {
+  test.each(sample(Object.keys(wrong), [...quick, 'returns a dict']))('a Process that %s is told so', async (name) => {
     const [edits, sentence] = wrong[name]!;
     expect(said(await gradeProcess(...edits))).toMatch(sentence);
   });
 
-  test('whose vector is an attribute of the class fails the part, and again in a replay', async () => {
+  test('a Process whose vector is a class attribute fails the part, and fails its replay too', async () => {
     const edits: Edit[] = [
       ['class Process:', ['class Process:', '    vector = []']],
       [zeros, 'self.vector[:] = [0] * process_count'],
@@ -193,7 +193,7 @@ describe('a Process', { timeout }, () => {
     expect(await judge.grade({ ...part(process), replay })).toMatchObject({ kind: 'passed' });
   });
 
-  test('may return a named tuple with a tuple in it, or a deep copy', async () => {
+  test('a Process may return a named tuple with a tuple in it, or a deep copy', async () => {
     const verdict = await gradeProcess(
       ['class Process:', ['from collections import namedtuple', 'from copy import deepcopy', 'class Process:']],
       ['return self._tick(0)', 'return namedtuple("Own", "lamport vector")(self._tick(0).lamport, tuple(self.vector))'],
@@ -217,10 +217,13 @@ earlier = []`;
     'repeats the events': ['trace += trace'],
     'empties the trace of an earlier call': ['for old in earlier:', '    old.clear()', 'earlier.append(trace)'],
   };
-  test.each(sample(Object.keys(wrong), ['empties the trace of an earlier call']))('fails if it %s', async (name) => {
-    const verdict = await grade(
-      applied([['return sorted(faults)', [...wrong[name]!, 'return sorted(faults)']]], alone),
-    );
-    expect(violationsOf(verdict).map(({ invariant }) => invariant)).toEqual(['trace-left-as-given']);
-  });
+  test.each(sample(Object.keys(wrong), ['empties the trace of an earlier call']))(
+    'verify fails if it %s',
+    async (name) => {
+      const verdict = await grade(
+        applied([['return sorted(faults)', [...wrong[name]!, 'return sorted(faults)']]], alone),
+      );
+      expect(violationsOf(verdict).map(({ invariant }) => invariant)).toEqual(['trace-left-as-given']);
+    },
+  );
 });

@@ -64,13 +64,13 @@ describe('Submit', { timeout: 60_000 }, () => {
     ['the JavaScript starter', starterIn('js')],
     ['a released starter', released(placeholder)],
     ['the released signatures', released(() => 'throw new Error();')],
-  ])('finds nothing started in %s', async (_, source) => {
+  ])('the judge finds nothing started in %s', async (_, source) => {
     const verdict = await grade(source);
     expect(verdict).toMatchObject({ kind: 'crashed', unfinished: true });
     expect(outcomesOf(verdict)).toBe('not-started not-started not-started not-started');
   });
 
-  test('gives credit for a correct Process and nothing else', async () => {
+  test('the judge gives credit for a correct Process and nothing else', async () => {
     const verdict = await grade(starterWith(...process));
     expect(verdict).toMatchObject({ kind: 'crashed', unfinished: true });
     expect(outcomesOf(verdict)).toBe('held not-started not-started not-started');
@@ -86,25 +86,25 @@ describe('Submit', { timeout: 60_000 }, () => {
     ['two methods', process.slice(0, 2), `\`Process.receive\`, \`simulate\`, ${rest}`, 'not-started not-started'],
     ['one kind of event in simulate', [...process, onlyLocal], `The rest of \`simulate\`, ${rest}`, 'held not-started'],
     ['simulate before Process', [simulate], `\`Process\`, ${rest}`, 'not-started not-reached'],
-  ])('calmly names what is left after %s', async (_, edits, error, outcomes) => {
+  ])('the judge calmly names what is left after %s', async (_, edits, error, outcomes) => {
     const verdict = await grade(starterWith(...edits));
     expect(verdict).toMatchObject({ kind: 'crashed', unfinished: true, error });
     expect(outcomesOf(verdict)).toBe(`${outcomes} not-started not-started`);
   });
 
-  test('passes the starter once its placeholders are filled in', async () => {
+  test('the judge passes the starter once its placeholders are filled in', async () => {
     const verdict = await grade(starterWith(...process, simulate, concurrentPairs, ...verify));
     expect([verdict.kind, outcomesOf(verdict)]).toEqual(['passed', 'held held held held']);
   });
 
-  test('blames only the stage that broke a rule which two stages share', async () => {
+  test('the judge blames only the stage that broke a rule which two stages share', async () => {
     const verdict = await grade(
       starterWith(...process, concurrentPairs, ['return pairsWhere(trace.length, (a', 'return 7; ((a']),
     );
     expect([verdict.kind, outcomesOf(verdict)]).toEqual(['failed', 'held not-started held broken']);
   });
 
-  test('does not blame simulate for stamps that Process got wrong', async () => {
+  test('the judge does not blame simulate for stamps that Process got wrong', async () => {
     const live = written(
       'localEvent',
       'this.vector[this.id]++; return { lamport: ++this.lamport, vector: this.vector };',
@@ -119,7 +119,7 @@ describe('Submit', { timeout: 60_000 }, () => {
     ['a TypeError', 'return trace[99].lamport;'],
     ['an error without a message', 'throw new Error();'],
     ['the placeholder of another function', 'return concurrentPairs(trace).length > 0;'],
-  ])('reports a function that throws %s as a crash', async (_, code) => {
+  ])('the judge reports a function that throws %s as a crash', async (_, code) => {
     const verdict = await grade(starterWith(...process, written('verify', code)));
     expect(verdict).not.toHaveProperty('unfinished');
     expect([verdict.kind, outcomesOf(verdict)]).toEqual(['crashed', 'held not-started not-started broken']);
@@ -129,16 +129,16 @@ describe('Submit', { timeout: 60_000 }, () => {
 describe('Run', { timeout: 60_000 }, () => {
   const run = (...edits: Edit[]) => judge.run(request(starterWith(...edits)));
 
-  test('has nothing to show of the starter', async () => {
+  test('Run has nothing to show of the starter', async () => {
     expect(await run()).toMatchObject({ kind: 'crashed', unfinished: true });
   });
 
-  test('waits for the whole Process, even if simulate is written', async () => {
+  test('Run waits for the whole Process, even if simulate is written', async () => {
     const error = expect.stringMatching(/^`Process.receive`, /) as string;
     expect(await run(...process.slice(0, 2), simulate)).toMatchObject({ kind: 'crashed', unfinished: true, error });
   });
 
-  test('drives a Process itself until simulate is written', async () => {
+  test('Run drives a Process itself until simulate is written', async () => {
     const report = await run(...process);
     if (report.kind !== 'ran') throw new Error(report.kind);
     expect([report.complaints, report.pairs]).toEqual([[], undefined]);
@@ -147,12 +147,12 @@ describe('Run', { timeout: 60_000 }, () => {
     expect(new Set(report.trace.events.map(({ kind }) => kind))).toEqual(new Set(['local', 'send', 'receive']));
   });
 
-  test('finds the concurrent pairs of that execution too', async () => {
+  test('Run also finds the concurrent pairs when it drives a Process itself', async () => {
     const report = await run(...process, concurrentPairs);
     expect(report.kind === 'ran' && report.pairs?.length).toBeGreaterThan(100);
   });
 
-  test('shows wrong clocks without judging them, and says if it cannot read them', async () => {
+  test('Run shows wrong clocks without judging them, and says if it cannot read them', async () => {
     const [localEvent, send] = process;
     const wrong = await run(localEvent!, send!, written('receive', 'return this.localEvent();'));
     expect(wrong.kind === 'ran' && wrong.trace.events.filter(({ ledger }) => ledger)).toEqual([]);

@@ -31,7 +31,7 @@ const violated = (source: string) => {
   return result.kind === 'explored' ? result.violations.map(({ invariant }) => invariant) : `crashed: ${result.error}`;
 };
 
-test('every event of five hundred schedules is pinned: the same seed gives the same bytes, today and tomorrow', () => {
+test('the same seed always gives the same events in 500 schedules', () => {
   const result = judge(solution, { schedules: 500 });
   expect(result).toMatchObject({ kind: 'explored', schedules: 500, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
@@ -104,7 +104,7 @@ describe('a hostile program is told what it did, and the suite itself never thro
       'Error: trap',
     ],
   };
-  test.each(Object.entries(crashes))('%s', (_, [source, error]) => {
+  test.each(Object.entries(crashes))('a program that %s crashes with a clear error', (_, [source, error]) => {
     expect(violated(source)).toBe(`crashed: ${error}`);
   });
 
@@ -139,12 +139,12 @@ describe('a hostile program is told what it did, and the suite itself never thro
       'stamp-is-clock-after-event',
     ],
   };
-  test.each(Object.entries(violations))('%s', (_, [source, ...rules]) => {
+  test.each(Object.entries(violations))('a program that %s breaks the expected rules', (_, [source, ...rules]) => {
     expect(violated(source)).toEqual(expect.arrayContaining(rules));
   });
 });
 
-describe('a correct program with odd habits passes', () => {
+describe('odd habits', () => {
   const drawKind = 'const kind = choices[pick(choices.length)];';
   const habits: Record<string, string> = {
     'rarely sends': altered(drawKind, `const kind = random() < 0.8 ? 'local' : choices[pick(choices.length)];`),
@@ -220,9 +220,12 @@ describe('a correct program with odd habits passes', () => {
     'often replies to the last sender',
     'has room for only the forty events that the prompt allows',
   ];
-  test.each(sample(Object.entries(habits), typical, ([habit]) => habit))('if it %s', (_, source) => {
-    expect(judge(source, { schedules: 150 })).toMatchObject({ kind: 'explored', violations: [] });
-  });
+  test.each(sample(Object.entries(habits), typical, ([habit]) => habit))(
+    'a correct program passes if it %s',
+    (_, source) => {
+      expect(judge(source, { schedules: 150 })).toMatchObject({ kind: 'explored', violations: [] });
+    },
+  );
 });
 
 describe('the sentence', () => {
@@ -253,11 +256,11 @@ describe('the sentence', () => {
       /corrupted 1 stamp on purpose\. verify\(\) returned \[\], but the judge expected \[\[0,1\]\]/,
     ],
     ['verify-wants-lost-messages', /corrupted nothing\. verify\(\) returned \[\[0,0\]\], but the judge expected \[\]/],
-  ])('for %s names the mistake', async (name, words) => {
+  ])('the sentence for %s names the mistake', async (name, words) => {
     expect(sentenceOf((await mutantOf('logical-clocks', name)).source)).toMatch(words);
   });
 
-  test('blames leftover state if only a later call throws', () => {
+  test('the sentence blames leftover state if only a later call throws', () => {
     const source = altered('const queues: { id: number; message: Message }[][] = [];', '')
       .replace('queues.push([]);', 'if (isFirst) queues.push([]); else queues[id].length = 0;')
       .replace('const nodes:', 'const isFirst = queues.length === 0; const nodes:');
@@ -266,7 +269,7 @@ describe('the sentence', () => {
     );
   });
 
-  test('allows that a vector in a trace was changed afterwards', () => {
+  test('the sentence allows for a vector that was changed after it entered the trace', () => {
     const source = altered('vector: message.vector.slice() }', 'vector: message.vector }').replace(
       'trace.push({ process, kind, message: id,',
       'message.vector[process] = nodes[process].vector[process];\n$&',
@@ -275,8 +278,8 @@ describe('the sentence', () => {
   });
 });
 
-describe('what a crash shows', () => {
-  test('is the smallest execution that leads to it', () => {
+describe('crashes', () => {
+  test('a crash shows the smallest execution that leads to it', () => {
     const source = altered(
       'receive(message: Message): Stamp {',
       'receive(message: Message): Stamp {\n    if (message.lamport < this.lamport) throw new Error("old news");',
@@ -289,7 +292,7 @@ describe('what a crash shows', () => {
     expect(violatedAt).toBe(trace.events.length - 1);
   });
 
-  test('is the whole execution, if a returned stamp throws when it is reread', () => {
+  test('a crash shows the whole execution if a returned stamp throws when it is reread', () => {
     const result = judge(
       altered(
         'return { lamport: this.lamport, vector: this.vector.slice() };',
@@ -301,7 +304,7 @@ describe('what a crash shows', () => {
       expect(result.counterexample!.trace.events.map(({ kind, node }) => [kind, node])).toEqual([['local', 0]]);
   });
 
-  test('is the creation of a process, if its constructor threw', () => {
+  test('a crash in a constructor shows the creation of the process', () => {
     const result = judge(altered('this.vector = new Array(processCount).fill(0);', 'throw new Error("no");'));
     expect(result).toMatchObject({
       kind: 'crashed',
@@ -334,10 +337,10 @@ const eventsNeeded: Record<string, number> = {
   'winds-down-by-receiving.ts': 46,
 };
 
-describe('the mutant', async () => {
+describe('mutants', async () => {
   const mutants = sampleOf(await mutantsOf('logical-clocks'));
 
-  test.each(mutants)('$file is shown by a short counterexample whose sentence cites its causes', (mutant) => {
+  test.each(mutants)('$file gets a short counterexample whose sentence cites its causes', (mutant) => {
     const { file, source, invariant: named } = mutant;
     const result = judge(source, { schedules: byDepth(150, 400) });
     if (result.kind !== 'explored') throw new Error(result.error);
@@ -361,7 +364,7 @@ describe('the mutant', async () => {
 });
 
 describe('Run', () => {
-  test('shows the trace and its concurrent pairs, and judges nothing', () => {
+  test('Run shows the trace and its concurrent pairs, and judges nothing', () => {
     const report = run(solution);
     if (report.kind !== 'ran') throw new Error(report.error);
     expect(report.complaints).toEqual([]);
@@ -372,14 +375,14 @@ describe('Run', () => {
     expect(run(solution)).toEqual(report);
   });
 
-  test('shows the trace even if concurrentPairs throws', () => {
+  test('Run shows the trace even if concurrentPairs throws', () => {
     const report = run(
       withExport('concurrentPairs', 'export function concurrentPairs() { throw new Error("later"); }'),
     );
     expect(report).toMatchObject({ kind: 'ran', complaints: ['concurrentPairs() threw: Error: later'] });
   });
 
-  test('shows what can be read of a trace and says what cannot', () => {
+  test('Run shows what can be read of a trace and says what cannot', () => {
     const report = run(
       withExport(
         'simulate',
@@ -394,7 +397,7 @@ describe('Run', () => {
     ]);
   });
 
-  test('is a crash if simulate throws', () => {
+  test('Run reports a crash if simulate throws', () => {
     const report = run(withExport('simulate', 'export function simulate() { throw new Error("boom"); }'));
     expect(report).toMatchObject({ kind: 'crashed', error: 'Error: boom' });
   });

@@ -19,17 +19,17 @@ const label = (rule: string, event: TraceEvent, earlier: TraceEvent) =>
   brokenClocks[rule]!({ event, earlier, other: null })?.label.join(' ');
 
 describe('a wrong clock', () => {
-  test('appears beside the right one', () => {
+  test('a wrong clock appears beside the right one', () => {
     const event = received({ lamport: 1 }, { lamport: 1 }, { lamport: 2 });
     expect(label('lamport-exceeds-both', event, after({ lamport: 0 }))).toBe('Lamport 1, should be 2');
   });
 
-  test('is explained by its inputs if the judge, who counts from the start, expects another', () => {
+  test('a wrong clock is explained by its inputs if those were already wrong', () => {
     const event = received({ lamport: 4 }, { lamport: 0 }, { lamport: 5 });
     expect(label('lamport-exceeds-both', event, after({ lamport: 2 }))).toBe('Lamport 4, after 2 and a message with 0');
   });
 
-  test('gets no expected value if it matches the judge’s and only followed a wrong one', () => {
+  test('a clock gets no expected value if it matches the judge’s and only follows a wrong one', () => {
     const event = received({ vector: [4, 1] }, { vector: [0, 1] });
     expect(label('merge-takes-maximum', event, after({ vector: [6, 3] }))).toBe('[4,1], after it had [6,3]');
   });

@@ -7,7 +7,7 @@ import { command } from './command.ts';
 const claim = (expiresAt = 'now() / 1000 + 60') =>
   `await table.putItem({ pk: 'k', expiresAt: ${expiresAt} }, { condition: { attributeNotExists: 'pk' } });`;
 
-test('a write that is sent twice loses its first answer, and meets itself', async () => {
+test('a write that is sent twice loses its first answer, and then finds its own item', async () => {
   const seen = await shown(dynamodb, claim(), { kind: 'sent-twice', request: 0, nth: 0, ms: 100 });
   expect(seen.calls).toEqual([
     'putItem | if no pk | done | reply lost',

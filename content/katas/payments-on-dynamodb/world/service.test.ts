@@ -49,7 +49,7 @@ test('an update keeps the attributes that it does not name, and a put keeps none
 });
 
 describe('a stale read', () => {
-  test('misses a write for under 2 s, which conditions and consistent reads see at once', () => {
+  test('a stale read misses a write for under 2 s, unlike conditions and consistent reads', () => {
     const table = open(1);
     table.call('putItem', { pk: 'k' });
     table.now = 1_999;
@@ -63,7 +63,7 @@ describe('a stale read', () => {
   test.each([
     [1, 'second'],
     [2, 'first'],
-  ])('that is %i writes behind finds a deleted item’s %s version', (behind, version) => {
+  ])('a stale read that is %i writes behind finds a deleted item’s %s version', (behind, version) => {
     const table = open(behind);
     table.call('putItem', { pk: 'k', version: 'first' });
     table.call('putItem', { pk: 'k', version: 'second' });
@@ -76,7 +76,7 @@ describe('an expired item', () => {
   const item = { pk: 'k', expiresAt: epochMs / 1_000 + 60 };
   const goneAt = 60_000 + 48 * 3_600_000;
 
-  test('is seen by reads and conditions until it is deleted, 48 hours late', () => {
+  test('reads and conditions see an expired item until it is deleted, 48 hours late', () => {
     const table = open();
     table.call('putItem', item);
     table.now = goneAt - 1;
@@ -89,7 +89,7 @@ describe('an expired item', () => {
     ['is removed', { remove: ['expiresAt'] }],
     ['becomes text', { set: { expiresAt: String(item.expiresAt) } }],
     ['is given in milliseconds', { set: { expiresAt: epochMs } }],
-  ])('stays if its expiry %s', (_, changes) => {
+  ])('an item stays if its expiry %s', (_, changes) => {
     const table = open();
     table.call('putItem', item);
     table.now = 61_000;

@@ -53,7 +53,7 @@ test('a key without a time to live stands out', async () => {
   expect(notes).toEqual(['The record for k has no time to live.']);
 });
 
-test('only a charge before any write is without a claim', async () => {
+test('a charge is marked as “without a claim” only if it precedes every write', async () => {
   expect((await shown(redis, `await redis.get('k'); ${charge}`)).labels).toContain('charges without a claim');
   expect((await shown(redis, claim + charge)).labels).not.toContain('charges without a claim');
 });

@@ -61,7 +61,7 @@ describe('a failover', () => {
   test.each([
     [999, null],
     [1_000, 'v'],
-  ])('%i ms after a write leaves %s', (now, left) => {
+  ])('a failover %i ms after a write leaves %s', (now, left) => {
     const store = open();
     store.call('set', 'k', 'v');
     store.now = now;
@@ -74,7 +74,7 @@ describe('a failover', () => {
     [1, ['1', '2']],
     [2, ['1', null]],
     [3, [null, null]],
-  ])('loses the latest %i writes across keys, and counts no call that changed nothing', (writes, left) => {
+  ])('a failover loses the latest %i writes across keys, and counts no call that changed nothing', (writes, left) => {
     const store = open();
     store.call('set', 'a', '1');
     store.call('set', 'b', '2');

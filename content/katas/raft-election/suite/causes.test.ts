@@ -28,7 +28,7 @@ test.each([
   ['last-answer-counts', /it answered an older request, and it does not cancel the vote that had arrived at/],
   ['asks-again-after-its-candidacy', /^Node 0 asked for votes in term \d+ at .* ms as a follower\. Only a/],
   ['role-in-lower-case', /^Node 0 broke the contract at .* ms: its state is "candidate", not "Follower", /],
-])('%s', async (mutant, cause) => {
+])('the verdict on %s names the cause first', async (mutant, cause) => {
   const [first] = await verdictOn(mutant);
   expect(first?.message).toMatch(cause);
 });
@@ -54,7 +54,7 @@ test('a crash between two saves shows the first save, the crash, and a restart w
   expect(restart).toMatchObject({ kind: 'restart', state: { currentTerm: 1, votedFor: null } });
 });
 
-test('two leaders come last as the harm, and their diagram has both', async () => {
+test('a verdict lists two leaders last, as the harm, and its diagram shows both', async () => {
   const violations = await verdictOn('duplicate-votes-counted');
   expect(violations.map(({ invariant, harm }) => [invariant, harm])).toEqual([
     ['leader-has-majority', undefined],
@@ -68,7 +68,7 @@ test('two leaders come last as the harm, and their diagram has both', async () =
   expect(violations[1]?.message).toMatch(/, and so did node \d at .* ms\. Each had only 2 of 4 votes\.$/);
 });
 
-test('a node without a disk hears first that it never saves, not that its log is missing', async () => {
+test('a node without a disk is first told that it never saves, not that its log is missing', async () => {
   const violations = await verdictOn('has-no-disk');
   expect(violations.slice(0, 2).map(({ invariant }) => invariant)).toEqual([
     'durable-before-send',

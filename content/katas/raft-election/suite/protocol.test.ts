@@ -17,7 +17,7 @@ function changing(parts: Record<string, unknown>) {
 /** Passes `Array.isArray`, but reports any length that the program likes. */
 const withLength = (length: unknown) => new Proxy([], { get: (_, key) => (key === 'length' ? length : { term: 1 }) });
 
-test('a message is read once, part by part, and what is kept is ours', () => {
+test('the judge reads each field of a message once, and keeps its own copy', () => {
   const { value, reads } = changing({
     type: 'RequestVote',
     term: 3,
@@ -30,7 +30,7 @@ test('a message is read once, part by part, and what is kept is ours', () => {
   expect(reads).toEqual({ type: 1, term: 1, candidateId: 1, lastLogIndex: 1, lastLogTerm: 1 });
 });
 
-test('what is saved is read once, and what is loaded is a copy', () => {
+test('the judge reads a saved state once, and a node loads a copy', () => {
   const log = [{ term: 1 }, { term: 2 }];
   const { value, reads } = changing({ currentTerm: 2, votedFor: null, log });
   const disk = raft.readDisk(value);
@@ -40,21 +40,27 @@ test('what is saved is read once, and what is loaded is a copy', () => {
   expect(raft.copyDisk(disk)).not.toBe(raft.copyDisk(disk));
 });
 
-describe('a value that only looks like a number is refused', () => {
+describe('lookalike values', () => {
   const number = { valueOf: () => 1, toString: () => '1', [Symbol.toPrimitive]: () => 1 };
 
-  test.each([[number], ['1'], [1n], [1.5], [-1], [NaN], [Infinity], [null], [undefined], [[1]]])('%s', (term) => {
-    expect(() => raft.readMessage({ type: 'RequestVoteReply', term, voteGranted: true })).toThrow(Misuse);
-    expect(() => raft.readDisk({ currentTerm: term, votedFor: null, log: [] })).toThrow(Misuse);
-  });
+  test.each([[number], ['1'], [1n], [1.5], [-1], [NaN], [Infinity], [null], [undefined], [[1]]])(
+    'the judge refuses %s as a term',
+    (term) => {
+      expect(() => raft.readMessage({ type: 'RequestVoteReply', term, voteGranted: true })).toThrow(Misuse);
+      expect(() => raft.readDisk({ currentTerm: term, votedFor: null, log: [] })).toThrow(Misuse);
+    },
+  );
 
-  test.each([[number], ['0'], [NaN], [-1], [0.5], [2 ** 31]])('the length of a proxy that says %s', (length) => {
-    expect(() => readLog(withLength(length), 'log')).toThrow(Misuse);
-    const message = { type: 'AppendEntries', term: 1, leaderId: 0, entries: withLength(length) };
-    if (length !== 2 ** 31) expect(() => raft.readMessage(message)).toThrow(Misuse);
-  });
+  test.each([[number], ['0'], [NaN], [-1], [0.5], [2 ** 31]])(
+    'the judge refuses a proxy that gives its length as %s',
+    (length) => {
+      expect(() => readLog(withLength(length), 'log')).toThrow(Misuse);
+      const message = { type: 'AppendEntries', term: 1, leaderId: 0, entries: withLength(length) };
+      if (length !== 2 ** 31) expect(() => raft.readMessage(message)).toThrow(Misuse);
+    },
+  );
 
-  test('truth', () => {
+  test('the judge refuses values that only look like a boolean or a string', () => {
     expect(() => raft.readMessage({ type: 'RequestVoteReply', term: 1, voteGranted: 1 })).toThrow(Misuse);
     expect(() => raft.readMessage({ type: { toString: () => 'RequestVote' }, term: 1 })).toThrow(Misuse);
   });

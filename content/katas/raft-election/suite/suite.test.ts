@@ -34,7 +34,7 @@ function violationOf(source: string, invariant: string) {
   return found;
 }
 
-test('every event of three hundred schedules is pinned: the same seed gives the same bytes, today and tomorrow', () => {
+test('the same seed always gives the same events in 300 schedules', () => {
   const result = judge(solution);
   expect(result).toMatchObject({ kind: 'explored', schedules: 300, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
@@ -46,7 +46,7 @@ test('every event of three hundred schedules is pinned: the same seed gives the 
   expect(judge(solution)).toEqual(result);
 });
 
-test('everything that the suite is for is reached', () => {
+test('the schedules reach every situation that the suite tests', () => {
   const { coverage } = judge(solution, { schedules: 1000 });
   expect(coverage['Elections']).toBeGreaterThan(1000);
   expect(coverage['Leaders']).toBeGreaterThan(500);
@@ -55,8 +55,8 @@ test('everything that the suite is for is reached', () => {
   expect(coverage['Pauses']).toBeGreaterThan(100);
 });
 
-describe('a counterexample is what a person can hold in mind', () => {
-  test('a vote lost in a crash: the vote, the crash, the restart, the other vote', async () => {
+describe('short counterexamples', () => {
+  test('a vote lost in a crash is shown as the vote, the crash, the restart and the second vote', async () => {
     const { source } = await mutantOf('raft-election', 'vote-forgotten-at-restart');
     const { message, counterexample } = violationOf(source, 'one-vote-per-term');
     expect(message).toMatch(
@@ -67,7 +67,7 @@ describe('a counterexample is what a person can hold in mind', () => {
     expect(Math.max(...counterexample.causes)).toBe(counterexample.violatedAt);
   });
 
-  test('two leaders, because one node voted for everyone', async () => {
+  test('a node that votes for everyone gets a short counterexample with two leaders', async () => {
     const { source } = await mutantOf('raft-election', 'votes-for-everyone');
     const { message, counterexample } = violationOf(source, 'single-leader-per-term');
     expect(message).toMatch(/voted twice in term \d+/);
@@ -76,7 +76,7 @@ describe('a counterexample is what a person can hold in mind', () => {
   });
 });
 
-test('a node may rely on its peers: a vote given once is given again, regardless of the candidate’s log', () => {
+test('a node may repeat a vote without checking the candidate’s log again', () => {
   const taken = '    if (rivalHasIt) return false;\n';
   const ticker = sourceOf('solutions/ticker.ts');
   expect(ticker.split(taken)).toHaveLength(2);
@@ -88,7 +88,7 @@ test('a node may rely on its peers: a vote given once is given again, regardless
     expect(judge(source, { seed, schedules: 600 })).toMatchObject({ kind: 'explored', violations: [] });
 });
 
-test('a candidate that gives way to a leader may keep its timer, and elect before the next heartbeat', () => {
+test('a candidate that yields may keep its timer, and stand before the next heartbeat', () => {
   const source = altered(
     "          this.state = 'Follower';\n          this.resetElectionTimer();\n",
     "          if (this.state === 'Candidate') this.state = 'Follower';\n          else this.resetElectionTimer();\n",
@@ -97,7 +97,7 @@ test('a candidate that gives way to a leader may keep its timer, and elect befor
     expect(judge(source, { seed, schedules: 400 })).toMatchObject({ kind: 'explored', violations: [] });
 });
 
-test('a leader that has lost its majority may step down, whether it counts by peer or by round of heartbeats', () => {
+test('a leader without a majority may step down, whether it counts by peer or by round', () => {
   const byPeer = sourceOf('solutions/leads-while-heard.ts');
   const byRound = applied(
     [
@@ -120,8 +120,8 @@ test('a leader that has lost its majority may step down, whether it counts by pe
     expect(judge(source, { schedules: byDepth(1_000, 4_000) })).toMatchObject({ kind: 'explored', violations: [] });
 });
 
-describe('a node that falls silent for good is found out, though no event of its own follows', () => {
-  test('as a follower: its counterexample ends where the election was due', () => {
+describe('nodes that fall silent', () => {
+  test('a silent follower’s counterexample ends where its election was due', () => {
     const { message, counterexample } = violationOf(
       altered(
         '    this.resetElectionTimer();\n    if (',
@@ -133,7 +133,7 @@ describe('a node that falls silent for good is found out, though no event of its
     expect(counterexample.trace.events.length).toBeLessThanOrEqual(20);
   });
 
-  test('as a leader, after a quarter of a minute', () => {
+  test('the judge catches a leader that falls silent after 15 seconds', () => {
     const beat = 'this.environment.setTimer(50, () => this.lead(epoch));';
     const epochs = sourceOf('solutions/epochs.ts');
     expect(epochs.split(beat)).toHaveLength(2);
@@ -147,7 +147,7 @@ describe('a node that falls silent for good is found out, though no event of its
   });
 });
 
-describe('a hostile or careless node is told what it did, and nothing of ours is thrown', () => {
+describe('hostile or careless nodes', () => {
   const start = '  start(): void {\n';
   const receive = 'receive(from: number, message: Message)';
   const election = '    this.resetElectionTimer();\n    if (';
@@ -204,7 +204,7 @@ describe('a hostile or careless node is told what it did, and nothing of ours is
     ],
     ['has no start', altered(start, '  begin(): void {\n'), 'Node has no start() method'],
     ['throws in a timer', altered(election, `    throw new Error("boom");\n${election}`), 'Error: boom'],
-  ] as const)('%s', (_, source, expected) => {
+  ] as const)('a node that %s is told so', (_, source, expected) => {
     const result = judge(source, { schedules: 60 });
     expect(result.kind === 'crashed' ? result.error : result).toContain(expected);
   });
@@ -217,7 +217,7 @@ describe('a hostile or careless node is told what it did, and nothing of ours is
       '  log: LogEntry[];\n',
       "  get log(): any { return new Proxy([], { get: (_, key) => (key === 'length' ? { valueOf: () => 0 } : undefined) }); }\n  set log(_: any) {}\n",
     ],
-  ])('reports a malformed %s', (_, part, replacement) => {
+  ])('a node that reports a malformed %s is told so', (_, part, replacement) => {
     expect(violationOf(altered(part, replacement), 'state-well-formed').message).toMatch(
       /^Node \d+ broke the contract at 0 ms: its (state|currentTerm|length of the log) is /,
     );
@@ -245,7 +245,7 @@ test('a crash shows only the end of a flood of timers, so that it fits in a verd
   expect(JSON.stringify(result).length).toBeLessThan(500_000);
 });
 
-test('the visible scenario shows a leader that is stopped, another one, and the first one’s return', () => {
+test('Run shows a leader being stopped, its successor, and the first one’s return', () => {
   const result = suite.run(inProcessProgram(solution), { seed: 7301 });
   if (result.kind !== 'ran') throw new Error(result.error);
   const kinds = result.trace.events.map(({ kind }) => kind);

@@ -51,25 +51,25 @@ describe('a partition', () => {
     { kind: 'cut', at: 5_000, node: 1, to: 2 },
   ];
 
-  test('stands in the trace for exactly the links and the time that it cut', () => {
+  test('a trace shows exactly which links a partition cut, and when', () => {
     expect(played({ faults, endAt: 600 }).cuts).toEqual([
       { from: 0, to: 1, since: 50, until: 300 },
       { from: 2, to: 1, since: 60 },
     ]);
   });
 
-  test('loses what is sent over a cut link, and nothing else', () => {
+  test('a partition loses only the messages on its cut links', () => {
     for (const { at, message } of sentIn(played({ faults, endAt: 600 }))) {
       const cut = message.to === 1 && at >= 50 && (message.from === 2 || at < 300);
       expect(message.arrives).toHaveLength(cut ? 0 : 1);
     }
   });
 
-  test('is not mentioned if there was none', () => expect(played({})).not.toHaveProperty('cuts'));
+  test('a trace without a partition mentions none', () => expect(played({})).not.toHaveProperty('cuts'));
 });
 
 describe('a message', () => {
-  test('that is lost says so, and is received nowhere', () => {
+  test('a lost message is marked as lost, and never received', () => {
     const first = { nth: 0, outcome: 'drop' as const };
     const trace = played({ fates: [0, 1, 2].flatMap((from) => [0, 1, 2].map((to) => ({ from, to, ...first }))) });
     const { message } = sentIn(trace)[0]!;
@@ -77,7 +77,7 @@ describe('a message', () => {
     expect(received(trace, message.id)).toEqual([]);
   });
 
-  test('that is doubled is received twice, each time when it said it would be', () => {
+  test('a duplicated message is received twice, at the announced times', () => {
     const fates = [0, 1, 2].flatMap((from) => [0, 1, 2].map((to) => ({ from, to, nth: 0, outcome: 30, duplicate: 7 })));
     const trace = played({ fates });
     const { at, message } = sentIn(trace)[0]!;
@@ -86,7 +86,7 @@ describe('a message', () => {
   });
 });
 
-test('the judge counts votes: a leader holds a majority, its own first, and each voter gave one', () => {
+test('the ledger gives a leader a majority, its own vote first, and each voter one vote', () => {
   const { events } = played({});
   const won = events.find(({ state }) => state['state'] === 'Leader')!;
   const voter = events.find(({ sent }) => sent?.some(({ type }) => type === 'RequestVoteReply'))!;
@@ -103,7 +103,7 @@ test('the judge remembers a vote that a crash made its node forget', () => {
   expect(votes(restart)).toEqual(votes(voter));
 });
 
-test('a counterexample of the bonus shows the partition: two sides, and every link between them cut', async () => {
+test('a counterexample of the bonus shows two sides, with every link between them cut', async () => {
   const { source } = await mutantOf('raft-election', 'one-heartbeat-per-term');
   const session = suite.open(inProcessProgram(source), { seed: 7301, schedules: 300 });
   session.explore(Infinity);

@@ -13,7 +13,7 @@ const state = { state: 'Leader', currentTerm: 2, votedFor: 0 };
 const events = ['start', 'wipe'].map((kind, at) => ({ at, node: 0, kind, state }));
 const trace = { nodes: 1, ids: [0], events } as unknown as Trace;
 
-test('a new kind of fault that takes a node down shows as such in the table, the outline and the story', () => {
+test('a new fault that takes a node down shows in the table, the outline and the story', () => {
   expect(electionRows(sceneOf(trace, {}))[1]).toMatchObject({ role: 'down', term: { memory: null } });
   expect(words.outline!(trace).events.map(({ kind }) => kind)).toContain('wipe');
   expect(words.tell!(sceneOf(trace, {})).event!(1).deed).toBe('Is wiped');

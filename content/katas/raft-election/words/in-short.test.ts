@@ -16,7 +16,7 @@ const votes = (to: number, voteGranted: boolean) => message(to, 'RequestVoteRepl
 const beats = (to: number) => message(to, 'AppendEntries', { term: 1, entries: [] });
 const answers = (to: number, success: boolean) => message(to, 'AppendEntriesReply', { term: 1, success });
 
-test('what one event sent is one phrase per kind, with all its receivers', () => {
+test('an event’s messages become one phrase per kind, with all their receivers', () => {
   const said = (...sent: TraceMessage[]) => sentInShort(event({ sent }), same);
   expect(said(asks(1), asks(2))).toBe('asks 1 and 2');
   expect(said(asks(1), asks(2), asks(3))).toBe('asks 1, 2 and 3');
@@ -34,7 +34,7 @@ test('nodes are called by their own ids', () => {
   expect(eventInShort(event({ kind: 'receive', message: { ...asks(1), from: 0 } }), name)).toBe('RequestVote from 11');
 });
 
-test('an event is named by what arrived, or by what it was', () => {
+test('an event is named after the message that arrived, or else after its kind', () => {
   const arrived = (received: TraceMessage) => eventInShort(event({ kind: 'receive', message: received }), same);
   expect(arrived(asks(1))).toBe('RequestVote from 0');
   expect(arrived(votes(1, true))).toBe('granted by 0');
@@ -45,7 +45,7 @@ test('an event is named by what arrived, or by what it was', () => {
   expect(eventInShort(event({ kind: 'crash' }), same)).toBe('crash');
 });
 
-test('a message of any shape has some words', () => {
+test('a message of any shape gets a label', () => {
   const arrived = (received: TraceMessage) => eventInShort(event({ kind: 'receive', message: received }), same);
   expect(arrived(message(1, 'Charge'))).toBe('message from 0');
   expect(arrived(message(1, 'RequestVoteReply', ['voteGranted']))).toBe('refused by 0');

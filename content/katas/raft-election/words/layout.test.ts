@@ -51,19 +51,19 @@ describe('messages sent within events', () => {
   const asking = (at: number) => event(at, 0, 'timer', 'Candidate', { sent: [ask[0]] });
   const line = (id: number) => messages.find((one) => one.id === id)!;
 
-  test('run from the event that sent them to the one that received them', () => {
+  test('a message runs from the event that sent it to the one that received it', () => {
     expect(line(1)).toMatchObject({ fate: 'received', send: 3, receive: 5 });
     expect(line(6)).toMatchObject({ fate: 'received', send: 11, receive: 12, tone: 'grant' });
     expect(line(5)).toMatchObject({ tone: 'refuse' });
     for (const { from, to } of messages) expect(to.y).toBeGreaterThan(from.y);
   });
 
-  test('are lit where their receive is in the cone', () => {
+  test('a message is lit if its receive is in the causal cone', () => {
     const lit = messages.filter((one) => one.lit).map(({ id }) => id);
     expect(lit.toSorted((a, b) => a - b)).toEqual([1, 2, 3, 4, 6]);
   });
 
-  test('are lost if out for longer than any other, and in flight if sent just before the end', () => {
+  test('a message is lost if it is out longer than any other, but in flight if just sent', () => {
     const quick = {
       ...twoLeaders,
       events: twoLeaders.events.map((one) => (one.at > 173 ? { ...one, at: one.at + 400 } : one)),
@@ -76,20 +76,20 @@ describe('messages sent within events', () => {
     expect([fates.get(7), fates.get(8), fates.get(9)]).toEqual(['lost', 'lost', 'flying']);
   });
 
-  test('are in flight, not lost, if they arrive after the trace was cut', () => {
+  test('a message that arrives after the trace ends is in flight, not lost', () => {
     const trace = traceOf(2, start(0), start(1), asking(1), event(500, 0, 'timer', 'Candidate'));
     const { messages: cut } = layoutSpaceTime(trace, { ...mini, arrivesLater: new Set([1]) });
     expect(cut).toMatchObject([{ id: 1, fate: 'flying' }]);
   });
 
-  test('wait, not lost, for a node that is paused', () => {
+  test('a message to a paused node waits, and is not lost', () => {
     const pause = event(1, 1, 'pause', 'Follower');
     const trace = traceOf(2, start(0), start(1), pause, asking(2), event(500, 0, 'timer', 'Candidate'));
     const { messages: waiting } = layoutSpaceTime(trace, mini);
     expect(waiting).toMatchObject([{ id: 1, fate: 'flying' }]);
   });
 
-  test('doubled ones are two lines from one event', () => {
+  test('a duplicated message is drawn as two lines from one event', () => {
     const arrival = (at: number) => event(at, 1, 'receive', 'Follower', { message: ask[0] });
     const doubled = traceOf(2, start(0), start(1), asking(1), arrival(5), arrival(9));
     const lines = layoutSpaceTime(doubled, mini).messages;
@@ -101,7 +101,7 @@ describe('messages sent within events', () => {
   });
 });
 
-test('a violation’s past runs through messages that are no events of their own', () => {
+test('a violation’s past includes messages that have no send event of their own', () => {
   const past = causalPast(causality(twoLeaders), 12);
   expect([...past].toSorted((a, b) => a - b)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 9, 11, 12]);
 });
@@ -112,13 +112,13 @@ test('the other leader of the term is ringed at the moment the rule breaks', () 
   expect(events.some((mark) => mark.paired)).toBe(false);
 });
 
-test('a leader that stepped down, or is down, is no rival', () => {
+test('a leader that stepped down or crashed is not ringed as a rival', () => {
   const gone = (last: TraceEvent): Trace => ({ ...twoLeaders, events: twoLeaders.events.toSpliced(10, 1, last) });
   expect(layoutSpaceTime(gone(event(226, 0, 'crash', 'Leader')), violated).rivals).toEqual([]);
   expect(layoutSpaceTime(gone(event(226, 0, 'timer', 'Follower')), violated).rivals).toEqual([]);
 });
 
-test('roles, a crash and a restart drive the lanes', () => {
+test('a lane shows its node’s roles, crash and restart', () => {
   const { lanes } = layoutSpaceTime(twoLeaders, violated);
   expect(lanes.map((lane) => lane.strokes.map(({ look }) => look))).toEqual([
     ['plain', 'dashed', 'thick'],
@@ -135,12 +135,12 @@ describe('nodes that the judge plays', () => {
   const played = traceOf(3, start(0), votes, event(90, 0, 'timer', 'Candidate'));
   const layout = layoutSpaceTime(played, { ...mini, violatedAt: 2, causes: [1, 2] });
 
-  test('have a lane of their own look, and no events', () => {
+  test('a node that the judge plays has a distinct lane without events', () => {
     expect(layout.lanes.map(({ strokes }) => strokes[0]!.look)).toEqual(['plain', 'judge', 'judge']);
     expect(layout.events).toHaveLength(3);
   });
 
-  test('send from just above where it arrives, and take what is sent to them', () => {
+  test('a node that the judge plays sends from just above the arrival, and takes its replies', () => {
     const [asked, voted] = layout.messages;
     expect(asked).toMatchObject({ fate: 'received', receive: 1, lit: true });
     expect(asked!.send).toBeUndefined();
@@ -151,7 +151,7 @@ describe('nodes that the judge plays', () => {
   });
 });
 
-test('words say what happened, beside events and lines of the cone only', () => {
+test('only the events and messages in the causal cone get labels', () => {
   const { labels, messages, events } = layoutSpaceTime(twoLeaders, { ...violated, size: 'full', width: 806 });
   const said = labels.map(({ text }) => text.join(' '));
   expect(said).toEqual(expect.arrayContaining(['still leader of term 1', 'RequestVote, term 1', 'granted']));
@@ -162,7 +162,7 @@ test('words say what happened, beside events and lines of the cone only', () => 
   }
 });
 
-test('an event is spoken with what came of it, by the node’s own id', () => {
+test('a screen reader gets each event with its outcome and the node’s own id', () => {
   expect(spokenEvent(twoLeaders, 8)).toBe('Node 0 receives a vote from node 1, 173 ms. 2 of 3 votes: leader of term 1');
   const named = { ...twoLeaders, ids: [11, 20, 31] };
   expect(spokenEvent(named, 5)).toBe('Node 20 receives RequestVote from node 11, 168 ms. Votes for node 11');

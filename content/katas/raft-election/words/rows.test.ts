@@ -19,7 +19,7 @@ const event = (rest: Partial<TraceEvent>): TraceEvent => ({
 });
 const row = (rest: Partial<TraceEvent>) => electionRows(sceneOf({ nodes: 3, events: [event(rest)] }))[0]!;
 
-test('a row says when, where, what happened, what was sent and how the node stands', () => {
+test('a row shows the time, the node, the event, its messages and the node’s state', () => {
   const asked = { id: 1, from: 1, to: 0, type: 'RequestVote', body: { term: 1 } };
   const granted = { id: 2, from: 0, to: 1, type: 'RequestVoteReply', body: { term: 1, voteGranted: true } };
   expect(row({ kind: 'receive', message: asked, sent: [granted], state: state(1, 1), ledger: disk(1, 1) })).toEqual({
@@ -45,7 +45,7 @@ test('the disk’s value appears beside memory’s only if they differ', () => {
   });
 });
 
-test('of a crashed node only its disk is left', () => {
+test('a crashed node’s row shows only its disk', () => {
   const crashed = row({ kind: 'crash', state: state(5, 1, 'Leader'), ledger: disk(5, 1) });
   expect(crashed).toMatchObject({ event: 'crash', term: { memory: null, disk: '5' }, role: 'down' });
   expect(row({ kind: 'crash', ledger: { disk: null } }).term).toEqual({ memory: null });
@@ -56,7 +56,7 @@ test('memory counts as unsaved if the disk differs, but not after a crash', () =
   expect(isUnsaved([row({}), row({ kind: 'crash' })])).toBe(false);
 });
 
-test('hostile states are shown as they are, harmless', () => {
+test('a row shows a hostile state as harmless text', () => {
   const odd = row({ state: { currentTerm: 1, votedFor: '\u202e2', state: 'Leader' }, ledger: undefined });
   expect(odd.votedFor.memory).toBe('⟨U+202E⟩2');
   expect(row({ state: { currentTerm: 1 }, ledger: { disk: [] } })).toMatchObject({ role: '–' });

@@ -3,7 +3,7 @@ import { randomOf } from '#grader/sim/random.ts';
 import * as directed from './directed.ts';
 import { seededSchedule } from './seeded.ts';
 
-test('no key has spaces at its ends: HTTP strips them (RFC 9110, section 5.5), so a handler that does the same is right', () => {
+test('no key starts or ends with a space, since HTTP strips those (RFC 9110, section 5.5)', () => {
   const seeded = Array.from({ length: 500 }, (_, seed) => seededSchedule(randomOf(seed)));
   const keys = [...Object.values(directed).flat(), ...seeded].flatMap(({ requests }) => requests.map(({ key }) => key));
   expect(keys.length).toBeGreaterThan(1_000);

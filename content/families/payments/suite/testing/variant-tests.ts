@@ -45,11 +45,11 @@ export function testVariant({ slug, suite, store, directed, pinned, sentences, c
     return { ...result, violations: result.violations.filter(({ bonus }) => !bonus) };
   }
 
-  test('the same seed gives the same bytes, today and tomorrow', async () => {
+  test('the same seed always gives the same bytes', async () => {
     expect(await judge(plain)).toMatchObject({ violations: [], traceHash: pinned });
   });
 
-  test('every directed schedule comes back from its data', () => {
+  test('every directed schedule can be rebuilt from its data', () => {
     for (const schedule of [...directed, ...expiryWithTolerance, ...unknownWrites, ...ownFormats, ...laterClaims])
       expect(
         fromData(
@@ -64,7 +64,7 @@ export function testVariant({ slug, suite, store, directed, pinned, sentences, c
     expect(() => fromData(entries, { ...store, troubles: [] })).toThrow('expects no entry of that kind');
   });
 
-  test.each(Object.entries(sentences))('%s hears its cause first', async (name, words) => {
+  test.each(Object.entries(sentences))('the verdict on %s names the cause first', async (name, words) => {
     const { violations } = await judge((await mutantOf(slug, name)).source);
     expect(violations[0]?.message).toContain(words);
   });
@@ -81,7 +81,11 @@ export function testVariant({ slug, suite, store, directed, pinned, sentences, c
     },
   );
 
-  test.runIf(isFull).each(solutions)('5,000 seeded schedules pass $file', { timeout: 300_000 }, async ({ source }) => {
-    expect(await judge(source, many)).toMatchObject({ schedules: many, violations: [] });
-  });
+  test.runIf(isFull).each(solutions)(
+    '$file passes 5,000 seeded schedules',
+    { timeout: 300_000 },
+    async ({ source }) => {
+      expect(await judge(source, many)).toMatchObject({ schedules: many, violations: [] });
+    },
+  );
 }

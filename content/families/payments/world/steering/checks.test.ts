@@ -42,6 +42,6 @@ test.each([
   ['throws', 'export async function handlePayment() { throw new Error("Oops"); }', 'handler threw Error: Oops.'],
   ['does not load', 'throw new Error("Oops");', 'handler threw Error: Oops.'],
   ['answers nothing', 'export async function handlePayment() {}', 'response is undefined, not an object.'],
-])('a handler that %s is shown in words', async (_, source, words) => {
+])('a game describes a handler that %s', async (_, source, words) => {
   expect(await sentencesOf(source, 'retry')).toEqual([`Request A’s ${words}`]);
 });

@@ -60,7 +60,7 @@ async function recorded(source: string, parts: Partial<Schedule>) {
   return { counterexample, play: playerOf(steers['idempotent-payments'], source) };
 }
 
-test('a step inside a call goes to its end, and the rest of the schedule no longer applies', async () => {
+test('taking over inside a call finishes the call and drops the rest of the schedule', async () => {
   const { counterexample, play } = await recorded(program, {
     requests: [request(at0), request(at0, { key: 'odd' })],
     troubles: [{ kind: 'charges-down', until: 2 }],
@@ -73,7 +73,7 @@ test('a step inside a call goes to its end, and the rest of the schedule no long
   expect((await play({ opening, moves: ['planned'] })).lanes[1]!.facts).toContainEqual({ name: 'key', value: 'odd' });
 });
 
-test('a long random poll is followed through a trace with gaps, and drawn in few marks', async () => {
+test('a game follows a long random poll through a trace with gaps, and draws few marks', async () => {
   const source = `export async function handlePayment(_, { store, sleep }) {
     for (;;) await store.delete('k').then(() => sleep(500 + 500 * Math.random()));
   }`;

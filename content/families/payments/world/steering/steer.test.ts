@@ -71,12 +71,12 @@ test('no call stays in flight for 30 seconds', async () => {
   expect(await jumps('effect A')).toEqual(['wake A', 'wait seconds', 'wait', 'wait day']);
 });
 
-test('no request oversleeps', async () => {
+test('a player cannot move the clock past a sleeping request’s timer', async () => {
   const after = gameOf('await sleep(500)');
   expect((await after('retry')).offered).toEqual(['retry', 'other', 'wake A', 'kill A', 'kill B']);
 });
 
-test('every poll that a person makes gets its marks', async () => {
+test('the diagram draws every poll that a player makes', async () => {
   const { marks } = await gameOf(`for (;;) await store.get('k')`)(...Array<string>(30).fill('effect A'));
   expect(marks).toHaveLength(61);
 });

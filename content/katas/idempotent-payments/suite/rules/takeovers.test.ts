@@ -13,7 +13,7 @@ import { youngClaimLeftAlone } from './takeovers.ts';
 const source = readFileSync(join(import.meta.dirname, '../../solutions/reopens-its-record.ts'), 'utf8');
 
 test.each(['CHARGE_TIMEOUT', 'CHARGE_UNAVAILABLE'] as const)(
-  'a retry may reopen a record in which a killed server stored %s, whenever the retry arrives',
+  'a retry may at any time reopen a record in which a killed server stored %s',
   async (code) => {
     const subject = subjectOf(inProcessProgram(source));
     const troubles: Trouble[] = [

@@ -17,7 +17,7 @@ test('a table with the five columns is accepted', async () => {
   expect(await tableProblem(table())).toBeNull();
 });
 
-test('keys may be unique in each of the ways that PostgreSQL has', async () => {
+test('a table may make its keys unique in any way that PostgreSQL offers', async () => {
   const key = 'key varchar(255) NOT NULL';
   expect(await tableProblem(table({ key }, ', CONSTRAINT one PRIMARY KEY (key)'))).toBeNull();
   expect(await tableProblem(table({ key }, ', UNIQUE (key)'))).toBeNull();
@@ -62,7 +62,7 @@ test('a unique constraint is fine if it never blocks a second key', async () => 
   expect(await tableProblem(`${table()} CREATE INDEX ON keys (request_hash);`)).toBeNull();
 });
 
-test('responses may be spread over columns, statuses may be a type, times may be numbers', async () => {
+test('a table may spread responses over columns, give statuses a type and store times as numbers', async () => {
   const changes = {
     status: 'state progress',
     response: 'response_code int, response_body json',
@@ -204,7 +204,7 @@ test.each([
   expect(await tableProblem(table({ [column]: '' }))).toContain(name);
 });
 
-test('a schema that PostgreSQL would refuse is rejected, with PostgreSQL’s message if there is one', async () => {
+test('a schema that PostgreSQL would refuse is rejected, with its message if it has one', async () => {
   expect(await tableProblem('CREATE TABLE keys (key text')).toBe(
     'PostgreSQL cannot parse the schema: syntax error at end of input, at character 28.',
   );

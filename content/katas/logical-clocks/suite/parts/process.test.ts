@@ -24,12 +24,12 @@ test('a right `Process` alone passes the part, under a suite of its own, but not
   expect(await judge.run(part)).toMatchObject({ kind: 'ran', complaints: [] });
 });
 
-test('the signatures alone are not started', async () => {
+test('bare signatures count as not started', async () => {
   const source = (await readKataTexts(kata)).signatures.typescript!;
   expect(await judge.grade({ ...part, source })).toMatchObject({ kind: 'crashed', unfinished: true });
 });
 
-test('a method that is still a signature is named as not started', async () => {
+test('the verdict names a method that is still a bare signature as not started', async () => {
   const source = part.source.replace(/(receive\(.*\{)[^]*?return .*/, '$1 throw new Error();');
   expect(await judge.grade({ ...part, source })).toMatchObject({
     unfinished: true,
@@ -65,7 +65,7 @@ test.each([
   expect(await judge.grade({ ...part, seed: 1, replay })).toMatchObject({ kind: 'passed' });
 });
 
-test('a mistake that has nothing to do with the module is not blamed on it', async () => {
+test('the verdict does not blame the module for an unrelated mistake', async () => {
   const verdict = await judge.grade(withState('', ['this.vector.slice()', 'this.vector']));
   expect(verdict.kind).toBe('failed');
   expect(JSON.stringify(verdict)).not.toContain('one module');

@@ -30,7 +30,7 @@ test.each(sample)('the counterexamples of %s replay', async (name) => {
   await expectToReplay(suite, inProcessProgram(source), mended);
 });
 
-test('every directed schedule, and a hundred seeded ones with false stamps, come back from their data', () => {
+test('every directed schedule and 100 seeded ones with false stamps can be rebuilt from data', () => {
   const random = randomOf(1);
   const seeded = () => tampered(random, seededSchedule(random, { processes: [1, 6], events: [0, 40] }));
   for (const schedule of [...directedSchedules, ...directedLies, ...Array.from({ length: 100 }, seeded)])

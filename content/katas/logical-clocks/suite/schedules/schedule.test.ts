@@ -23,7 +23,7 @@ test('a delivery is a receive that knows its send, even if it was overtaken', ()
   expect(timesOf(overtaken)).toEqual([0, 1, 2, 3, 4]);
 });
 
-test('a schedule as data has its processes, every move with its message’s arrival, and every claim', () => {
+test('a schedule’s data holds its processes, moves, arrivals and claims', () => {
   expect(asData({ ...overtaken, claims: [{ at: 3, lamport: 9 }] })).toEqual([
     { kind: 'processes', count: 2 },
     { kind: 'send', at: 0, process: 0, to: 1, message: 5, arrivesAt: 3 },
@@ -33,7 +33,7 @@ test('a schedule as data has its processes, every move with its message’s arri
   ]);
 });
 
-test('without moves nothing happens', () => {
+test('a schedule without moves has no events', () => {
   expect(historyOf(written(3, []))).toEqual([]);
 });
 
@@ -43,7 +43,7 @@ describe('seeded schedules', () => {
   );
   const histories = all.map(historyOf);
 
-  test('make as many events happen as they say, deliver nothing twice and send nothing to its sender', () => {
+  test('seeded schedules have their stated length, and deliver nothing twice or to its sender', () => {
     for (const [index, history] of histories.entries()) {
       expect(history).toHaveLength(all[index]!.events);
       const words = history.flatMap(({ kind, message }) => (kind === 'local' ? [] : [`${kind} ${message}`]));
@@ -52,7 +52,7 @@ describe('seeded schedules', () => {
     }
   });
 
-  test('produce the same events when they are written out, one event a millisecond', () => {
+  test('seeded schedules give the same events when written out, one per millisecond', () => {
     for (const [index, schedule] of all.entries()) {
       const out = writtenOut(schedule);
       expect(historyOf(out)).toEqual(histories[index]);
@@ -60,7 +60,7 @@ describe('seeded schedules', () => {
     }
   });
 
-  test('reach every number of processes, late and overtaken messages, and message 0', () => {
+  test('seeded schedules reach every process count, late and overtaken messages, and message 0', () => {
     expect(new Set(all.map(({ processes }) => processes)).size).toBe(6);
     const receives = histories.flatMap((history) => history.map((event, tick) => ({ ...event, tick })));
     expect(receives.some(({ sentAt, tick }) => sentAt !== undefined && tick - sentAt > 10)).toBe(true);

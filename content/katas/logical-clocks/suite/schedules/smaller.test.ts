@@ -14,11 +14,11 @@ const seeded = Array.from({ length: 30 }, (_, label) =>
   seededSchedule(randomOf(8).split(label), { processes: [3, 6], events: [25, 40] }),
 );
 
-test('the first candidate is the schedule written out', () => {
+test('the shrinker first tries the schedule written out', () => {
   for (const schedule of seeded) expect([...smallerSchedules(schedule)]).toEqual([writtenOut(schedule)]);
 });
 
-test('every further candidate can be played, event by event, and has claims only for events that happen', () => {
+test('every later candidate of the shrinker can be played, and has claims only for its events', () => {
   for (const [label, schedule] of seeded.entries())
     for (const smaller of smallerSchedules(tampered(randomOf(label), schedule))) {
       const times = timesOf(smaller);

@@ -40,7 +40,7 @@ function found(start: string) {
   return Object.fromEntries([...findings].map(([id, { message }]) => [id, message]));
 }
 
-test('a leader without peers may have nothing left to do, from before the calm or from within it', () => {
+test('a leader without peers may stay idle, whether it won before the calm or during it', () => {
   expect(found('after(200, this.lead);')).toEqual({});
   expect(found('after(900, this.lead);')).toEqual({});
 });

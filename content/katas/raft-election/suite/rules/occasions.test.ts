@@ -50,7 +50,7 @@ function foundIn(player: Player, schedule: RaftSchedule, program: Program): unkn
   }
 }
 
-test('rules find the same in the turns that they ask for as in all of them', () => {
+test('checking a rule only on the turns that it asks for misses no violation', () => {
   const sparing = new Player(rules);
   const thorough = new Player(shownEverything);
   let broken = 0;

@@ -23,7 +23,7 @@ const play = (schedule: RaftSchedule, solution = 'class-with-fields') => {
 const three = directedClusters.find(({ world }) => world.ids.length === 3) as RaftSchedule;
 const atMost = (until: number) => ({ ...three, world: { ...three.world, endAt: until }, liveness: null });
 
-test('one node’s view of a cluster is what that node went through there: the same events, at the same times, in the same states', () => {
+test('reducing a cluster to one node’s view keeps that node’s events, times and states', () => {
   const { happened, written } = play(atMost(900));
   for (const node of [0, 1, 2]) {
     const seen = happened.filter((turn) => turn.node.index === node);
@@ -63,7 +63,7 @@ test('a counterexample omits idle timers and everything after the violation', ()
   expect(toldOf(happened, [idle, win])).toContain(idle);
 });
 
-test('every candidate is a schedule that can be played, and the same are offered again', () => {
+test('the shrinker offers only playable schedules, and the same ones each time', () => {
   const { happened, written } = play(atMost(600));
   const broken = { happened, event: happened.length - 1, liveness: false, fates: written.world.fates ?? [] };
   const offered = () => [...smallerSchedules(written, broken), ...shorterSchedules(written, broken)];

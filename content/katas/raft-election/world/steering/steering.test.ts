@@ -11,7 +11,7 @@ const opening = { kind: 'level', setup: { logs: [[], [], []] } } as const;
 const after = (moves: string[], source = program) => playerOf(steer, source)({ opening, moves });
 const election = ['fire 0', 'deliver request 0>1 t1', 'deliver answer 1>0 t1'];
 
-test('each move is told with its effect', async () => {
+test('a game describes each move and its effect', async () => {
   const { told, lanes } = await after([...election, 'drop heartbeat 0>1 t1', 'crash 1', 'restart 1', 'fire 0']);
   expect(told).toEqual([
     'Fire node 0’s timer: candidate, term 1',
