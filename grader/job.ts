@@ -11,7 +11,7 @@ import type { StaticRule } from '#contract/judge/static-checks.ts';
 import { printable, wellFormedJson } from '#contract/text/sanitise.ts';
 import { verdictSchema, type Verdict } from '#contract/verdict/verdict.ts';
 import { bundleJudge, type JudgeScript } from './sandbox/bundle.ts';
-import type { Job } from './sandbox/processes/child-protocol.ts';
+import type { Job } from './sandbox/child-protocol.ts';
 import { endingOf, type Ending, type Provenance } from './sandbox/endings.ts';
 import type { Limits } from './sandbox/limits.ts';
 import type { Broken } from './sandbox/outcome.ts';

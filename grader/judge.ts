@@ -11,7 +11,7 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { asReport, asVerdict, carryOut, type JobContext } from './job.ts';
 import { bundleJudge, hashModule, stopBundling } from './sandbox/bundle.ts';
 import { inLanguage } from './in-language.ts';
-import { createEngines } from './sandbox/engines.ts';
+import { createEngines } from './engines.ts';
 import { defaultLimits, type Limits } from './sandbox/limits.ts';
 import { memoise } from './sandbox/memoise.ts';
 import { createParser, type Parser } from './sandbox/javascript/parser.ts';

@@ -22,20 +22,20 @@ import { createLog } from '#contract/log/log.ts';
 import { jobChannel, jobKinds } from '#contract/job/queue.ts';
 import { createJudge } from '#grader/judge.ts';
 import { hasToolchain } from '#grader/has-toolchain.ts';
-import { backoff } from './backoff.ts';
-import { bury } from './bury.ts';
-import { createCalmLog } from './calm-log.ts';
-import { expire, expireOverdue } from './expire.ts';
-import { createHeartbeat } from './heartbeat.ts';
+import { backoff } from './outage/backoff.ts';
+import { bury } from './jobs/bury.ts';
+import { createCalmLog } from './outage/calm-log.ts';
+import { expire, expireOverdue } from './deadlines/expire.ts';
+import { createHeartbeat } from './status/heartbeat.ts';
 import { startInspections, sweepInspections } from './inspections.ts';
-import { startSlots, type JobSlots } from './job-slots.ts';
-import { judgeJob } from './judge-job.ts';
-import { watchLanguages } from './languages.ts';
-import { sendLost } from './lost-jobs.ts';
-import { createPresence } from './presence.ts';
-import { createJobStore } from './job-store.ts';
+import { startSlots, type JobSlots } from './jobs/job-slots.ts';
+import { judgeJob } from './jobs/judge-job.ts';
+import { watchLanguages } from './status/languages.ts';
+import { sendLost } from './jobs/lost-jobs.ts';
+import { createPresence } from './status/presence.ts';
+import { createJobStore } from './jobs/job-store.ts';
 import { readSeedKey } from '#domain/seed-key.ts';
-import { takeOver } from './take-over.ts';
+import { takeOver } from './jobs/take-over.ts';
 import { startWorking } from './work-loop.ts';
 
 const environment = z.object({
@@ -72,7 +72,7 @@ const alert = (line: string): void => logger.error(line);
 const log = createCalmLog((line) => logger.warn(line));
 
 const database = createPrisma(databaseUrl, 'worker');
-const records = createJobStore(database, workerId);
+const store = createJobStore(database, workerId);
 const presence = createPresence(databaseUrl, workerId, log);
 const katas = suiteFiles();
 const choice = { dataDir: settings.DATA_DIR, addedLanguages: settings.ADDED_LANGUAGES || undefined };
@@ -144,10 +144,10 @@ async function start(): Promise<void> {
   await judge.warm();
   heartbeat.describe({ warm: true, walls: await judge.walls() });
   await patiently(() => heartbeat.beat());
-  await patiently(() => takeOver(boss, records, presence));
+  await patiently(() => takeOver(boss, store, presence));
   await patiently(findLost);
   await startWorking(boss, {
-    bury: (job) => bury(job, records, alert),
+    bury: (job) => bury(job, store, alert),
     expire: (job) => expire(job, expiring),
   });
   const { lookNow } = (slots = startSlots(children, {
@@ -155,7 +155,7 @@ async function start(): Promise<void> {
     workerId,
     languages,
     boss,
-    judge: (job) => judgeJob(job, { judge, records, workerId, log, tell }),
+    judge: (job) => judgeJob(job, { judge, store, workerId, log, tell }),
     onIdle: inspections.resume,
     log,
   }));
@@ -167,13 +167,13 @@ async function start(): Promise<void> {
   await patiently(() => boss.getDb().listen!(jobChannel, hear, catchUp));
   every(beatMs, () => heartbeat.beat());
   every(takeOverMs, async () => {
-    if ((await takeOver(boss, records, presence)) > 0) lookNow();
+    if ((await takeOver(boss, store, presence)) > 0) lookNow();
   });
   every(netMs, () => expireOverdue(expiring));
   every(netMs, findLost);
   every(netMs, () => sweepInspections(database));
-  every(sweepMs, () => records.sweep());
-  await records.sweep();
+  every(sweepMs, () => store.sweep());
+  await store.sweep();
   tell(`worker ${workerId}: ready, ${children} sandbox ${children === 1 ? 'child' : 'children'} warm`);
   process.send?.('ready');
 }
@@ -189,7 +189,7 @@ async function stop(why: string): Promise<void> {
   await slots?.stop(graceMs);
   await boss.stop({ graceful: true, timeout: 1000 });
   await judge.close();
-  await records.handBack(workerId);
+  await store.handBack(workerId);
   await heartbeat.end();
   await presence.end();
   await database.$disconnect();

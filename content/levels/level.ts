@@ -1,6 +1,6 @@
 /** A level of Break it, as its author writes it. It is nearly a solution, so only the server reads it. */
 import type { PlayableLevel } from '#contract/game/level.ts';
-import type { Steer } from '#grader/kit/steering.ts';
+import type { Steer } from '#grader/kit/world/steering.ts';
 
 export interface Level extends Pick<PlayableLevel, 'goal' | 'setup'> {
   /** Wins are stored under it, so it never changes. Pages name a level by its number, because the id tells the bug. */

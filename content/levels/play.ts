@@ -2,7 +2,7 @@
 import { compileFunction } from 'node:vm';
 import type { Program } from '#contract/judge/judge-session.ts';
 import type { Steered } from '#contract/game/steering.ts';
-import { steered } from '#grader/kit/steering.ts';
+import { steered } from '#grader/kit/world/steering.ts';
 import type { Level, LevelSet } from './level.ts';
 import { wrongProgram } from './texts.ts';
 

@@ -55,7 +55,7 @@ const retentionSeconds = 2 ** 31 - 1;
  * Options for pg-boss's `createQueue`. The dead-letter queue comes first, because the judging queue refers to it.
  *
  * A dead worker is detected by its heartbeat (10 s is pg-boss's minimum) and, sooner, by the other workers
- * (worker/take-over.ts). Its job is retried at once, because waiting gains nothing.
+ * (worker/jobs/take-over.ts). Its job is retried at once, because waiting gains nothing.
  *
  * `deleteAfterSeconds` is only the earliest time, because pg-boss sweeps once a day.
  */
@@ -73,7 +73,7 @@ export const queues = [
   {
     name: jobQueue,
     /**
-     * pg-boss's own workers do not take these jobs. worker/job-slots.ts does, and it listens on `jobChannel`.
+     * pg-boss's own workers do not take these jobs. worker/jobs/job-slots.ts does, and it listens on `jobChannel`.
      */
     notify: false,
     retentionSeconds,

@@ -16,7 +16,7 @@ import { type Ending, endingOf } from '../sandbox/endings.ts';
 import type { SourcePositions } from '../sandbox/engine.ts';
 import { defaultLimits } from '../sandbox/limits.ts';
 import type { Outcome } from '../sandbox/outcome.ts';
-import type { Job } from '../sandbox/processes/child-protocol.ts';
+import type { Job } from '../sandbox/child-protocol.ts';
 import type { SuiteDescription } from '../sandbox/realm-protocol.ts';
 import { defaultPatience } from './protocol.ts';
 import { enterRealm } from './realm.ts';

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, readSync, writeSync } from 'node:fs';
-import { keepLastWords } from '../sandbox/processes/last-words.ts';
+import { keepLastWords } from '../sandbox/confine/last-words.ts';
 import { cells, type Link, states, wakeUp } from './link.ts';
 import { openPipes } from './pipes.ts';
 

@@ -6,7 +6,7 @@ import type { StaticChecks, StaticRule } from '#contract/judge/static-checks.ts'
 import { hashModule } from '../sandbox/bundle.ts';
 import type { Ending } from '../sandbox/endings.ts';
 import type { Outcome } from '../sandbox/outcome.ts';
-import type { Job } from '../sandbox/processes/child-protocol.ts';
+import type { Job } from '../sandbox/child-protocol.ts';
 import { asReplay, withStaticFindings, withStaticRules } from '../sandbox/static-checks/static-findings.ts';
 
 interface Statics {

@@ -7,12 +7,12 @@ import type { RuleResult } from '#contract/verdict/verdict.ts';
 import { violationsShown } from '#contract/verdict/violations-shown.ts';
 import { violationWithoutExecution } from '#contract/verdict/without-execution.ts';
 import type { Steps } from '../check/steps.ts';
-import type { Broken } from './breaches.ts';
-import { crashOf, endOf, type Shrinking, type Told, violationOf } from './counterexample.ts';
-import { located } from './located.ts';
+import type { Broken } from './counterexample/breaches.ts';
+import { crashOf, endOf, type Shrinking, type Told, violationOf } from './counterexample/counterexample.ts';
+import { located } from './counterexample/located.ts';
 import { typicalSample } from './sample.ts';
-import type { Play, Scenario } from './scenario.ts';
-import { Crash, type Subject } from './subject.ts';
+import type { Play, Scenario } from './scenario/scenario.ts';
+import { Crash, type Subject } from './world/subject.ts';
 
 /** The options of a session that its conclusion needs. */
 export interface Concluding {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { harmFirst } from '#contract/verdict/verdict.ts';
 import { at, finding } from '../check/finding.ts';
-import { defineRule } from './rule.ts';
-import { scenario } from './scenario.ts';
+import { defineRule } from './scenario/rule.ts';
+import { scenario } from './scenario/scenario.ts';
 import { defineSuite } from './suite.ts';
 import { inProcessProgram } from './testing/in-process-program.ts';
 

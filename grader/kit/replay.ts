@@ -6,9 +6,9 @@
  */
 import type { Replay } from '#contract/verdict/replay.ts';
 import { described } from '../sim/described.ts';
-import type { Play, Scenario } from './scenario.ts';
-import { atMost, cannotReplay, Entry, uint32 } from './schedule-data.ts';
-import { indexOfSeed, type Scheduled, schedulesOf } from './schedules.ts';
+import type { Play, Scenario } from './scenario/scenario.ts';
+import { atMost, cannotReplay, Entry, uint32 } from './world/schedule-data.ts';
+import { indexOfSeed, type Scheduled, schedulesOf } from './scenario/schedules.ts';
 
 /** The counterexample of a flood has an entry per message. */
 const entriesMax = 100_000;

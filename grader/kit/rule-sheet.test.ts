@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { at, finding } from '../check/finding.ts';
 import { violationsShown } from '#contract/verdict/violations-shown.ts';
-import { defineRule, type Rule } from './rule.ts';
-import { type Plan, scenario } from './scenario.ts';
-import { Crash } from './subject.ts';
+import { defineRule, type Rule } from './scenario/rule.ts';
+import { type Plan, scenario } from './scenario/scenario.ts';
+import { Crash } from './world/subject.ts';
 import { defineSuite } from './suite.ts';
 import { inProcessProgram } from './testing/in-process-program.ts';
 

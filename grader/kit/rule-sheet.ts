@@ -1,6 +1,6 @@
 /** What a session learns about each rule: whether a schedule broke it, and whether any put it to the test. */
 import type { RuleResult } from '#contract/verdict/verdict.ts';
-import type { Outcome } from './scenario.ts';
+import type { Outcome } from './scenario/scenario.ts';
 
 export type ListedRule = Omit<RuleResult, 'outcome'>;
 

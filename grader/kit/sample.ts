@@ -5,10 +5,10 @@
 import type { Steps } from '../check/steps.ts';
 import type { Program } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { tallyLog } from './log.ts';
-import { playOnce } from './playing.ts';
-import type { Scenario } from './scenario.ts';
-import type { Subject } from './subject.ts';
+import { tallyLog } from './world/log.ts';
+import { playOnce } from './scenario/playing.ts';
+import type { Scenario } from './scenario/scenario.ts';
+import type { Subject } from './world/subject.ts';
 
 interface Sampling {
   scenarios: readonly Scenario[];

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { at, finding } from '../check/finding.ts';
 import { withoutChunks } from '../check/shrink.ts';
 import type { Program } from '#contract/judge/judge-session.ts';
-import { defineRule } from './rule.ts';
-import { scenario } from './scenario.ts';
+import { defineRule } from './scenario/rule.ts';
+import { scenario } from './scenario/scenario.ts';
 import { defineSuite } from './suite.ts';
 
 interface Seen {

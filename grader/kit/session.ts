@@ -6,15 +6,15 @@ import { atOnce, type Steps } from '../check/steps.ts';
 import type { Explored, JudgeSession, SessionResult } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { violationsShown } from '#contract/verdict/violations-shown.ts';
-import { type Broken, noteBreach } from './breaches.ts';
+import { type Broken, noteBreach } from './counterexample/breaches.ts';
 import { type Concluding, conclusionOf, type Found } from './conclusion.ts';
-import { sessionLog } from './log.ts';
-import { playOnce } from './playing.ts';
+import { sessionLog } from './world/log.ts';
+import { playOnce } from './scenario/playing.ts';
 import { rebuilt } from './replay.ts';
 import { type ListedRule, ruleSheet } from './rule-sheet.ts';
-import { type Scheduled, schedulesOf } from './schedules.ts';
+import { type Scheduled, schedulesOf } from './scenario/schedules.ts';
 import { type Stage, type StageSheet, stageSheet } from './stages.ts';
-import { unstartedOf } from './started.ts';
+import { unstartedOf } from './world/started.ts';
 
 export interface SessionOptions extends Concluding {
   /** Worst first. */

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { SessionResult } from '#contract/judge/judge-session.ts';
 import { at, finding } from '../check/finding.ts';
-import { defineRule } from './rule.ts';
-import { scenario } from './scenario.ts';
+import { defineRule } from './scenario/rule.ts';
+import { scenario } from './scenario/scenario.ts';
 import type { Stage } from './stages.ts';
-import type { Subject } from './subject.ts';
+import type { Subject } from './world/subject.ts';
 import { defineSuite, type SuiteDefinition } from './suite.ts';
 import { inProcessProgram } from './testing/in-process-program.ts';
 

@@ -1,7 +1,7 @@
 /** How each of a kata's stages fared. */
 import type { SessionStage } from '#contract/judge/judge-session.ts';
-import type { Outcome, Play, Scenario } from './scenario.ts';
-import type { WorldStage } from './started.ts';
+import type { Outcome, Play, Scenario } from './scenario/scenario.ts';
+import type { WorldStage } from './world/started.ts';
 
 /** One of the world's stages, with what judges it. */
 export interface Stage extends WorldStage {

@@ -1,10 +1,10 @@
 import type { Program, JudgeSession, Suite } from '#contract/judge/judge-session.ts';
 import type { Steps } from '../check/steps.ts';
 import { openSession } from './session.ts';
-import type { Scenario } from './scenario.ts';
+import type { Scenario } from './scenario/scenario.ts';
 import { checkStages, type Stage } from './stages.ts';
-import { type Subject, subjectOf } from './subject.ts';
-import { defineWorld, type WorldDefinition } from './world.ts';
+import { type Subject, subjectOf } from './world/subject.ts';
+import { defineWorld, type WorldDefinition } from './world/world.ts';
 
 /** A kata's hidden suite, as its author writes it: the kata's world, spread, and all that judges it. */
 export interface SuiteDefinition extends WorldDefinition {

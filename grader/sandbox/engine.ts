@@ -5,7 +5,7 @@ import type { ExportKind } from '#contract/judge/judge-session.ts';
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { rejectedSchema } from '#contract/verdict/verdict.ts';
-import type { AdmittedProgram } from './program.ts';
+import type { AdmittedProgram } from './admitted-program.ts';
 
 export interface Engine {
   /** How many times the CPU time of one execution a whole job may take. Default: `patience`. */

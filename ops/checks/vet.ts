@@ -7,7 +7,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
-import { importable } from '#grader/sandbox/go/importable.ts';
+import { importable } from '#grader/sandbox/go/toolchain/importable.ts';
 import { goKatasOf, goVersion, layOutModule } from '#grader/sandbox/go/toolchain/index.ts';
 
 type GoModule = Awaited<ReturnType<typeof layOutModule>>;

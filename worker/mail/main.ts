@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { createLog } from '#contract/log/log.ts';
 import { readSmtpUrl } from '#contract/installation/mail-settings.ts';
 import { createPrisma } from '#prisma/client.ts';
-import { createCalmLog } from '../calm-log.ts';
+import { createCalmLog } from '../outage/calm-log.ts';
 import { deliverNext, sweepMail } from './deliver.ts';
 import { lettersOf } from './letters.ts';
 import { createSend } from './smtp.ts';

@@ -11,7 +11,7 @@ import { someActor } from '#server/testing/database.ts';
 import type { Actor } from '#server/session/actor.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { deadlineQueue } from '#contract/job/queue.ts';
-import { expire, type Expiring, type Expiry } from '../expire.ts';
+import { expire, type Expiring, type Expiry } from '../deadlines/expire.ts';
 
 let opened: Promise<PgBoss> | undefined;
 /** The worker's own end of the queue, which goes with the test's database. */

@@ -9,7 +9,7 @@ import { eventually } from '#prisma/testing/eventually.ts';
 import { allRows, query } from '#prisma/testing/tables.ts';
 import { eraseAccount } from '#domain/erasure/erase.ts';
 import { readLedger } from '#domain/erasure/ledger.ts';
-import { createRecords } from '#worker/job-store.ts';
+import { createJobStore } from '#worker/jobs/job-store.ts';
 import { removeAndEndSessions } from '../session/end-sessions.ts';
 import { database } from '../database.ts';
 import { kata, started, startedAt, submitted } from '../testing/attempt.ts';
@@ -68,7 +68,7 @@ test('a removed account needs no request, and of two operators only one erases i
 test('an erasure gives way to a writer who locks in the other order, and a late verdict brings nothing back', async () => {
   const person = await someActor();
   const { id, attempt } = await submitted(person, startedAt);
-  const records = createRecords(database(), attempt);
+  const records = createJobStore(database(), attempt);
   await records.take({ kind: 'submission', id });
   const order = await orderFor(person);
   await withConnection(url(), async (writer) => {

@@ -3,8 +3,8 @@ import { afterAll, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Job } from '#contract/job/queue.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
-import { createRecords } from '#worker/job-store.ts';
-import { takeTurn } from '#worker/take-turn.ts';
+import { createJobStore } from '#worker/jobs/job-store.ts';
+import { takeTurn } from '#worker/jobs/take-turn.ts';
 import type { Actor } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
 import { database } from '../database.ts';
@@ -22,7 +22,7 @@ beforeEach(async () => void (await database().$executeRaw`delete from pgboss.job
 const workerId = randomUUID();
 const take = () => takeTurn('anybody', { database: database(), workerId });
 const finish = (id: string) =>
-  createRecords(database(), workerId).finish({ kind: 'submission', id, verdict: internalErrorVerdict({ id, kata }) });
+  createJobStore(database(), workerId).finish({ kind: 'submission', id, verdict: internalErrorVerdict({ id, kata }) });
 
 async function ask(actor: Actor, id: string, kind: Job['kind'] = 'submission'): Promise<Response> {
   const { sessionVersion: version } = await database().account.findUniqueOrThrow({ where: { id: actor.id } });
@@ -46,7 +46,7 @@ it('a page hears of its job’s start and progress without a read, and of its re
   const statements = await statementsOf(async () => {
     await take();
     expect(await states.next()).toEqual({ kind: 'running', schedules: 0, of: 0 });
-    await createRecords(database(), workerId).progress({ kind: 'submission', id }, 40, 1000);
+    await createJobStore(database(), workerId).progress({ kind: 'submission', id }, 40, 1000);
     expect(await states.next()).toEqual({ kind: 'running', schedules: 40, of: 1000 });
     await finish(id);
     expect(await states.next()).toMatchObject({ kind: 'done' });

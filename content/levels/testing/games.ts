@@ -1,6 +1,6 @@
 /** Plays games on any trusted source, in the test's own process. */
 import type { Game, Position, Steered } from '#contract/game/steering.ts';
-import { type Steer, steered } from '#grader/kit/steering.ts';
+import { type Steer, steered } from '#grader/kit/world/steering.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 

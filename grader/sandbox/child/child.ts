@@ -4,13 +4,13 @@
  */
 import { createInterface } from 'node:readline';
 import { Worker } from 'node:worker_threads';
-import { asLine, type ChildReply, type ChildRequest } from '../processes/child-protocol.ts';
+import { asLine, type ChildReply, type ChildRequest } from '../child-protocol.ts';
 import { closeNativeCode } from './close-native-code.ts';
 import { findEndless } from './find-endless.ts';
 import { judgeInIsolate, loadScript, type LoadedScript } from './isolate.ts';
 import { probeRealm } from './probe-realm.ts';
 import { tryPermissions } from '../trials/try-permissions.ts';
-import { createWarmJudge, type WarmJudge } from '../warm/warm-judge.ts';
+import { createWarmJudge, type WarmJudge } from './warm-judge.ts';
 
 type Script = LoadedScript & { judgeWarm: WarmJudge };
 const scripts = new Map<string, Script>();

@@ -1,6 +1,6 @@
 /** The commands that judge one submission, in order. Fresh isolates, warm ones and browsers get the same ones. */
 import type ivm from 'isolated-vm';
-import type { ChildReply, Job, JudgeRequest } from '../processes/child-protocol.ts';
+import type { ChildReply, Job, JudgeRequest } from '../child-protocol.ts';
 import type { Outcome } from '../outcome.ts';
 import type { RealmCommand, RealmReply } from '../realm-protocol.ts';
 import { describeThrownOut } from './thrown-out.ts';

@@ -4,7 +4,7 @@
  * neither a profiler nor a time limit per step, because each costs more than most steps.
  */
 import ivm from 'isolated-vm';
-import type { JudgeRequest } from '../processes/child-protocol.ts';
+import type { JudgeRequest } from '../child-protocol.ts';
 import { type Entry, enterWith, type LoadedScript } from './isolate.ts';
 import type { Endless } from '../outcome.ts';
 import { goOn, type RealmCommand, type RealmReply, waiting } from '../realm-protocol.ts';

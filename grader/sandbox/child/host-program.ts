@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import ivm from 'isolated-vm';
 import { isIntact } from '../checksum.ts';
 import type { Limits } from '../limits.ts';
-import type { AdmittedProgram } from '../program.ts';
+import type { AdmittedProgram } from '../admitted-program.ts';
 
 /** By file. Isolates share a module's machine code, so only the first pays for compiling and optimising it. */
 const modules = new Map<string, ivm.ExternalCopy>();

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { admit } from '../javascript/admit.ts';
 import { bundleJudge } from '../bundle.ts';
-import type { ChildReply, JudgeRequest } from '../processes/child-protocol.ts';
+import type { ChildReply, JudgeRequest } from '../child-protocol.ts';
 import { judgeInIsolate, loadScript } from './isolate.ts';
 import { defaultLimits } from '../limits.ts';
 

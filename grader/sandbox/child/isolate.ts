@@ -3,7 +3,7 @@
  * one sooner.
  */
 import ivm from 'isolated-vm';
-import type { ChildReply, JudgeRequest } from '../processes/child-protocol.ts';
+import type { ChildReply, JudgeRequest } from '../child-protocol.ts';
 import { converse } from './conversation.ts';
 import { hostProgram } from './host-program.ts';
 import { programFile } from '../module-wrapper.ts';

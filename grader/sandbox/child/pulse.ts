@@ -4,7 +4,7 @@
  * Only the judge's code holds the counter, and this process never writes to it, so it is no clock for a submission.
  */
 import ivm from 'isolated-vm';
-import type { ChildReply } from '../processes/child-protocol.ts';
+import type { ChildReply } from '../child-protocol.ts';
 
 /** The least milliseconds between two reports, and so roughly how well the parent knows when an execution began. */
 const pauseMs = 100;

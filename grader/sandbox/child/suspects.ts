@@ -2,7 +2,7 @@
 import type ivm from 'isolated-vm';
 import { programFile } from '../module-wrapper.ts';
 import type { Endless } from '../outcome.ts';
-import type { AdmittedProgram } from '../program.ts';
+import type { AdmittedProgram } from '../admitted-program.ts';
 
 type Suspect = Omit<Endless, 'schedule'>;
 

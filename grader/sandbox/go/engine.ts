@@ -8,7 +8,7 @@ import { createLanes } from '../processes/lanes.ts';
 import { exportsOf, mainOf } from './binding.ts';
 import { capModule } from './cap-module.ts';
 import { explainObjection } from './explain-objection.ts';
-import { importable } from './importable.ts';
+import { importable } from './toolchain/importable.ts';
 import { asProblem, type Objection, objectionsTo, tooLarge } from './objections.ts';
 import { positionsIn } from './positions.ts';
 import { runBuilder } from './run-builder.ts';

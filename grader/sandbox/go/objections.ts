@@ -4,7 +4,7 @@ import { printable } from '#contract/text/sanitise.ts';
 import type { Rejection } from '../engine.ts';
 import type { Limits } from '../limits.ts';
 import { type Export, exportOnLine } from './binding.ts';
-import { instead } from './importable.ts';
+import { instead } from './toolchain/importable.ts';
 import { type Answer, fileMib, type Finding } from './run-builder.ts';
 
 export type Objection = Omit<Rejection, 'kind'>;

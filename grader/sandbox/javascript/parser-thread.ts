@@ -10,7 +10,7 @@ import { parentPort } from 'node:worker_threads';
 import * as esbuild from 'esbuild';
 import { startConfined, type Confined } from '../confine/start-confined.ts';
 import type { Step } from '../confine/steps.ts';
-import { keepLastWords } from '../processes/last-words.ts';
+import { keepLastWords } from '../confine/last-words.ts';
 
 export type Parsed =
   | { kind: 'parsed'; code: string; map: string }

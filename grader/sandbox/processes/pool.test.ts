@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ChildReply, ChildRequest } from './child-protocol.ts';
+import type { ChildReply, ChildRequest } from '../child-protocol.ts';
 import { defaultLimits, jobsPerChild } from '../limits.ts';
 import { createPool } from './pool.ts';
 import type { Exchange, SandboxProcess } from './sandbox-process.ts';

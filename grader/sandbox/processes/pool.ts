@@ -1,6 +1,6 @@
 /** A pool of warm sandbox processes. Each judges one submission at a time, and is replaced after anything unusual. */
 import type { JudgeScript } from '../bundle.ts';
-import type { ChildRequest, JudgeRequest, ProbeFacts } from './child-protocol.ts';
+import type { ChildRequest, JudgeRequest, ProbeFacts } from '../child-protocol.ts';
 import { defaultLimits, jobsPerChild, submissionsPerIsolate, warmLimits, type Limits } from '../limits.ts';
 import type { Broken, Endless, Outcome } from '../outcome.ts';
 import type { SuiteDescription } from '../realm-protocol.ts';

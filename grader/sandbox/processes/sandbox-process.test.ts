@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterEach, describe, expect, test } from 'vitest';
 import { bundleJudge } from '../bundle.ts';
-import type { JudgeRequest } from './child-protocol.ts';
+import type { JudgeRequest } from '../child-protocol.ts';
 import { defaultLimits } from '../limits.ts';
 import { readUsage } from './process-usage.ts';
 import { openSandboxProcess, type SandboxProcess } from './sandbox-process.ts';

@@ -3,9 +3,9 @@
  * the process at a limit. Any misbehaviour comes back as a value.
  */
 import { createInterface } from 'node:readline';
-import { asLine, type ChildReply, type ChildRequest } from './child-protocol.ts';
+import { asLine, type ChildReply, type ChildRequest } from '../child-protocol.ts';
 import { diedOfMemory } from './died-of-memory.ts';
-import { keepLastWords } from './last-words.ts';
+import { keepLastWords } from '../confine/last-words.ts';
 import type { Limits } from '../limits.ts';
 import { readUsage } from './process-usage.ts';
 import { startChild } from './start-child.ts';

@@ -9,7 +9,7 @@ import { startConfined, type Confined } from '../confine/start-confined.ts';
 import { diedOfMemory } from '../processes/died-of-memory.ts';
 import type { Attempt, HelperProcess } from '../processes/helper.ts';
 import { createInbox } from '../processes/inbox.ts';
-import { keepLastWords } from '../processes/last-words.ts';
+import { keepLastWords } from '../confine/last-words.ts';
 import { within, type Allowance } from '../processes/watch-process.ts';
 
 /** Messages from the process. */

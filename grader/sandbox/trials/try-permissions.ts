@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ProbeFacts } from '../processes/child-protocol.ts';
+import type { ProbeFacts } from '../child-protocol.ts';
 
 /** Whether Node passed the call on to the system, regardless of the system's answer. */
 function letThrough(attempt: () => unknown): boolean {

@@ -1,5 +1,5 @@
 /** The walls between a submission and the machine, in words for the operator. */
-import type { ProbeFacts } from '../processes/child-protocol.ts';
+import type { ProbeFacts } from '../child-protocol.ts';
 import { readUsage, usageSource } from '../processes/process-usage.ts';
 import type { Findings } from './try-walls.ts';
 

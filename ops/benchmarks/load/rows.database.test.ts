@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { beforeAll, expect, it } from 'vitest';
 import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
-import { createRecords } from '#worker/job-store.ts';
+import { createJobStore } from '#worker/jobs/job-store.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { digestOf } from './people/ledger.ts';
 import { enrol, readStored, recordWrites } from './rows.ts';
@@ -17,13 +17,13 @@ it('the load benchmark sees each time that a worker takes a submission, and does
   const { id: attemptId, kata } = await someAttempt(database(), accountId);
   const data = { accountId, attemptId, kata, language: 'typescript', source: new Uint8Array() };
   const job = { kind: 'submission', id: (await database().submission.create({ data })).id } as const;
-  const worker = createRecords(database(), randomUUID());
+  const worker = createJobStore(database(), randomUUID());
   await worker.take(job);
   await worker.progress(job, 1, 2);
   expect((await readStored(database(), learners)).jobs).toEqual([
     { id: job.id, digest: digestOf(''), outcome: null, taken: 1, finished: 0 },
   ]);
-  await createRecords(database(), randomUUID()).take(job);
+  await createJobStore(database(), randomUUID()).take(job);
   expect((await readStored(database(), learners)).jobs).toMatchObject([{ taken: 2 }]);
 });
 

@@ -1,7 +1,7 @@
 /**
  * Reads a counterexample's schedule back, for a replay. The data comes from a user's file, so each field has a range.
  */
-import { atMost, type Entry, type Range } from '#grader/kit/schedule-data.ts';
+import { atMost, type Entry, type Range } from '#grader/kit/world/schedule-data.ts';
 import type { Schedule, Step } from './schedule.ts';
 
 const stepsMax = 1_000;

@@ -1,5 +1,5 @@
 /** The grow-only counter's suite: one scenario and three rules. Hidden from learners. */
-import { scenario } from '#grader/kit/scenario.ts';
+import { scenario } from '#grader/kit/scenario/scenario.ts';
 import { defineSuite } from '#grader/kit/suite.ts';
 import world from '../world/index.ts';
 import { fromData } from './from-data.ts';

@@ -1,7 +1,7 @@
 /** Plays a schedule and records what each node reported next to what it should have reported. */
 import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
-import type { Log } from '#grader/kit/log.ts';
-import type { Subject } from '#grader/kit/subject.ts';
+import type { Log } from '#grader/kit/world/log.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import { createReplica, type State } from '../world/replica.ts';
 import type { Schedule } from './schedule.ts';
 

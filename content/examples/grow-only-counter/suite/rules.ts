@@ -1,6 +1,6 @@
 /** The prompt's three rules. Each returns a sentence that cites the events behind it, or null if the rule holds. */
 import { at, finding, vectorText } from '#grader/check/finding.ts';
-import { defineRule } from '#grader/kit/rule.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { type Observed, same, sum } from './play.ts';
 
 /** Later wrong counts may only be consequences, so the rules blame the first. */

@@ -1,6 +1,6 @@
 /** What Run needs. Browsers download it, so it knows no rule and computes no correct answer. */
 import type { TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
-import { defineWorld } from '#grader/kit/world.ts';
+import { defineWorld } from '#grader/kit/world/world.ts';
 import { createReplica } from './replica.ts';
 
 export default defineWorld({

@@ -1,6 +1,6 @@
 /** The only file that touches the submission. It guards every call and copies every answer. */
-import { Malformed, readCount, readCounts } from '#grader/kit/reading.ts';
-import type { Subject } from '#grader/kit/subject.ts';
+import { Malformed, readCount, readCounts } from '#grader/kit/world/reading.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import type { Counter } from '../api.d.ts';
 
 export type State = { counts: number[]; value: number };

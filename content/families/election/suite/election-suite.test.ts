@@ -1,7 +1,7 @@
 /** The shared rules and schedules, tried through etcd's suite. Each kata's mutants show that every rule can break. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { Entry } from '#grader/kit/schedule-data.ts';
+import { Entry } from '#grader/kit/world/schedule-data.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { asData, fromData } from './schedules/data.ts';

@@ -1,7 +1,7 @@
 /** Builds a variant's suite from the rules and schedules that all elections share, and its own. */
-import { scenario } from '#grader/kit/scenario.ts';
+import { scenario } from '#grader/kit/scenario/scenario.ts';
 import { defineSuite, type KitSuite } from '#grader/kit/suite.ts';
-import type { KitWorld } from '#grader/kit/world.ts';
+import type { KitWorld } from '#grader/kit/world/world.ts';
 import type { Coordination, ElectionTypes } from '../world/coordination.ts';
 import { playElection } from '../world/play.ts';
 import type { Schedule } from '../world/schedule.ts';

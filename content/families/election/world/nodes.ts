@@ -1,5 +1,5 @@
 /** An election's nodes while it runs: it starts and stops their programs, and keeps track of who leads. */
-import type { Subject } from '#grader/kit/subject.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import type { Turn } from '#grader/sim/service/history.ts';
 import { Misuse, type Process } from '#grader/sim/service/process.ts';
 import type { World } from '#grader/sim/service/world.ts';

@@ -1,7 +1,7 @@
 /** Plays one election on a coordination service. It checks no rule. */
 import type { Steps } from '#grader/check/steps.ts';
-import type { Log } from '#grader/kit/log.ts';
-import { Crash, type Subject } from '#grader/kit/subject.ts';
+import type { Log } from '#grader/kit/world/log.ts';
+import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import type { Happening, Turn } from '#grader/sim/service/history.ts';
 import type { Conditions } from '#grader/sim/service/network.ts';
 import { World } from '#grader/sim/service/world.ts';

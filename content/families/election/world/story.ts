@@ -6,7 +6,7 @@
  * well never, because its bar shows it. Any other, such as a poll or a retry, is told once until something changes.
  */
 import type { Trace } from '#contract/verdict/trace.ts';
-import { partOf } from '#grader/kit/with-events.ts';
+import { partOf } from '#grader/kit/world/with-events.ts';
 import type { Happening, Message, Turn } from '#grader/sim/service/history.ts';
 import { outsider } from '#grader/sim/service/service.ts';
 import { changesBetween } from './changes.ts';

@@ -1,5 +1,5 @@
 /** The scenarios and settings that the suites of all three stores share. */
-import { scenario, type Plan, type Scenario } from '#grader/kit/scenario.ts';
+import { scenario, type Plan, type Scenario } from '#grader/kit/scenario/scenario.ts';
 import type { History } from '../world/history.ts';
 import { playSchedule } from '../world/play/play.ts';
 import { asData, type Schedule } from '../world/schedule.ts';

@@ -1,6 +1,6 @@
 /** Builds the suite for payments on a real store, where a write that fails may have taken effect. */
 import { defineSuite, type KitSuite } from '#grader/kit/suite.ts';
-import type { KitWorld } from '#grader/kit/world.ts';
+import type { KitWorld } from '#grader/kit/world/world.ts';
 import type { Random } from '#grader/sim/random.ts';
 import type { History } from '../world/history.ts';
 import { handlerStage } from '../world/play/payments-world.ts';

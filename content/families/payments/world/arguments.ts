@@ -1,6 +1,6 @@
 /** Reads a call's arguments once they have been through JSON, and says which part does not fit the contract. */
 import { descriptionInJson } from '#contract/judge/foreign-in-json.ts';
-import { described } from '#grader/kit/reading.ts';
+import { described } from '#grader/kit/world/reading.ts';
 import type { ChargeRequest } from './processor.ts';
 
 /** Why a value does not fit the contract. The words complete "the call's …". */

@@ -1,5 +1,5 @@
 /** Rebuilds a schedule from a counterexample's data: the inverse of `asData`. */
-import { atMost, type Entry, type Range } from '#grader/kit/schedule-data.ts';
+import { atMost, type Entry, type Range } from '#grader/kit/world/schedule-data.ts';
 import {
   type Arrival,
   bodies,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { subjectOf } from '#grader/kit/subject.ts';
+import { subjectOf } from '#grader/kit/world/subject.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import type { Fate } from '#grader/sim/service/network.ts';

@@ -1,6 +1,6 @@
 /** What the static checks need to know about the handler. */
 import type { Steps } from '#grader/check/steps.ts';
-import type { Subject } from '#grader/kit/subject.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import { onePayment } from '#content/families/payments/world/play/payments-world.ts';
 import type { TableCall } from '../world/arguments.ts';
 import { table } from '../world/table.ts';

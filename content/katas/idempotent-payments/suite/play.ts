@@ -1,11 +1,11 @@
 /** Scenario: the learner's own table of failure modes, each row executed against the learner's own handler. */
 import { Citation, finding, type Finding } from '#grader/check/finding.ts';
 import type { Steps } from '#grader/check/steps.ts';
-import { defineRule } from '#grader/kit/rule.ts';
-import type { Log } from '#grader/kit/log.ts';
-import { described, Malformed, readList, readParts } from '#grader/kit/reading.ts';
-import { scenario } from '#grader/kit/scenario.ts';
-import type { Subject } from '#grader/kit/subject.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
+import type { Log } from '#grader/kit/world/log.ts';
+import { described, Malformed, readList, readParts } from '#grader/kit/world/reading.ts';
+import { scenario } from '#grader/kit/scenario/scenario.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import { catalogue, type FaultName, faultNames } from '#content/families/payments/suite/schedules/failure-modes.ts';
 import { answerOf } from '#content/families/payments/suite/rules/facts.ts';
 import type { History } from '#content/families/payments/world/history.ts';

@@ -1,6 +1,6 @@
 /** Wraps one of the program's `Process` objects for the judge. Every method may throw `Crash` or `Malformed`. */
-import { readCount, readParts } from '#grader/kit/reading.ts';
-import { Crash, seen, type Subject } from '#grader/kit/subject.ts';
+import { readCount, readParts } from '#grader/kit/world/reading.ts';
+import { Crash, seen, type Subject } from '#grader/kit/world/subject.ts';
 import { readStamp, type Stamp } from './stamp.ts';
 
 /** A value that the program returned or received, kept so that the judge can reread it later. */

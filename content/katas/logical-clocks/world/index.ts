@@ -1,5 +1,5 @@
 /** Lamport and vector clocks: what Run needs. It computes no clock and compares no events, since that is the task. */
-import { defineWorld } from '#grader/kit/world.ts';
+import { defineWorld } from '#grader/kit/world/world.ts';
 import { concurrentPairsStage, processStage, simulateStage, verifyStage } from './stages.ts';
 import { visible } from './visible.ts';
 

@@ -1,6 +1,6 @@
 /** What `concurrentPairs` and `verify` are given, and how to read what they return. */
-import { Malformed, readCount, readList } from '#grader/kit/reading.ts';
-import type { Subject } from '#grader/kit/subject.ts';
+import { Malformed, readCount, readList } from '#grader/kit/world/reading.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import { plain } from './drawing.ts';
 import type { Happening } from './execution.ts';
 import type { Stamp } from './stamp.ts';

@@ -1,7 +1,7 @@
 /** Calls `simulate`, reads its trace, and links the trace's events. */
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import { Malformed, readCount, readCounts, readList, readParts } from '#grader/kit/reading.ts';
-import { Crash, type Subject } from '#grader/kit/subject.ts';
+import { Malformed, readCount, readCounts, readList, readParts } from '#grader/kit/world/reading.ts';
+import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { drawHappening, plain } from './drawing.ts';
 import { isKind, type Kind } from './kinds.ts';

@@ -1,7 +1,7 @@
 /** The kata's stages, one for each export, and how to tell that a learner has started them. */
-import { readParts } from '#grader/kit/reading.ts';
-import type { Started, WorldStage } from '#grader/kit/started.ts';
-import type { Subject } from '#grader/kit/subject.ts';
+import { readParts } from '#grader/kit/world/reading.ts';
+import type { Started, WorldStage } from '#grader/kit/world/started.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import type { GivenLine } from './pairs.ts';
 import { drawsFrom, loadFunction, uniform } from './simulated.ts';
 import { isUnwritten } from './unwritten.ts';

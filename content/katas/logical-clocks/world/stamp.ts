@@ -1,6 +1,6 @@
 /** The judge's stamps: read once from the program, and plain data from then on. */
-import { readCount, readCounts, readParts } from '#grader/kit/reading.ts';
-import type { Subject } from '#grader/kit/subject.ts';
+import { readCount, readCounts, readParts } from '#grader/kit/world/reading.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 
 export interface Stamp {
   readonly lamport: number;

@@ -1,5 +1,5 @@
 /** Recognises a function that the learner has not written yet. */
-import type { Subject } from '#grader/kit/subject.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 
 /**
  * Whether `call`, which gives the program's function valid arguments, ends in that function's own placeholder. The

@@ -1,7 +1,7 @@
 /** What Run shows of `Process` alone: the judge drives three of them through fifty events. Nothing is judged. */
 import type { RunResult } from '#contract/judge/judge-session.ts';
-import { silent } from '#grader/kit/log.ts';
-import type { Subject } from '#grader/kit/subject.ts';
+import { silent } from '#grader/kit/world/log.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { startedWrongly, unreadable } from './early-end.ts';
 import { record } from './record.ts';

@@ -1,6 +1,6 @@
 /** The visible scenario that Run shows: three processes, fifty ticks, and the concurrent events. Nothing is judged. */
 import type { RunResult } from '#contract/judge/judge-session.ts';
-import { Crash, type Subject } from '#grader/kit/subject.ts';
+import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import { linesOf, readPairs } from './pairs.ts';
 import { callSimulate, drawLines, type Line, loadFunction, uniform } from './simulated.ts';
 import { concurrentPairsStage, processStage, simulateStage } from './stages.ts';

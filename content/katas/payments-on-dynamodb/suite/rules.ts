@@ -1,6 +1,6 @@
 /** Rules for what DynamoDB adds: writes that arrive twice, stale reads, and deletion by time to live. */
 import { finding } from '#grader/check/finding.ts';
-import { defineRule } from '#grader/kit/rule.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { described } from '#grader/sim/described.ts';
 import {
   answerOf,

@@ -24,7 +24,7 @@ import { movedMoney, retried, wasCharged } from '#content/families/payments/suit
 import type { History } from '#content/families/payments/world/history.ts';
 import { isFinal, sameResponse } from '#content/families/payments/world/responses.ts';
 import { answerText, because, done, ended, Name, name, when } from '#content/families/payments/world/phrases.ts';
-import { defineRule } from '#grader/kit/rule.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 
 export const failoverChargedOnce = defineRule<History>({
   id: 'failover-charged-once',

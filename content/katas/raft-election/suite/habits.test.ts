@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { byDepth, except } from '#contract/testing/depth.ts';
-import { silent } from '#grader/kit/log.ts';
-import { subjectOf } from '#grader/kit/subject.ts';
+import { silent } from '#grader/kit/world/log.ts';
+import { subjectOf } from '#grader/kit/world/subject.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { applied, type Edit } from '#content/testing/mutants.ts';

@@ -1,8 +1,8 @@
 /** What a trace adds to the nodes' own state: the network, and the judge's count of votes. */
 import { describe, expect, test } from 'vitest';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import { silent } from '#grader/kit/log.ts';
-import { subjectOf } from '#grader/kit/subject.ts';
+import { silent } from '#grader/kit/world/log.ts';
+import { subjectOf } from '#grader/kit/world/subject.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { lasting, type WorldFault } from '#grader/sim/world/faults.ts';
 import type { Fate } from '#grader/sim/world/schedule.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { silent } from '#grader/kit/log.ts';
-import { subjectOf } from '#grader/kit/subject.ts';
+import { silent } from '#grader/kit/world/log.ts';
+import { subjectOf } from '#grader/kit/world/subject.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { mutantsOf } from '#content/testing/mutants.ts';

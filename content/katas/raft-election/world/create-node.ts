@@ -1,4 +1,4 @@
-import { Crash, type Subject } from '#grader/kit/subject.ts';
+import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import type { Instance } from '#grader/sim/world/schedule.ts';
 import type { RaftMessage } from './protocol.ts';
 

@@ -1,5 +1,5 @@
 /** Raft leader election: what Run needs. */
-import { defineWorld } from '#grader/kit/world.ts';
+import { defineWorld } from '#grader/kit/world/world.ts';
 import { visible } from './visible.ts';
 
 export default defineWorld({

@@ -1,5 +1,5 @@
 /** Reads the state that a node reports, once after each of its events, and treats it as hostile. */
-import type { Subject } from '#grader/kit/subject.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import { described } from '#grader/sim/described.ts';
 import { isStart, Misuse } from '#grader/sim/world/schedule.ts';
 import { count, readLog, readRole, readVote } from './protocol.ts';

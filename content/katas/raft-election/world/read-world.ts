@@ -1,6 +1,6 @@
 /** Reads the cluster, its faults and its messages' fates from a counterexample's data. */
 import { isLinkFault, isNodeFault } from '#contract/verdict/faults.ts';
-import { atMost, type Entry, type Range, uint32 } from '#grader/kit/schedule-data.ts';
+import { atMost, type Entry, type Range, uint32 } from '#grader/kit/world/schedule-data.ts';
 import type { WorldFault } from '#grader/sim/world/faults.ts';
 import type { Fate, WorldSchedule } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk } from './protocol.ts';

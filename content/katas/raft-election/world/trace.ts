@@ -1,6 +1,6 @@
 /** An execution as the viewer steps through it. */
 import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
-import { withEvents } from '#grader/kit/with-events.ts';
+import { withEvents } from '#grader/kit/world/with-events.ts';
 import type { Flight, WorldSchedule } from '#grader/sim/world/schedule.ts';
 import { arrivalsOf, cutsOf, shownMs } from './links.ts';
 import { type RaftDisk, type RaftMessage, toGuest } from './protocol.ts';

@@ -1,5 +1,5 @@
 /** Makes a turn of each of the world's steps. */
-import type { Subject } from '#grader/kit/subject.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import { isStart, type Step } from '#grader/sim/world/schedule.ts';
 import { readState } from './node-state.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';

@@ -1,7 +1,7 @@
 /** The visible scenario: three nodes on a calm network, whose leader is stopped once and comes back. */
 import type { RunResult } from '#contract/judge/judge-session.ts';
 import type { Steps } from '#grader/check/steps.ts';
-import { Crash, type Subject } from '#grader/kit/subject.ts';
+import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import { lasting } from '#grader/sim/world/faults.ts';
 import { type Instance, isStart, type Observer, type Step, type WorldSchedule } from '#grader/sim/world/schedule.ts';
 import { World } from '#grader/sim/world/world.ts';

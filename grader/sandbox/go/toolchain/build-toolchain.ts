@@ -3,7 +3,7 @@ import { chmod, copyFile, mkdir, mkdtemp, readdir, rename, rm, stat, writeFile }
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import type { GoKata, JudgedKata } from '#contract/judge/judged-kata.ts';
-import { importable } from '../importable.ts';
+import { importable } from './importable.ts';
 import {
   generatedFolder,
   goKatasOf,

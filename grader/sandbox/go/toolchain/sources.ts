@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { GoKata } from '#contract/judge/judged-kata.ts';
-import { importable } from '../importable.ts';
+import { importable } from './importable.ts';
 
 /** Texts by their paths in the module `dojo`. */
 export type Sources = Readonly<Record<string, string>>;

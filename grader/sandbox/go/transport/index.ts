@@ -1,6 +1,6 @@
 /** Go's transport: every life has an instance of its own. Bundled into a script that runs in the isolate. */
 import type { Channel, Collapse, Frame, Listener } from '#contract/judge/program-protocol.ts';
-import type { OpenCompiled } from '../../program.ts';
+import type { OpenCompiled } from '../../admitted-program.ts';
 import { ownName } from '../own-name.ts';
 import type { Instance } from './instance.ts';
 import { type Instances, startInstances } from './instances.ts';

@@ -1,7 +1,7 @@
 /** Starts processes that cannot outlive this one, however it ends. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Duplex } from 'node:stream';
-import { keepLastWords } from '#grader/sandbox/processes/last-words.ts';
+import { keepLastWords } from '#grader/sandbox/confine/last-words.ts';
 
 /**
  * The shell leaves a watcher behind and becomes the program. The watcher waits for the pipe on descriptor 3 to close,

@@ -3,7 +3,7 @@ import { Citation } from '#grader/check/finding.ts';
 import { duration } from '#content/words/time.ts';
 import { letterOf } from '../../world/schedule.ts';
 import type { Books, Moment } from '../books/book-entries.ts';
-import type { Rule } from '#grader/kit/rule.ts';
+import type { Rule } from '#grader/kit/scenario/rule.ts';
 
 export type ElectionRule = Rule<Books>;
 

@@ -1,6 +1,6 @@
 /** A schedule as a counterexample stores it, and back. A trouble's blow is the `then` entry that follows it. */
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
-import { atMost, type Entry, type Range, uint32 } from '#grader/kit/schedule-data.ts';
+import { atMost, type Entry, type Range, uint32 } from '#grader/kit/world/schedule-data.ts';
 import { limits } from '../../world/limits.ts';
 import type { Blow, Fault, Schedule, Trouble, Who } from '../../world/schedule.ts';
 

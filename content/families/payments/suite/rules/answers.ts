@@ -18,7 +18,7 @@ import {
   wasDeclined,
 } from './facts.ts';
 import { answered } from './situations.ts';
-import { defineRule } from '#grader/kit/rule.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 
 export const neverRejects = defineRule<History>({
   id: 'never-rejects',

@@ -1,6 +1,6 @@
 /** Rules for the body behind a key: a different body is refused, and the same body is recognised. */
 import { finding, type Finding } from '#grader/check/finding.ts';
-import { defineRule } from '#grader/kit/rule.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
 import type { Run } from '../../world/runs.ts';
 import { arrived, because, differenceText, ended, made, Name, name, when } from '../../world/phrases.ts';

@@ -1,6 +1,6 @@
 /** Rules for a claim's end: a request that answers must not leave the key blocked for the client's retry. */
 import { finding } from '#grader/check/finding.ts';
-import { defineRule } from '#grader/kit/rule.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
 import { sameResponse } from '../../world/responses.ts';
 import type { Call } from '../../world/runs.ts';

@@ -1,6 +1,6 @@
 /** Rules for a key's life: it lasts 24 hours, and is then free. */
 import { type Finding, finding } from '#grader/check/finding.ts';
-import { defineRule } from '#grader/kit/rule.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
 import type { Run } from '../../world/runs.ts';
 import { dayMs } from '../../world/schedule.ts';

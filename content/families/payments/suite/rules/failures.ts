@@ -1,6 +1,6 @@
 /** Rules for calls that fail, in the store or at the processor. */
 import { finding, type Finding } from '#grader/check/finding.ts';
-import { defineRule } from '#grader/kit/rule.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
 import { sameResponse } from '../../world/responses.ts';
 import type { Call } from '../../world/runs.ts';

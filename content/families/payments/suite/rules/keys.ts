@@ -1,6 +1,6 @@
 /** Rules for the key itself: a request needs one, each is a payment of its own, and a free key is charged. */
 import { finding, type Finding } from '#grader/check/finding.ts';
-import { defineRule } from '#grader/kit/rule.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { described } from '#grader/sim/described.ts';
 import type { History } from '../../world/history.ts';
 import type { Run } from '../../world/runs.ts';

@@ -1,7 +1,7 @@
 /** Rules for the ledger: how often money moves, for which request, and whether responses report it truthfully. */
 import { finding, type Finding } from '#grader/check/finding.ts';
-import { defineRule } from '#grader/kit/rule.ts';
-import { described } from '#grader/kit/reading.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
+import { described } from '#grader/kit/world/reading.ts';
 import type { History } from '../../world/history.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { bodies } from '../../world/schedule.ts';

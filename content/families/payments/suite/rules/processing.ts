@@ -1,6 +1,6 @@
 /** Rules for processing: which handler may call the processor, and when. */
 import { finding, type Finding } from '#grader/check/finding.ts';
-import { defineRule, type Rule } from '#grader/kit/rule.ts';
+import { defineRule, type Rule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { letter } from '../../world/schedule.ts';

@@ -1,6 +1,6 @@
 /** Rules for duplicates and retries: they get the first response again. */
 import { finding, type Finding } from '#grader/check/finding.ts';
-import { defineRule } from '#grader/kit/rule.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
 import { sameResponse } from '../../world/responses.ts';
 import type { Run } from '../../world/runs.ts';

@@ -3,7 +3,7 @@
  * next one that charges has taken it over.
  */
 import { type Finding, finding } from '#grader/check/finding.ts';
-import { defineRule } from '#grader/kit/rule.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
 import { isFinal } from '../../world/responses.ts';
 import type { Call, Run } from '../../world/runs.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { SessionResult } from '#contract/judge/judge-session.ts';
 import { isFull } from '#contract/testing/depth.ts';
-import { Entry } from '#grader/kit/schedule-data.ts';
+import { Entry } from '#grader/kit/world/schedule-data.ts';
 import type { KitSuite } from '#grader/kit/suite.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';

@@ -1,5 +1,5 @@
 /** The values that cross between the world and a handler: its request, its response, and the errors of its calls. */
-import { Crash, type Subject } from '#grader/kit/subject.ts';
+import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import type { Invocation } from './agenda.ts';
 import { unfit, Unreadable } from '../arguments.ts';
 import { readResponse } from '../responses.ts';

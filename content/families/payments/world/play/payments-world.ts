@@ -1,9 +1,9 @@
 /** What Run needs on every store, such as whether a learner has started on the handler. */
 import type { Steps } from '#grader/check/steps.ts';
-import { silent } from '#grader/kit/log.ts';
-import type { WorldStage } from '#grader/kit/started.ts';
-import type { Subject } from '#grader/kit/subject.ts';
-import { defineWorld, type KitWorld } from '#grader/kit/world.ts';
+import { silent } from '#grader/kit/world/log.ts';
+import type { WorldStage } from '#grader/kit/world/started.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
+import { defineWorld, type KitWorld } from '#grader/kit/world/world.ts';
 import { playSchedule } from './play.ts';
 import type { Run } from '../runs.ts';
 import { at0, request } from '../schedule.ts';

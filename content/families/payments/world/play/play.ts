@@ -1,7 +1,7 @@
 /** Plays one schedule of payments on a store. It checks no rule. */
 import type { Steps } from '#grader/check/steps.ts';
-import type { Log } from '#grader/kit/log.ts';
-import type { Subject } from '#grader/kit/subject.ts';
+import type { Log } from '#grader/kit/world/log.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import { World } from '#grader/sim/service/world.ts';
 import { choose, deadlineOf, nextArrival } from './agenda.ts';
 import { type BackEnd, backEndOf } from './back-end.ts';

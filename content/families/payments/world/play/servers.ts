@@ -1,6 +1,6 @@
 /** The world's clients in an execution of payments: one server, with its own module instance, per request. */
-import type { Log } from '#grader/kit/log.ts';
-import { Crash, type Subject } from '#grader/kit/subject.ts';
+import type { Log } from '#grader/kit/world/log.ts';
+import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import type { Turn } from '#grader/sim/service/history.ts';
 import { type Invocation, limitOf, type Pending } from './agenda.ts';
 import type { BackEnd } from './back-end.ts';

@@ -3,8 +3,8 @@
  */
 import type { RunResult } from '#contract/judge/judge-session.ts';
 import type { Steps } from '#grader/check/steps.ts';
-import { silent } from '#grader/kit/log.ts';
-import type { Subject } from '#grader/kit/subject.ts';
+import { silent } from '#grader/kit/world/log.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import { playSchedule } from './play.ts';
 import { after, at0, duringCharge, request, type Schedule } from '../schedule.ts';
 import type { Store } from '../store.ts';

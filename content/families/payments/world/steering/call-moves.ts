@@ -1,5 +1,5 @@
 /** The calls in flight, and what the contract allows to happen to each. */
-import { letterFor } from '#grader/kit/steering.ts';
+import { letterFor } from '#grader/kit/world/steering.ts';
 import type { Pending } from '../play/agenda.ts';
 import { processor } from '../processor.ts';
 import type { Call } from '../runs.ts';

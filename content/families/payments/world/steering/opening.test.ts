@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { byDepth } from '#contract/testing/depth.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
-import { endOf } from '#grader/kit/counterexample.ts';
-import { silent } from '#grader/kit/log.ts';
-import { subjectOf } from '#grader/kit/subject.ts';
+import { endOf } from '#grader/kit/counterexample/counterexample.ts';
+import { silent } from '#grader/kit/world/log.ts';
+import { subjectOf } from '#grader/kit/world/subject.ts';
 import type { KitSuite } from '#grader/kit/suite.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';

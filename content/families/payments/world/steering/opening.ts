@@ -1,7 +1,7 @@
 /** The part of a game that a schedule plays, before a person takes over. */
 import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
-import { Entry } from '#grader/kit/schedule-data.ts';
+import { Entry } from '#grader/kit/world/schedule-data.ts';
 import type { Pace } from '../play/deeds.ts';
 import { fromData } from '../from-data.ts';
 import type { Happening } from '../history.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { offeredIn } from '#contract/game/steering.ts';
-import { steered } from '#grader/kit/steering.ts';
+import { steered } from '#grader/kit/world/steering.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { playerOf } from '#content/levels/testing/games.ts';

@@ -1,9 +1,9 @@
 /** Lets a person steer payments on any store. It is the judge's own execution, in which moves replace the schedule. */
 import type { Position, Steered } from '#contract/game/steering.ts';
 import type { Steps } from '#grader/check/steps.ts';
-import { silent } from '#grader/kit/log.ts';
-import type { Steer } from '#grader/kit/steering.ts';
-import { Crash, type Subject } from '#grader/kit/subject.ts';
+import { silent } from '#grader/kit/world/log.ts';
+import type { Steer } from '#grader/kit/world/steering.ts';
+import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import { part } from '../arguments.ts';
 import { requestsMax } from '../from-data.ts';
 import { type Pilot, playAt } from '../play/play.ts';

@@ -6,7 +6,7 @@ import type { History } from '#content/families/payments/world/history.ts';
 import type { Call, Run } from '#content/families/payments/world/runs.ts';
 import { clock, done, ended, Name, when } from '#content/families/payments/world/phrases.ts';
 import { lastWriteBefore, updateIn } from './records.ts';
-import { defineRule } from '#grader/kit/rule.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 
 export const noClaimLeftBehind = defineRule<History>({
   id: 'no-claim-left-behind',

@@ -8,7 +8,7 @@ import type { Call, Run } from '#content/families/payments/world/runs.ts';
 import { dayMs } from '#content/families/payments/world/schedule.ts';
 import { because, done, made, name, Name, when } from '#content/families/payments/world/phrases.ts';
 import { lookedAbandoned } from './takeovers.ts';
-import { defineRule } from '#grader/kit/rule.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 
 /** Whether the request calls the processor, but had no outcome from it yet when this call took effect. */
 function hasNoOutcomeYet(run: Run, { effectIn }: Call): boolean {

@@ -1,7 +1,7 @@
 /** The shared rules for takeovers, made sharper: a record says whose claim it is, and how old. */
 import { grouped } from '#contract/text/counted.ts';
 import { finding, type Finding } from '#grader/check/finding.ts';
-import { defineRule } from '#grader/kit/rule.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 import {
   answerOf,
   isBefore,

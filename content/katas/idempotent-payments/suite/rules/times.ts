@@ -8,7 +8,7 @@ import type { Run } from '#content/families/payments/world/runs.ts';
 import { dayMs, epochMs } from '#content/families/payments/world/schedule.ts';
 import { arrived, clock, done, made, Name, name, when } from '#content/families/payments/world/phrases.ts';
 import { createdAtOf } from './records.ts';
-import { defineRule } from '#grader/kit/rule.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 import * as shared from '#content/families/payments/suite/rules/expiry.ts';
 
 export const keysLiveForADay = defineRule<History>({

@@ -1,5 +1,5 @@
 /** The pairs that the submission returned for a given trace, alongside the correct pairs. */
-import type { Subject } from '#grader/kit/subject.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import { type GivenLine, linesOf, type Pair, readPairs, type ReadPairs } from '../../world/pairs.ts';
 import { loadFunction } from '../../world/simulated.ts';
 import type { Given } from '../schedules/given-trace.ts';

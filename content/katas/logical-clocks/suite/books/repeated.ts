@@ -1,5 +1,5 @@
 /** Calls `simulate` twice with the same random sequence. If the traces differ, it finds out why. */
-import { Crash, type Subject } from '#grader/kit/subject.ts';
+import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import { callSimulate, type Line, loadFunction, type ReadTrace } from '../../world/simulated.ts';
 import { sameStamp, stampText } from '../../world/stamp.ts';
 import { sequence, type SequenceName } from '../schedules/sequences.ts';

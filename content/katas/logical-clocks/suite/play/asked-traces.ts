@@ -1,8 +1,8 @@
 /** Scenarios in which the judge builds traces and passes them to `concurrentPairs` and `verify`. */
 import { vectorOrder } from '#grader/check/vector-order.ts';
-import type { Log } from '#grader/kit/log.ts';
-import { scenario } from '#grader/kit/scenario.ts';
-import type { Subject } from '#grader/kit/subject.ts';
+import type { Log } from '#grader/kit/world/log.ts';
+import { scenario } from '#grader/kit/scenario/scenario.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import type { Random } from '#grader/sim/random.ts';
 import { kindWords } from '../../world/kinds.ts';
 import type { Pair } from '../../world/pairs.ts';

@@ -2,9 +2,9 @@
  * Scenario: the judge drives the processes itself, one module instance each, over a network that delays and reorders. A
  * submission that only follows the script of `simulate` never sees one message overtake another.
  */
-import { scenario } from '#grader/kit/scenario.ts';
-import type { Subject } from '#grader/kit/subject.ts';
-import type { Log } from '#grader/kit/log.ts';
+import { scenario } from '#grader/kit/scenario/scenario.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
+import type { Log } from '#grader/kit/world/log.ts';
 import type { Happening } from '../../world/execution.ts';
 import { record } from '../../world/record.ts';
 import type { Schedule } from '../../world/schedule.ts';

@@ -2,9 +2,9 @@
  * Scenario: examines many simulations together, because no single one shows that randomness really decides and reaches
  * every possibility.
  */
-import type { Log } from '#grader/kit/log.ts';
-import { type Plan, scenario } from '#grader/kit/scenario.ts';
-import type { Subject } from '#grader/kit/subject.ts';
+import type { Log } from '#grader/kit/world/log.ts';
+import { type Plan, scenario } from '#grader/kit/scenario/scenario.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { kindWords } from '../../world/kinds.ts';
 import { callSimulate, drawLines, type Line, loadFunction } from '../../world/simulated.ts';

@@ -2,10 +2,10 @@
  * Scenario: the judge drives processes that all come from one module instance, so clocks in a module-level or static
  * variable get mixed up. Only the part `process` needs it: in the whole kata, `simulate` puts them together.
  */
-import type { Rule } from '#grader/kit/rule.ts';
-import { type Log, silent } from '#grader/kit/log.ts';
-import { scenario } from '#grader/kit/scenario.ts';
-import type { Subject } from '#grader/kit/subject.ts';
+import type { Rule } from '#grader/kit/scenario/rule.ts';
+import { type Log, silent } from '#grader/kit/world/log.ts';
+import { scenario } from '#grader/kit/scenario/scenario.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import { type Move, type Schedule, written } from '../../world/schedule.ts';
 import { directedSchedules } from '../schedules/directed.ts';
 import { drive } from './driven-processes.ts';

@@ -1,8 +1,8 @@
 /** Scenario: calls `simulate` twice with each random sequence, both seeded and awkward ones. */
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import type { Log } from '#grader/kit/log.ts';
-import { scenario } from '#grader/kit/scenario.ts';
-import type { Subject } from '#grader/kit/subject.ts';
+import type { Log } from '#grader/kit/world/log.ts';
+import { scenario } from '#grader/kit/scenario/scenario.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import type { Random } from '#grader/sim/random.ts';
 import { kindWords } from '../../world/kinds.ts';
 import { drawLines } from '../../world/simulated.ts';

@@ -6,7 +6,7 @@ import { listText, stampText } from '../../world/stamp.ts';
 import type { Answer } from '../books/answer.ts';
 import { framed } from './framed.ts';
 import { corruptedIn } from '../schedules/given-trace.ts';
-import { defineRule, type Rule } from '#grader/kit/rule.ts';
+import { defineRule, type Rule } from '#grader/kit/scenario/rule.ts';
 
 const key = ([a, b]: Pair) => `${a} ${b}`;
 const nowhere = (answer: Answer, words: string) => new Citation(Math.max(0, answer.given.history.length - 1), words);

@@ -5,7 +5,7 @@ import { sameStamp, stampText } from '../../world/stamp.ts';
 import { hasReceive } from './clocks.ts';
 import { previousOf } from '../books/clocked.ts';
 import type { Driven } from '../books/driven.ts';
-import { defineRule } from '#grader/kit/rule.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 
 export const clocksStartAtZero = defineRule<Driven>({
   id: 'clocks-start-at-zero',

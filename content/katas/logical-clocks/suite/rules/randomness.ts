@@ -3,7 +3,7 @@ import { at, Citation, finding } from '#grader/check/finding.ts';
 import { kinds } from '../../world/kinds.ts';
 import { sendsOf, type Line } from '../../world/simulated.ts';
 import type { ScriptedTick } from './scripted-tick.ts';
-import { defineRule } from '#grader/kit/rule.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 
 export interface Runs {
   /** The program function that was called. */

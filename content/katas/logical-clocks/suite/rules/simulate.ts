@@ -5,7 +5,7 @@ import { sendsOf, type Line, type ReadTrace } from '../../world/simulated.ts';
 import type { Clocked } from '../books/clocked.ts';
 import { framed } from './framed.ts';
 import type { Difference } from '../books/repeated.ts';
-import { defineRule, type Rule } from '#grader/kit/rule.ts';
+import { defineRule, type Rule } from '#grader/kit/scenario/rule.ts';
 
 export interface Simulated {
   /** The program function that was called. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
-import { Entry } from '#grader/kit/schedule-data.ts';
+import { Entry } from '#grader/kit/world/schedule-data.ts';
 import { expectToReplay, verdictSeed } from '#grader/kit/testing/replaying.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { mutantOf } from '#content/testing/mutants.ts';

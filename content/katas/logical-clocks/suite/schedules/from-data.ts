@@ -1,5 +1,5 @@
 /** Rebuilds schedules from a counterexample's data: the inverses of the scenarios' `asData`. */
-import { atMost, cannotReplay, type Entry, type Range, uint32 } from '#grader/kit/schedule-data.ts';
+import { atMost, cannotReplay, type Entry, type Range, uint32 } from '#grader/kit/world/schedule-data.ts';
 import { type Claim, type Move, type Schedule, timesOf, written } from '../../world/schedule.ts';
 import { sequenceNames } from './sequences.ts';
 

@@ -1,5 +1,5 @@
 /** What Run needs for the clock rules alone, in an attempt from memory. */
-import { defineWorld } from '#grader/kit/world.ts';
+import { defineWorld } from '#grader/kit/world/world.ts';
 import { processStage } from '../stages.ts';
 import { visibleProcess } from '../visible-process.ts';
 

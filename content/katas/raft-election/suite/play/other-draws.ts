@@ -5,8 +5,8 @@
  */
 import { finding, type Finding } from '#grader/check/finding.ts';
 import type { Steps } from '#grader/check/steps.ts';
-import { type Log, silent } from '#grader/kit/log.ts';
-import { Crash, type Subject } from '#grader/kit/subject.ts';
+import { type Log, silent } from '#grader/kit/world/log.ts';
+import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import type { Wait } from '../books/book-entries.ts';
 import { type Observed, Player } from './player.ts';
 import { timeoutDrawnAnew } from '../rules/elections.ts';

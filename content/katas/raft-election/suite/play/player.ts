@@ -5,8 +5,8 @@
 import type { Finding } from '#grader/check/finding.ts';
 import type { Sights } from '#contract/judge/judge-session.ts';
 import type { Steps } from '#grader/check/steps.ts';
-import { Crash, seen, type Subject } from '#grader/kit/subject.ts';
-import type { Log } from '#grader/kit/log.ts';
+import { Crash, seen, type Subject } from '#grader/kit/world/subject.ts';
+import type { Log } from '#grader/kit/world/log.ts';
 import type { WorldFault } from '#grader/sim/world/faults.ts';
 import type { Ending, Flight, Instance, Observer, Step } from '#grader/sim/world/schedule.ts';
 import { WatchedWorld } from '#grader/sim/world/watched-world.ts';

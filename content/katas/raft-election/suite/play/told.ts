@@ -1,6 +1,6 @@
 /** Which of an execution's events a verdict shows. */
 import type { Trace } from '#contract/verdict/trace.ts';
-import { partOf } from '#grader/kit/with-events.ts';
+import { partOf } from '#grader/kit/world/with-events.ts';
 import { traceOf } from '../../world/trace.ts';
 import type { Turn } from '../books/book-entries.ts';
 import type { RaftSchedule } from '../schedules/schedule.ts';

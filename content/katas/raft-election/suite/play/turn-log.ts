@@ -1,6 +1,6 @@
 /** What a turn adds to the session's trace hash and coverage. */
 import { faults } from '#contract/verdict/faults.ts';
-import type { Log } from '#grader/kit/log.ts';
+import type { Log } from '#grader/kit/world/log.ts';
 import type { Role } from '../../world/turn.ts';
 import type { Turn } from '../books/book-entries.ts';
 

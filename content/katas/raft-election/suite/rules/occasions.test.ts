@@ -5,8 +5,8 @@
 import { expect, test } from 'vitest';
 import { byDepth } from '#contract/testing/depth.ts';
 import type { Program } from '#contract/judge/judge-session.ts';
-import { silent } from '#grader/kit/log.ts';
-import { Crash, subjectOf } from '#grader/kit/subject.ts';
+import { silent } from '#grader/kit/world/log.ts';
+import { Crash, subjectOf } from '#grader/kit/world/subject.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { mutantsOf } from '#content/testing/mutants.ts';

@@ -1,8 +1,8 @@
 /** The directed schedules alone, which are the same for every seed, must find what they are for. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { silent } from '#grader/kit/log.ts';
-import { subjectOf } from '#grader/kit/subject.ts';
+import { silent } from '#grader/kit/world/log.ts';
+import { subjectOf } from '#grader/kit/world/subject.ts';
 import { applied, mutantOf } from '#content/testing/mutants.ts';
 import { directedNodes, node } from './directed-nodes.ts';
 import { directedTimers, extremeSeeds, spreadSeed, programSeedOf } from './directed-timers.ts';

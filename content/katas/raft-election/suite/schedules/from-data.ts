@@ -1,6 +1,6 @@
 /** Rebuilds a schedule from a counterexample's data: the inverse of as-data.ts. */
-import type { Hints } from '#grader/kit/scenario.ts';
-import { atMost, cannotReplay, type Entry, sameData } from '#grader/kit/schedule-data.ts';
+import type { Hints } from '#grader/kit/scenario/scenario.ts';
+import { atMost, cannotReplay, type Entry, sameData } from '#grader/kit/world/schedule-data.ts';
 import { cutsOf } from '../../world/links.ts';
 import { count, countOrNone, readWorld, time } from '../../world/read-world.ts';
 import { asData } from './as-data.ts';

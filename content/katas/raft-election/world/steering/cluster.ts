@@ -1,6 +1,6 @@
 /** The submission on every node of a steered world. It reads each node's state after each event. */
 import type { Steps } from '#grader/check/steps.ts';
-import { Crash, type Subject } from '#grader/kit/subject.ts';
+import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import {
   type Ending,
   type Instance,

@@ -1,7 +1,7 @@
 /** Raft by hand: the player is the network, and decides when timers fire and nodes crash. */
 import type { Game, Steered } from '#contract/game/steering.ts';
 import type { Steps } from '#grader/check/steps.ts';
-import type { Subject } from '#grader/kit/subject.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import { make, movesOf } from './moves.ts';
 import { open } from './opening.ts';
 import { positionOf } from './position.ts';

@@ -2,8 +2,8 @@
 import type { Opening } from '#contract/game/steering.ts';
 import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { Steps } from '#grader/check/steps.ts';
-import { Entry } from '#grader/kit/schedule-data.ts';
-import type { Subject } from '#grader/kit/subject.ts';
+import { Entry } from '#grader/kit/world/schedule-data.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import type { WorldSchedule } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk } from '../protocol.ts';
 import { readWorld } from '../read-world.ts';

@@ -1,0 +1,49 @@
+/**
+ * The failing schedules that a session keeps for each broken rule. It keeps several, because the first may not shrink
+ * best.
+ */
+import type { Finding } from '#grader/check/finding.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import type { Outcome, Play } from '../scenario/scenario.ts';
+
+/** An execution that broke a rule. */
+export interface Breach {
+  play: Play;
+  seed: number;
+  finding: Finding;
+  /** What its scenario observed, for shrinking. */
+  observed: unknown;
+  /** How many events a reader has to follow. */
+  events: number;
+}
+
+export interface Broken {
+  /** The first breach as it was found. The verdict shows it if no later execution breaks the rule again. */
+  first: Omit<Breach, 'events' | 'observed'> & { trace: Trace; told: readonly number[] | null };
+  /** The shortest found, shortest first. */
+  shortest: Breach[];
+}
+
+/** Records another schedule that broke a rule. Keeps at most `keptMax` per rule, the shortest. */
+export function noteBreach(
+  broken: Map<string, Broken>,
+  invariant: string,
+  breach: Breach,
+  outcome: Extract<Outcome, { kind: 'played' }>,
+  keptMax: number,
+): void {
+  const known = broken.get(invariant);
+  if (known === undefined) {
+    const { play, seed, finding } = breach;
+    broken.set(invariant, {
+      first: { play, seed, finding, trace: outcome.trace(), told: outcome.told(finding) },
+      shortest: [breach],
+    });
+    return;
+  }
+  const { shortest } = known;
+  const at = shortest.findIndex((other) => other.events > breach.events);
+  if (at === -1) shortest.push(breach);
+  else shortest.splice(at, 0, breach);
+  if (shortest.length > keptMax) shortest.length = keptMax;
+}

@@ -1,0 +1,183 @@
+/** Turns a failure into a counterexample: the smallest schedule found to fail in the same way, with its trace. */
+import { type Failing, shrink } from '#grader/check/shrink.ts';
+import type { Finding } from '#grader/check/finding.ts';
+import type { Steps } from '#grader/check/steps.ts';
+import type { Program } from '#contract/judge/judge-session.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import type { Counterexample, Violation } from '#contract/verdict/verdict.ts';
+import { withoutIdleTimers } from './idle-timers.ts';
+import { tallyLog } from '../world/log.ts';
+import { mayBeObserved, playedClosely, playOnce } from '../scenario/playing.ts';
+import { withDetails } from './details.ts';
+import type { Play, Shown } from '../scenario/scenario.ts';
+import type { Crash, Subject } from '../world/subject.ts';
+import type { Breach, Broken } from './breaches.ts';
+import { partOf } from '../world/with-events.ts';
+import { withinBounds } from './within-bounds.ts';
+
+/** The failing program, and the budget for shrinking. The budget counts executions and events, never time. */
+export interface Shrinking {
+  program: Program;
+  subject: Subject;
+  /** Executions for one counterexample. */
+  triesMax: number;
+  /** Events in those executions. */
+  eventsMax: number;
+}
+
+/** A counterexample this short is easy enough to follow, so no further breach is shrunk. */
+const shortEvents = 4;
+
+/** A failing schedule while it is being shrunk. */
+interface Smaller<Shows> extends Failing<Play> {
+  seed: number;
+  shows: Shows;
+  observed: unknown;
+}
+
+/** A violation, and the last execution of its counterexample; null if that did not break the rule again. */
+export interface Told {
+  violation: Violation;
+  last: Broken['first'] | null;
+}
+
+/** Reports a broken rule. Of the breaches kept, it shows the one that shrinks to the fewest events. */
+export function* violationOf(shrinking: Shrinking, invariant: string, broken: Broken, bonus: boolean): Steps<Told> {
+  const budget = budgetOf(shrinking);
+  function* attempt(play: Play, seed: number): Steps<Smaller<Finding> | undefined> {
+    const before = budget.log.events;
+    const outcome = yield* playOnce(shrinking, play, seed, budget.log);
+    const finding = outcome.kind === 'played' ? outcome.findings.get(invariant) : undefined;
+    if (outcome.kind !== 'played' || finding === undefined) return undefined;
+    const events = outcome.told(finding)?.length ?? budget.log.events - before;
+    return { schedule: play, seed, shows: finding, observed: outcome.observed, events };
+  }
+  const shown = (finding: Finding, observed: unknown): Shown<unknown> => ({
+    kind: 'broken',
+    invariant,
+    finding,
+    observed,
+  });
+  let best: Smaller<Finding> | undefined;
+  for (const start of broken.shortest) {
+    if (best !== undefined && (best.events <= shortEvents || budget.spent())) break;
+    const spent = budget.half();
+    const found = yield* shrink(
+      begin(start),
+      waysFrom(shown, (play) => attempt(play, start.seed)),
+      spent,
+    );
+    if (best === undefined || simplerThan(found, best)) best = found;
+  }
+  // The schedule and seed are the same, and instances share nothing, so it fails again unless the program has an unknown
+  // source of randomness, such as the stack's depth. In that case, show the breach as it was found.
+  const last = (best && (yield* again(shrinking, invariant, best))) ?? null;
+  const { finding, trace, told, seed, play } = last ?? broken.first;
+  const counterexample = {
+    seed,
+    schedule: play.asData(),
+    ...only(told, finding, trace),
+    shrunkFrom: broken.first.trace.events.length,
+  };
+  return { violation: { invariant, bonus, message: finding.message, counterexample }, last };
+}
+
+export interface CrashedAs {
+  error: string;
+  line: number | undefined;
+  column: number | undefined;
+  counterexample?: Counterexample;
+}
+
+/** Reports a crash, with a shrunk counterexample unless no event had happened yet. */
+export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: Crash): Steps<CrashedAs> {
+  const budget = budgetOf(shrinking);
+  function* attempt(candidate: Play): Steps<Smaller<Crash> | undefined> {
+    const before = budget.log.events;
+    const outcome = yield* playOnce(shrinking, candidate, seed, budget.log);
+    if (outcome.kind !== 'crashed') return undefined;
+    const shows = outcome.crash;
+    if (shows.message !== crash.message || shows.line !== crash.line) return undefined;
+    return { schedule: candidate, seed, shows, observed: shows.observed, events: budget.log.events - before };
+  }
+  // The trace includes the event that crashed, although it did not finish.
+  const start = { schedule: play, seed, shows: crash, observed: crash.observed, events: lengthOf(crash) };
+  const smallest = yield* shrink(
+    start,
+    waysFrom((_, observed) => ({ kind: 'crashed', observed }), attempt),
+    budget.spent,
+  );
+  const { message: error, line, column, trace: whole } = smallest.shows;
+  if (!whole || whole.events.length === 0) return { error, line, column };
+  const closer = mayBeObserved(whole) ? yield* playedClosely(shrinking, smallest.schedule, seed) : null;
+  const again = closer?.outcome.kind === 'crashed' ? closer.outcome.crash : undefined;
+  const trace = withDetails(endOf(whole), again?.trace && endOf(again.trace));
+  // Behind the program protocol, a call has a line only while it is observed.
+  const at = line === undefined && again?.message === error ? again : smallest.shows;
+  const last = trace.events.length - 1;
+  const schedule = smallest.schedule.asData();
+  const counterexample = { seed, schedule, violatedAt: last, causes: [last], shrunkFrom: lengthOf(crash), trace };
+  return { error, line: at.line, column: at.column, counterexample };
+}
+
+/** The last events of a trace, as many as a verdict has room for, without the timers that changed nothing. */
+export function endOf(trace: Trace): Trace {
+  const { kept, missed } = withinBounds(trace.events, withoutIdleTimers(trace), [trace.events.length - 1]);
+  return partOf(trace, kept, missed);
+}
+
+/**
+ * Keeps the wanted events of a trace (all, if null) and renumbers the finding's causes. If there are too many to show,
+ * keeps only those that led to the violation.
+ */
+export function only(wanted: readonly number[] | null, { causes, cited }: Finding, trace: Trace) {
+  const { kept, missed } = withinBounds(trace.events, wanted ?? trace.events.map((_, event) => event), causes);
+  const at = new Map(kept.map((event, index) => [event, index]));
+  const moved = causes.map((cause) => at.get(cause) ?? 0);
+  // A sentence may name them in another order; the rule is broken once all of them have happened.
+  return { violatedAt: Math.max(0, ...moved), causes: moved, cited, trace: partOf(trace, kept, missed) };
+}
+
+const lengthOf = (crash: Crash): number => crash.trace?.events.length ?? 0;
+
+function begin({ play, finding, ...breach }: Breach): Smaller<Finding> {
+  return { ...breach, schedule: play, shows: finding };
+}
+
+const waysFrom = <Shows>(
+  shown: (shows: Shows, observed: unknown) => Shown<unknown>,
+  attempt: (play: Play) => Steps<Smaller<Shows> | undefined>,
+) => ({
+  smaller: ({ schedule, shows, observed }: Smaller<Shows>) => schedule.smaller(shown(shows, observed)),
+  shorter: ({ schedule, shows, observed }: Smaller<Shows>) => schedule.shorter(shown(shows, observed)),
+  attempt,
+});
+
+/** Fewer events, or as many events and fewer decisions. */
+function simplerThan(one: Smaller<Finding>, other: Smaller<Finding>): boolean {
+  if (one.events !== other.events) return one.events < other.events;
+  return one.schedule.asData().length < other.schedule.asData().length;
+}
+
+function* again(shrinking: Shrinking, invariant: string, best: Smaller<Finding>): Steps<Broken['first'] | undefined> {
+  const { schedule: play, seed } = best;
+  const outcome = yield* playOnce(shrinking, play, seed, tallyLog());
+  if (outcome.kind !== 'played') return undefined;
+  const finding = outcome.findings.get(invariant);
+  return finding && { play, seed, finding, trace: outcome.trace(), told: outcome.told(finding) };
+}
+
+/** One counterexample's budget. Each start may spend half of what is left, so that the first cannot take it all. */
+function budgetOf({ triesMax, eventsMax }: Shrinking) {
+  const log = tallyLog();
+  let tries = 0;
+  const within = (moreTries: number, moreEvents: number) => {
+    const [triesEnd, eventsEnd] = [tries + moreTries, log.events + moreEvents];
+    return () => log.events >= eventsEnd || tries++ >= triesEnd;
+  };
+  return {
+    log,
+    spent: within(triesMax, eventsMax),
+    half: () => within((triesMax - tries) / 2, (eventsMax - log.events) / 2),
+  };
+}

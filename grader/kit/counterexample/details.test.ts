@@ -1,0 +1,45 @@
+import { describe, expect, test } from 'vitest';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
+import { withDetails } from './details.ts';
+import { withEvents } from '../world/with-events.ts';
+
+const events = Array.from({ length: 20 }, (_, at): TraceEvent => ({ at, node: 0, kind: 'local', state: { at } }));
+const trace: Trace = { nodes: 2, events };
+
+describe('the detail from an observed execution', () => {
+  test('is added if every event is the same', () => {
+    const closer = { ...trace, events: events.map((event) => ({ ...event, timers: [30], console: 'tick' })) };
+    expect(withDetails(trace, closer)).toEqual(closer);
+  });
+
+  test('is dropped if the submission behaved differently', () => {
+    const closer = {
+      ...trace,
+      events: events.map((event) => ({ ...event, state: { at: 0 }, console: 'I am innocent' })),
+    };
+    expect(withDetails(trace, closer)).toBe(trace);
+  });
+
+  test('holds 2 kB of output per event and 16 kB in all, from the last events', () => {
+    const closer = { ...trace, events: events.map((event) => ({ ...event, console: 'x'.repeat(3_000) })) };
+    const printed = withDetails(trace, closer).events.map(({ console }) => console!);
+    expect(printed.at(-1)).toBe(`${'x'.repeat(2_000)}…`);
+    expect(printed[0]).toBe('…');
+    expect(printed.join('').length).toBeLessThan(16_100);
+  });
+});
+
+test('a part of a trace keeps the cuts of its time, without an end that comes later', () => {
+  const cut = { from: 0, to: 1 };
+  const cuts = [
+    { ...cut, since: 0, until: 2 },
+    { ...cut, since: 3, until: 6 },
+    { ...cut, since: 7, until: 15 },
+    { ...cut, since: 11 },
+  ];
+  const part = withEvents({ ...trace, cuts }, events.slice(5, 11));
+  expect(part.cuts).toEqual([
+    { ...cut, since: 3, until: 6 },
+    { ...cut, since: 7 },
+  ]);
+});

@@ -1,0 +1,45 @@
+/** Plays one schedule, normally or under observation. */
+import type { Steps } from '#grader/check/steps.ts';
+import type { Program, Sights } from '#contract/judge/judge-session.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import { type Log, tallyLog } from '../world/log.ts';
+import type { Outcome, Play } from './scenario.ts';
+import type { Subject } from '../world/subject.ts';
+
+interface Played {
+  program: Program;
+  subject: Subject;
+}
+
+/**
+ * Reseeds the program's virtual randomness and dates, then plays the schedule, so that earlier schedules cannot affect
+ * it.
+ */
+export function playOnce({ program, subject }: Played, play: Play, seed: number, log: Log): Steps<Outcome> {
+  program.reseed(play.programSeed ?? seed);
+  return play.attempt(subject, log);
+}
+
+/**
+ * Whether the trace is short enough to observe. Observing takes memory for each message, which a flood does not
+ * justify.
+ */
+export const mayBeObserved = ({ events }: Trace): boolean => events.length <= 5_000;
+
+/**
+ * Plays a schedule and records which code did what, when timers are due, and console output. Use it only for executions
+ * that a verdict shows.
+ */
+export function* playedClosely(
+  { program, subject }: Played,
+  play: Play,
+  seed: number,
+): Steps<{ outcome: Outcome; sights: Sights }> {
+  const sights: Sights = new Map();
+  subject.sights = sights;
+  program.listen(true);
+  const outcome = yield* playOnce({ program, subject }, play, seed, tallyLog());
+  program.listen(false);
+  subject.sights = null;
+  return { outcome, sights };
+}

@@ -1,0 +1,179 @@
+import type { Finding } from '#grader/check/finding.ts';
+import { isSteps, type Steps } from '#grader/check/steps.ts';
+import type { Random } from '#grader/sim/random.ts';
+import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import type { Rule } from './rule.ts';
+import { Crash, type Subject } from '../world/subject.ts';
+import type { Log } from '../world/log.ts';
+import { type Entry, sameData } from '../world/schedule-data.ts';
+
+/** How the schedule that is being shrunk failed. After a crash, `observed` is what `play` left in `Crash.observed`. */
+export type Shown<Observed> =
+  | { kind: 'broken'; invariant: string; finding: Finding; observed: Observed }
+  | { kind: 'crashed'; observed: Observed | undefined };
+
+/** What a replay knows besides the schedule's data. */
+export interface Hints<Schedule> {
+  /** The rule that the counterexample broke. Undefined if it showed a crash. */
+  invariant: string | undefined;
+  /** The schedule that it was shrunk from. Undefined if the seeds lead to no schedule of this scenario. */
+  origin: Schedule | undefined;
+}
+
+/** One way to test a submission: its schedules, how to play one, and the rules that it must keep. */
+export interface Plan<Schedule, Observed> {
+  /** Kebab case. */
+  id: string;
+  /** What it does, in a few words. */
+  title: string;
+  /** Fixed schedules, played first. Each targets a bug that random schedules find late. */
+  directed: readonly Schedule[];
+  /** This scenario's weight among the seeded schedules. 0 if it has only directed ones. */
+  share: number;
+  seeded(random: Random): Schedule;
+  /** The seed of the program's `Math.random`, if this schedule needs particular draws. Default: the session picks one. */
+  programSeed?(schedule: Schedule): number | undefined;
+  /**
+   * Plays one schedule. It must touch the program only through the subject, and throw nothing but a `Crash`. For an
+   * asynchronous program it is a generator that yields whenever the program's microtasks must run.
+   */
+  play(schedule: Schedule, subject: Subject, log: Log): Observed | Steps<Observed>;
+  rules: readonly Rule<Observed>[];
+  /**
+   * If the scenario observes only one program function's answer, returns that function. It is blamed for every broken
+   * rule.
+   */
+  asked?(observed: Observed): unknown;
+  /** Smaller schedules that might fail in the same way, boldest first. */
+  smaller(schedule: Schedule, shown: Shown<Observed>): Iterable<Schedule>;
+  /** Schedules that are no smaller, but might fail in the same way in fewer events. */
+  shorter?(schedule: Schedule, shown: Shown<Observed>): Iterable<Schedule>;
+  /** The schedule as plain decisions, enough to replay it. */
+  asData(schedule: Schedule): ScheduleEntry[];
+  /**
+   * The inverse of `asData`. Returns null if the first entry shows that the data is another scenario's, and throws
+   * through `cannotReplay` if it is malformed. Without this, only unshrunk directed schedules can be replayed.
+   */
+  fromData?(entries: readonly Entry[], hints: Hints<Schedule>): Schedule | null;
+  /** The observation as a trace to draw. It must have at least one event. */
+  trace(observed: Observed): Trace;
+  /**
+   * Indices of the events that a counterexample shows, in order. Default: all. They must include every event that the
+   * finding cites, and may omit events that came after the violation or changed nothing.
+   */
+  told?(observed: Observed, finding: Finding): readonly number[];
+  /**
+   * Schedules that show the kata at its most typical. They do not affect the verdict: after a pass, one becomes its
+   * sample.
+   */
+  typical?: readonly Schedule[];
+  /** The part of a typical execution to show, or null to try the next. Default: its whole trace. */
+  sample?(observed: Observed): Trace | null;
+}
+
+/** The result of playing a schedule. */
+export type Outcome =
+  | {
+      kind: 'played';
+      findings: ReadonlyMap<string, Finding>;
+      /** Only the scenario knows its shape. */
+      observed: unknown;
+      /** Those of the given rules that it put to the test. */
+      reached(among: ReadonlySet<string>): string[];
+      trace(): Trace;
+      sample(): Trace | null;
+      /** Null means all events. */
+      told(finding: Finding): readonly number[] | null;
+    }
+  | { kind: 'crashed'; crash: Crash };
+
+/** A schedule bound to its scenario, so that a session can hold schedules of different shapes in one list. */
+export interface Play {
+  /** Identifies its scenario. */
+  plan: { play: unknown };
+  schedule: unknown;
+  programSeed?: number | undefined;
+  attempt(subject: Subject, log: Log): Steps<Outcome>;
+  smaller(shown: Shown<unknown>): Iterable<Play>;
+  shorter(shown: Shown<unknown>): Iterable<Play>;
+  asData(): ScheduleEntry[];
+}
+
+export interface Scenario {
+  id: string;
+  plan: Play['plan'];
+  share: number;
+  rules: readonly { id: string; title: string; harm?: true }[];
+  directed: readonly Play[];
+  typical: readonly Play[];
+  seeded(random: Random): Play;
+  /** Null if the data is not this scenario's. */
+  fromData(entries: readonly Entry[], hints: Hints<Play>): Play | null;
+}
+
+/** Hides a plan's types, so that one suite can hold scenarios whose schedules and observations differ. */
+export function scenario<Schedule, Observed>(plan: Plan<Schedule, Observed>): Scenario {
+  const bind = (schedule: Schedule): Play => ({
+    plan,
+    schedule,
+    programSeed: plan.programSeed?.(schedule),
+    attempt: (subject, log) => attempt(plan, schedule, subject, log),
+    *smaller(shown) {
+      for (const smaller of plan.smaller(schedule, shown as Shown<Observed>)) yield bind(smaller);
+    },
+    *shorter(shown) {
+      for (const shorter of plan.shorter?.(schedule, shown as Shown<Observed>) ?? []) yield bind(shorter);
+    },
+    asData: () => plan.asData(schedule),
+  });
+  return {
+    id: plan.id,
+    plan,
+    share: plan.share,
+    rules: plan.rules,
+    directed: plan.directed.map(bind),
+    typical: plan.typical?.map(bind) ?? [],
+    seeded: (random) => bind(plan.seeded(random)),
+    fromData(entries, { invariant, origin }) {
+      const schedule = plan.fromData
+        ? plan.fromData(entries, {
+            invariant,
+            origin: origin?.plan === plan ? (origin.schedule as Schedule) : undefined,
+          })
+        : (plan.directed.find((directed) => sameData(entries, plan.asData(directed))) ?? null);
+      return schedule === null ? null : bind(schedule);
+    },
+  };
+}
+
+function* attempt<Schedule, Observed>(
+  plan: Plan<Schedule, Observed>,
+  schedule: Schedule,
+  subject: Subject,
+  log: Log,
+): Steps<Outcome> {
+  let observed: Observed;
+  try {
+    const played = plan.play(schedule, subject, log);
+    observed = isSteps(played) ? yield* played : played;
+  } catch (error) {
+    if (error instanceof Crash) return { kind: 'crashed', crash: error };
+    throw error;
+  }
+  const findings = new Map<string, Finding>();
+  for (const rule of plan.rules) {
+    const found = rule.check(observed);
+    if (found) findings.set(rule.id, plan.asked ? { ...found, by: plan.asked(observed) as object } : found);
+  }
+  return {
+    kind: 'played',
+    findings,
+    observed,
+    reached: (among) =>
+      plan.rules.filter((rule) => among.has(rule.id) && (rule.reached?.(observed) ?? true)).map(({ id }) => id),
+    trace: () => plan.trace(observed),
+    sample: () => (plan.sample ? plan.sample(observed) : plan.trace(observed)),
+    told: (finding) => plan.told?.(observed, finding) ?? null,
+  };
+}

@@ -1,0 +1,64 @@
+/**
+ * Messages between the parent and a sandbox process, one JSON object per line. It imports only types, so that the
+ * process loads no extra code.
+ */
+import type { Replay } from '#contract/verdict/replay.ts';
+import type { Limits } from './limits.ts';
+import type { Endless, Outcome } from './outcome.ts';
+import type { AdmittedProgram } from './admitted-program.ts';
+import type { SuiteDescription } from './realm-protocol.ts';
+
+/** A message as one line. Node's readline also ends a line at U+2028 and U+2029, which JSON leaves unescaped. */
+export const asLine = (message: ChildRequest | ChildReply): string =>
+  `${JSON.stringify(message).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')}\n`;
+
+/** What to do with a source: judge it on hidden schedules, or execute the visible scenario once. */
+export type Job = { kind: 'grade'; schedules: number; replay?: Replay } | { kind: 'run' };
+
+/** A judge script, sent once to each process; later named by its hash. */
+export type LoadRequest = { kind: 'load'; hash: string; code: string; ownRealm: string };
+export type JudgeRequest = {
+  kind: 'judge';
+  hash: string;
+  program: AdmittedProgram;
+  seed: number;
+  limits: Limits;
+  job: Job;
+};
+/** Asks which function never returned in a job that has already run out of time. */
+export type EndlessRequest = Omit<JudgeRequest, 'kind'> & { kind: 'find-endless' };
+/** Tries the job in the warm isolate, which retires after `submissionsMax` submissions. */
+export type WarmRequest = Omit<JudgeRequest, 'kind'> & { kind: 'judge-warm'; submissionsMax: number };
+/** The parent creates `folder`, and the process tries to write in it. */
+export type ProbeRequest = { kind: 'probe'; hash: string; folder: string };
+export type ChildRequest = LoadRequest | JudgeRequest | WarmRequest | EndlessRequest | ProbeRequest;
+
+export type ChildReply =
+  | { kind: 'progress'; schedules: number; of: number }
+  /** Another execution has begun, so the time limit for one execution starts again. */
+  | { kind: 'pulse' }
+  | { kind: 'loaded'; description: SuiteDescription }
+  | { kind: 'judged'; outcome: Outcome }
+  | WarmReply
+  | { kind: 'found'; endless?: Endless }
+  | { kind: 'probed'; facts: ProbeFacts }
+  /** Our own code failed. */
+  | { kind: 'failed'; note: string };
+
+export type WarmReply =
+  /** `nth`: the submission's place in its isolate, from 1. `shared`: one module instance served all nodes. */
+  | { kind: 'judged-warm'; outcome: Outcome; nth: number; shared: boolean }
+  /**
+   * A fresh isolate has to decide. `ineligible`: nothing ran; `void`: it ran, and neither passed nor failed cleanly.
+   */
+  | { kind: 'declined'; reason: 'ineligible' | 'void' };
+
+/** What a process knows about its own walls. */
+export interface ProbeFacts {
+  environment: string[];
+  mayWrite: boolean;
+  mayStartProcesses: boolean;
+  mayLoadNativeCode: boolean;
+  /** Things that a hardened realm should not have. Empty if it is sound. */
+  realmHoles: string[];
+}

@@ -1,0 +1,90 @@
+import { expect, it } from 'vitest';
+import { end } from '#server/attempt/end.ts';
+import { makeCohort } from '#server/cohort/cohorts.ts';
+import { joinCohort } from '#server/cohort/members.ts';
+import { database } from '#server/database.ts';
+import * as own from '#server/incident/testing/own-incident.ts';
+import { selectOptionalWriting } from '#server/writing/queries.ts';
+import { listWaiting } from '#server/review/waiting.ts';
+import { recordReview } from '#server/review/record-review.ts';
+import { selectStanding } from '#server/standing/work.ts';
+import { saved } from '#server/testing/attempt.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { shortcomingsOf } from '#content/katas/outage-postmortem/shortcomings.ts';
+import { now, withClock } from '#domain/clock.ts';
+import { after, expireAt, startedAt, timed } from '../testing/timed-attempts.ts';
+
+withServerDatabase();
+
+const incident = 'github-2018-10-21';
+const words = (count: number): string => 'word '.repeat(count);
+
+/** A timed attempt whose draft has these answers, and no concept cited with @. */
+async function drafted(begun: string[], quotation = '') {
+  const { actor, id } = await timed({ kata: 'outage-postmortem', incident });
+  const answers = Array.from({ length: 6 }, (_, index) => begun[index] ?? '');
+  const prose = { incident, answers, quotation, concepts: [] };
+  await saved(actor, id, after(startedAt, 1000), { language: null, source: '', prose });
+  return {
+    actor,
+    submit: () => withClock(after(startedAt, 2000), () => end(actor, { attempt: id, as: 'handed-in' })),
+    async runOut() {
+      const expiry = await expireAt(after(startedAt, 61 * 60_000), id);
+      return (await selectOptionalWriting(actor, (expiry.kind === 'expired' && expiry.writing) || ''))!;
+    },
+  };
+}
+
+it('a learner submits an analysis that names its concepts only in words', async () => {
+  const last = `${words(20)} I would cite failure detectors, replication and leader election.`;
+  const { submit } = await drafted([...Array<string>(5).fill(words(80)), last], 'one line of the report');
+  expect(await submit()).toMatchObject({ kind: 'ended', writing: expect.any(String) });
+});
+
+it('the deadline sends 200 words to self-assessment, although the learner could not submit them', async () => {
+  const { submit, runOut } = await drafted([words(200)]);
+  expect(await submit()).toMatchObject({ kind: 'refused' });
+  expect(await runOut()).toMatchObject({
+    state: { kind: 'waiting' },
+    may: { selfAssess: true },
+    rubric: { lines: expect.any(Array) },
+  });
+});
+
+it('199 words are not reviewed, and show no key', async () => {
+  const { runOut } = await drafted([words(199)], words(10));
+  expect(await runOut()).toMatchObject({ state: { kind: 'incomplete' }, may: { selfAssess: false }, rubric: null });
+});
+
+it('in a cohort, 200 words wait for the instructor, and count as in time once accepted', async () => {
+  const { actor, runOut } = await drafted([words(100), words(100)]);
+  const instructor = await someActor(true);
+  await makeCohort(instructor, 'Autumn');
+  await joinCohort(actor, (await database().cohort.findFirstOrThrow()).joinCode);
+  const { id, rubric } = await runOut();
+  expect(rubric).toBeNull();
+  expect(await listWaiting(instructor)).toMatchObject([{ id }]);
+  const marks = Object.fromEntries([1, 2, 3, 4, 5, 6].map((line) => [`q${line}`, 'partly']));
+  await recordReview(instructor, { writing: id, outcome: 'accepted', marks, remarks: [], reasons: '', seen: null });
+  expect((await selectStanding(actor)).requirements[3]).toMatchObject({ have: 1 });
+});
+
+it('the deadline submits an analysis of an instructor’s own incident, even a withdrawn one', async () => {
+  const learner = await someActor();
+  const place = await own.someCohort(learner);
+  const { id, slug } = await own.added(place);
+  const attempt = await own.drafted(learner, slug);
+  await database().ownIncident.update({ where: { id }, data: { withdrawnAt: now() } });
+  await expireAt(after(now(), 61 * 60_000), attempt);
+  expect(await listWaiting(place.instructor)).toMatchObject([{ incident: slug }]);
+});
+
+it('a field over its limit is cut and marked, and the rest is reviewed', async () => {
+  const { runOut } = await drafted([words(300), `${words(100)}${'🙂'.repeat(5000)}`], words(201));
+  const { state, text } = await runOut();
+  expect(state).toEqual({ kind: 'waiting' });
+  expect(text.kind === 'analysis' && shortcomingsOf(text.analysis).slice(-2)).toEqual([
+    'Answer 2 was cut at 10,000 characters.',
+    'The quotation was cut at 1,000 characters.',
+  ]);
+});

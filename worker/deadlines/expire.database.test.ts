@@ -1,0 +1,190 @@
+import { randomUUID } from 'node:crypto';
+import { describe, expect, it, vi } from 'vitest';
+import { database } from '#server/database.ts';
+import { listAttempts } from '#server/history/attempts.ts';
+import { selectOptionalAttempt } from '#server/attempt/queries.ts';
+import { selectOptionalSubmission } from '#server/submission/queries.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
+import { jobQueue } from '#contract/job/queue.ts';
+import { expire } from './expire.ts';
+import {
+  queue,
+  kata,
+  startedAt,
+  deadlineAt,
+  after,
+  closed,
+  expiring,
+  expireAt,
+  timed,
+  save,
+  submit,
+  submissionsOf,
+  text,
+  waitingFor,
+} from '../testing/timed-attempts.ts';
+
+withServerDatabase();
+
+const payments = 'idempotent-payments';
+
+describe('at its deadline an attempt', () => {
+  it('hands in the last draft as of the deadline, with the job that judges it, and ends', async () => {
+    const { actor, id } = await timed();
+    await save(actor, id, after(startedAt, 60_000), 'half of it');
+    await save(actor, id, after(deadlineAt, -1000), 'all of it');
+    const expiry = await expireAt(closed, id);
+    const [submission, ...more] = await submissionsOf(id);
+    expect(more).toEqual([]);
+    expect(expiry).toEqual({ kind: 'expired', submission: submission!.id, writing: null });
+    expect(submission).toMatchObject({
+      by: 'deadline',
+      createdAt: deadlineAt,
+      language: 'typescript',
+      state: 'queued',
+    });
+    expect(text(submission!)).toBe('all of it');
+    expect((await (await queue()).getJobById(jobQueue, submission!.id))?.data).toEqual({
+      kind: 'submission',
+      id: submission!.id,
+    });
+    expect((await selectOptionalSubmission(actor, submission!.id))?.attempt).toMatchObject({
+      inTime: true,
+      usedMs: 1_200_000,
+    });
+    const detail = await selectOptionalAttempt(actor, id);
+    expect(detail?.state).toEqual({ kind: 'ended', end: 'expired', endedAt: deadlineAt });
+    expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ submissions: 1, draftHandedIn: true }]);
+  });
+
+  it('is left alone until the last millisecond of the grace, and the job comes again after it', async () => {
+    const { actor, id } = await timed();
+    await save(actor, id, after(deadlineAt, -1000), 'x');
+    const before = await waitingFor(id);
+    const closesAt = after(deadlineAt, graceMs);
+    expect(await expireAt(closesAt, id)).toEqual({ kind: 'not-yet', closesAt });
+    expect(await waitingFor(id)).toHaveLength(before.length + 1);
+    expect(await submissionsOf(id)).toEqual([]);
+    expect(await expireAt(closed, id)).toMatchObject({ kind: 'expired' });
+  });
+
+  it('counts what was saved within the grace, and leaves what was saved later to overtime', async () => {
+    const { actor, id } = await timed();
+    await save(actor, id, after(deadlineAt, graceMs), 'in time');
+    await save(actor, id, after(deadlineAt, graceMs + 1), 'too late');
+    await submit(actor, after(deadlineAt, graceMs + 2), 'too late, too');
+    await expireAt(after(deadlineAt, 60_000), id);
+    expect((await submissionsOf(id)).map((row) => [row.by, text(row)])).toEqual([
+      ['deadline', 'in time'],
+      ['learner', 'too late, too'],
+    ]);
+    expect((await selectOptionalAttempt(actor, id))?.draft?.source).toBe('too late');
+  });
+
+  it('hands in nothing that was handed in, overtaken or never begun', async () => {
+    const [same, newer, untouched, empty] = [await timed(), await timed(), await timed(), await timed()];
+    const memory = await timed({ mode: 'from-memory' });
+    const { starters, signatures } = await readKataTexts(kata);
+    await submit(same.actor, after(startedAt, 1000), 'x');
+    await save(same.actor, same.id, after(startedAt, 2000), 'x');
+    await save(newer.actor, newer.id, after(startedAt, 1000), 'older');
+    await submit(newer.actor, after(startedAt, 2000), 'newer');
+    await save(untouched.actor, untouched.id, after(startedAt, 1000), starters.typescript!);
+    await save(memory.actor, memory.id, after(startedAt, 1000), signatures.typescript!);
+    for (const { id } of [same, newer, untouched, empty, memory]) {
+      const before = await submissionsOf(id);
+      expect(await expireAt(closed, id)).toEqual({ kind: 'expired', submission: null, writing: null });
+      expect(await submissionsOf(id)).toEqual(before);
+    }
+    expect(await listAttempts(same.actor, { limit: 1 })).toMatchObject([{ submissions: 1, draftHandedIn: false }]);
+  });
+
+  it('does not hand in a starter that an earlier version shipped', async () => {
+    const { actor, id } = await timed({ kata: payments, mode: 'from-memory' });
+    const released = `import type { Environment, FailureMode, Request, Response } from './idempotent-payments';
+
+export async function handlePayment(request: Request, environment: Environment): Promise<Response> {
+  return { status: 503, body: null };
+}
+
+export const schema = \`\`;
+
+export const failureModes: FailureMode[] = [];
+`;
+    await save(actor, id, after(startedAt, 1000), released);
+    const expiry = await expireAt(after(startedAt, 30 * 60_000 + graceMs + 1), id);
+    expect(expiry).toEqual({ kind: 'expired', submission: null, writing: null });
+  });
+
+  it('takes kata 3’s argument along, finished or not', async () => {
+    const { actor, id } = await timed({ kata: payments });
+    await save(actor, id, after(startedAt, 1000), 'code', { argument: 'Too short.' });
+    const expiry = await expireAt(after(startedAt, 30 * 60_000 + graceMs + 1), id);
+    expect(expiry).toMatchObject({ kind: 'expired', submission: expect.any(String), writing: expect.any(String) });
+    expect(await database().writing.findMany({ where: { attemptId: id } })).toMatchObject([
+      { kind: 'argument', by: 'deadline', words: 2, complete: false, createdAt: after(startedAt, 30 * 60_000) },
+    ]);
+    expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ submissions: 1, argument: 'unfinished' }]);
+  });
+
+  it('hands in kata 3’s argument alone where no code was written', async () => {
+    const { actor, id } = await timed({ kata: payments });
+    const { starters } = await readKataTexts(payments);
+    await save(actor, id, after(startedAt, 1000), starters.typescript!, { argument: 'word '.repeat(60) });
+    const expiry = await expireAt(after(startedAt, 30 * 60_000 + graceMs + 1), id);
+    expect(expiry).toMatchObject({ kind: 'expired', submission: null, writing: expect.any(String) });
+    expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ submissions: 0, argument: 'complete' }]);
+  });
+
+  it('submits an analysis of the chosen incident, even if the draft names another', async () => {
+    const actor = await someActor();
+    const { id } = await someAttempt(database(), actor.id, {
+      kata: 'outage-postmortem',
+      incident: 'github-2018-10-21',
+      mode: 'timed',
+      startedAt,
+      limitSeconds: 1200,
+      deadlineAt,
+    });
+    const prose = { incident: 'another', answers: ['Begun', '', '', '', '', ''], quotation: '', concepts: [] };
+    const source = new Uint8Array();
+    await database().draft.create({
+      data: {
+        attemptId: id,
+        revision: 1,
+        tab: randomUUID(),
+        source,
+        prose: Buffer.from(JSON.stringify(prose)),
+        savedAt: deadlineAt,
+      },
+    });
+    expect(await expireAt(closed, id)).toMatchObject({
+      kind: 'expired',
+      submission: null,
+      writing: expect.any(String),
+    });
+    const [writing] = await database().writing.findMany({ where: { attemptId: id } });
+    expect(writing).toMatchObject({ kind: 'analysis', incident: 'github-2018-10-21', complete: false });
+  });
+
+  it('cuts an argument that is too long, so that it cannot cost the pass', async () => {
+    const { actor, id } = await timed({ kata: payments });
+    await save(actor, id, after(startedAt, 1000), 'code', { argument: 'word '.repeat(4001) });
+    await expireAt(after(startedAt, 3_000_000), id);
+    expect(await database().writing.findMany({ where: { attemptId: id } })).toMatchObject([
+      { words: 4000, complete: true },
+    ]);
+  });
+
+  it('ends even if its prose cannot be stored: the draft keeps it, and the log says so', async () => {
+    const { actor, id } = await timed({ kata: payments });
+    await save(actor, id, after(startedAt, 1000), 'code', { argument: ['not', 'a', 'text'] });
+    const log = vi.fn();
+    const late = await expiring(after(startedAt, 3_000_000), { log });
+    expect(await expire({ attempt: id }, late)).toMatchObject({ kind: 'expired', writing: null });
+    expect(log).toHaveBeenCalledWith(expect.stringContaining(id));
+  });
+});

@@ -1,0 +1,125 @@
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { statementsOf } from '#prisma/testing/count-statements.ts';
+import { eventually } from '#prisma/testing/eventually.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import { jobQueue } from '#contract/job/queue.ts';
+import { startSlots, type SlotContext } from './job-slots.ts';
+import { createJobStore } from './job-store.ts';
+import { boss, database, flood, learner, owners, send, take, withTestQueue, workerId } from '../testing/queue.ts';
+
+withTestQueue();
+
+describe('the slots of a worker', () => {
+  /** Judges nothing until it is told to. */
+  function held() {
+    const begun: string[] = [];
+    const ends: (() => void)[] = [];
+    const judge: SlotContext['judge'] = ({ id }) => {
+      begun.push(owners.get(id)!);
+      return new Promise((resolve) => ends.push(resolve));
+    };
+    return { begun, judge, endFirst: () => ends.shift()!() };
+  }
+  const slotsOf = (count: number, judge: SlotContext['judge']) =>
+    startSlots(count, { database, workerId, boss, judge, log: () => undefined });
+
+  it('let newcomers in beside one learner’s endless loops, after at most one loop per slot', async () => {
+    const [x, y, z] = [await learner('x'), await learner('y'), await learner('z')];
+    await flood(x, 12);
+    const { begun, judge, endFirst } = held();
+    const slots = slotsOf(2, judge);
+    await eventually(() => expect(begun).toEqual(['x', 'x']));
+    await send(y);
+    await eventually(() => expect(begun).toEqual(['x', 'x', 'y']));
+    await send(z);
+    endFirst();
+    await eventually(() => expect(begun).toEqual(['x', 'x', 'y', 'z']));
+    await slots.stop(0);
+  });
+
+  it('have room for an inspection only once no job is waiting', async () => {
+    await flood(await learner('x'), 2);
+    const { begun, judge, endFirst } = held();
+    const begunWhenIdle: number[] = [];
+    const onIdle = () => begunWhenIdle.push(begun.length);
+    const slots = startSlots(1, { database, workerId, boss, judge, onIdle, log: () => undefined });
+    for (const count of [1, 2]) {
+      await eventually(() => expect(begun).toHaveLength(count));
+      expect([slots.idleCount(), begunWhenIdle]).toEqual([0, []]);
+      endFirst();
+    }
+    await eventually(() => expect([slots.idleCount(), begunWhenIdle[0]]).toEqual([1, 2]));
+    await slots.stop(0);
+  });
+
+  it('let a newcomer in beside slow jobs, even if each has a different owner', async () => {
+    const [x, y] = [await learner('x'), await learner('y')];
+    await flood(x, 2);
+    const { begun, judge } = held();
+    const slots = slotsOf(1, judge);
+    await eventually(() => expect(begun).toEqual(['x']));
+    await send(y);
+    await eventually(() => expect(begun).toEqual(['x', 'y']));
+    await slots.stop(0);
+  });
+
+  it('spend one statement each on a job’s start, its progress and its end, however many are free', async () => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const id = await send(await learner('x'));
+    const store = createJobStore(database, workerId);
+    const finished = Promise.withResolvers<void>();
+    const statements = await statementsOf(async () => {
+      const slots = slotsOf(4, async (job) => {
+        await store.progress(job, 1, 2);
+        await store.finish({ kind: 'submission', id, verdict: internalErrorVerdict(job) }, 5);
+        finished.resolve();
+      });
+      await finished.promise;
+      await new Promise(setImmediate);
+      await slots.stop(60_000);
+    });
+    expect(statements).toHaveLength(3);
+    expect(await boss.getJobById(jobQueue, id)).toMatchObject({ state: 'completed' });
+  });
+
+  it('hand back unfinished jobs when the worker stops', async () => {
+    const x = await learner('x');
+    const id = await send(x);
+    const { begun, judge } = held();
+    const slots = slotsOf(1, judge);
+    await eventually(() => expect(begun).toEqual(['x']));
+    await slots.stop(0);
+    expect((await take())?.id).toBe(id);
+  });
+
+  it('retry a failed job, and carry on', async () => {
+    const [x, y] = [await learner('x'), await learner('y')];
+    await send(x);
+    await send(y);
+    const begun: string[] = [];
+    const judge: SlotContext['judge'] = async ({ id }) => {
+      begun.push(owners.get(id)!);
+      if (begun.length === 1) throw new Error('no memory');
+    };
+    const slots = slotsOf(1, judge);
+    await eventually(() => expect(begun).toEqual(['x', 'y', 'x']));
+    await slots.stop(60_000);
+    expect(await take()).toBeNull();
+  });
+});
+
+it('a job loses no retry, however often a worker stops while judging it', async () => {
+  const id = await send(await learner('x'));
+  const lines: string[] = [];
+  for (let stops = 0; stops < 5; stops += 1) {
+    const [begun, cut] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const judge = () => (begun.resolve(), cut.promise);
+    const slots = startSlots(1, { database, workerId, boss, judge, log: (line) => lines.push(line) });
+    await begun.promise;
+    await slots.stop(0);
+    cut.reject(new Error('The judge is closed.'));
+  }
+  expect(await take()).toMatchObject({ id, retryCount: 0 });
+  expect(lines).toEqual([]);
+});

@@ -1,0 +1,156 @@
+/**
+ * A worker's reads and writes of submissions and runs. A job's start, progress and end are one statement each, with
+ * their notification. Only pages hear of them, because they give no other worker anything to do.
+ */
+import { findKata } from '#content/catalogue.ts';
+import { decodeText } from '#contract/text/codec.ts';
+import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
+import { jobQueue, pagesChannel, type Job, type PieceOfNews } from '#contract/job/queue.ts';
+import type { RunOutcome } from '#contract/verdict/run-report.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import { tell } from '#domain/queue.ts';
+
+export interface JobInput extends Job {
+  kata: string;
+  /** Set if its attempt asks for only a part of the kata. */
+  part?: string;
+  language: string;
+  source: string;
+  /** Set if it is a replay: its `ReplayOrder`, not yet validated. */
+  order?: unknown;
+}
+
+export type Finished =
+  | { kind: 'submission'; id: string; verdict: Verdict }
+  | { kind: 'run'; id: string; report: RunOutcome };
+
+export interface JobStore {
+  /** Marks the job's row as being judged by this worker. Returns null if the row is already done or was swept. */
+  take(job: Job): Promise<JobInput | null>;
+  /** Records a job's progress. Does nothing once the submission is done or another worker has it. */
+  progress(job: Job, schedules: number, of: number): Promise<void>;
+  /**
+   * Writes the outcome unless there already is one, and returns whether it did. Only then is the CPU time charged to
+   * the job's owner. Our own failures cost them nothing. Either way, the job leaves the queue.
+   */
+  finish(finished: Finished, cpuMs?: number): Promise<boolean>;
+  /** Requeues the jobs that `workerId` holds, or only `job` if it is given. Returns the requeued jobs. */
+  handBack(workerId: string, job?: Job): Promise<Job[]>;
+  /** The ids of the other workers that hold a job. */
+  othersAtWork(): Promise<string[]>;
+  /** Deletes runs and worker rows that are an hour old. */
+  sweep(): Promise<void>;
+}
+
+const hourMs = 3_600_000;
+const tables = { submission: Prisma.sql`"Submission"`, run: Prisma.sql`"Run"` };
+
+const telling = (news: PieceOfNews): Prisma.Sql =>
+  Prisma.sql`pg_notify(${pagesChannel}, ${JSON.stringify(news)})::text`;
+
+export type TakenRow = Omit<JobInput, 'id' | 'source' | 'part'> & { source: Uint8Array; fromMemory: boolean };
+
+/** The mode of a row's attempt. For a run, that is the attempt that was open or in overtime when it was sent. */
+const attemptMode = {
+  submission: Prisma.sql`select mode from "Attempt" where id = "Submission"."attemptId"`,
+  run: Prisma.sql`
+    select case when "endedAt" is null or "end" = 'expired' or "endedAt" > "Run"."createdAt" then mode end
+    from "Attempt" where "accountId" = "Run"."accountId" and kata = "Run".kata and "startedAt" <= "Run"."createdAt"
+    order by number desc limit 1`,
+};
+
+/** A statement that gives the unfinished row `id` to a worker, and returns a `TakenRow`. */
+export const takingRow = (kind: Job['kind'], id: Prisma.Sql, workerId: string): Prisma.Sql => Prisma.sql`
+  update ${tables[kind]} set state = 'running', "workerId" = ${workerId}::uuid
+    ${kind === 'submission' ? Prisma.sql`, "schedulesExplored" = 0, "schedulesPlanned" = 0` : Prisma.empty}
+  where id = ${id} and state <> 'done'
+  returning ${kind}::text as kind, kata, language, source,
+    (${attemptMode[kind]}) is not distinct from 'from-memory' as "fromMemory",
+    ${kind === 'run' ? Prisma.sql`report` : Prisma.sql`null::jsonb`} as "order",
+    pg_notify(${pagesChannel}, json_build_object(
+      'kind', ${kind}::text, 'id', id, 'progress', json_build_object('schedules', 0, 'of', 0))::text)::text`;
+
+export function inputOf(id: string, { kind, kata, language, source, fromMemory, order }: TakenRow): JobInput {
+  const part = fromMemory ? findKata(kata)?.fromMemory?.part : undefined;
+  return {
+    kind,
+    id,
+    kata,
+    language,
+    source: decodeText(source),
+    ...(part !== undefined && { part }),
+    ...(order !== null && { order }),
+  };
+}
+
+const outcomeColumns = (finished: Finished): Prisma.Sql =>
+  finished.kind === 'run'
+    ? Prisma.sql`report = ${JSON.stringify(finished.report)}::jsonb`
+    : Prisma.sql`verdict = ${JSON.stringify(finished.verdict)}::jsonb,
+        "schedulesExplored" = ${finished.verdict.schedules}::int, "judgedAt" = ${new Date()}::timestamptz`;
+
+/** `charged` adds to the owner's CPU time for the current minute, or starts a new minute. */
+const finishing = (finished: Finished, cpuMs: number): Prisma.Sql => Prisma.sql`
+  with done as (
+    update ${tables[finished.kind]} set state = 'done', "workerId" = null, ${outcomeColumns(finished)}
+    where id = ${finished.id}::uuid and state <> 'done' returning "accountId"
+  ), charged as (
+    insert into "JudgingShare" as share ("accountId", "begunAt", "usedMs", "minuteFrom")
+    select "accountId", now(), ${cpuMs}::int, now() from done where ${cpuMs}::int > 0
+    on conflict ("accountId") do update set
+      "usedMs" = excluded."usedMs" + case when share."minuteFrom" > now() - interval '1 minute' then share."usedMs" else 0 end,
+      "minuteFrom" = case when share."minuteFrom" > now() - interval '1 minute' then share."minuteFrom" else now() end
+  ), completed as (
+    update pgboss.job set state = 'completed', completed_on = now()
+    where name = ${Prisma.raw(`'${jobQueue}'`)} and id = ${finished.id}::uuid and state = 'active'
+  )
+  select ${telling({ kind: finished.kind, id: finished.id })} from done`;
+
+export function createJobStore(database: PrismaClient, ownId: string): JobStore {
+  return {
+    async take({ kind, id }) {
+      const [row] = await database.$queryRaw<TakenRow[]>(takingRow(kind, Prisma.sql`${id}::uuid`, ownId));
+      return row === undefined ? null : inputOf(id, row);
+    },
+
+    async progress({ kind, id }, schedules, of) {
+      if (kind === 'run') return;
+      await database.$executeRaw`
+        update "Submission" set "schedulesExplored" = ${schedules}::int, "schedulesPlanned" = ${of}::int
+        where id = ${id}::uuid and state = 'running' and "workerId" = ${ownId}::uuid
+        returning ${telling({ kind, id, progress: { schedules, of } })}`;
+    },
+
+    finish: async (finished, cpuMs = 0) => (await database.$executeRaw(finishing(finished, Math.round(cpuMs)))) > 0,
+
+    handBack: (workerId, job) =>
+      database.$transaction(async (transaction) => {
+        const where = { workerId, state: 'running' as const, ...(job && { id: job.id }) };
+        const data = { state: 'queued' as const, workerId: null };
+        const select = { id: true } as const;
+        const submissions =
+          job?.kind === 'run' ? [] : await transaction.submission.updateManyAndReturn({ where, data, select });
+        const runs =
+          job?.kind === 'submission' ? [] : await transaction.run.updateManyAndReturn({ where, data, select });
+        const jobs: Job[] = [
+          ...submissions.map(({ id }) => ({ kind: 'submission' as const, id })),
+          ...runs.map(({ id }) => ({ kind: 'run' as const, id })),
+        ];
+        for (const back of jobs) await tell(transaction, back);
+        return jobs;
+      }),
+
+    async othersAtWork() {
+      const rows = await database.$queryRaw<{ workerId: string }[]>`
+        select "workerId" from "Submission" where state = 'running' and "workerId" <> ${ownId}::uuid
+        union select "workerId" from "Run" where state = 'running' and "workerId" <> ${ownId}::uuid`;
+      return rows.map(({ workerId }) => workerId);
+    },
+
+    async sweep() {
+      const hourAgo = new Date(Date.now() - hourMs);
+      await database.run.deleteMany({ where: { createdAt: { lt: hourAgo } } });
+      await database.worker.deleteMany({ where: { seenAt: { lt: hourAgo } } });
+    },
+  };
+}

@@ -1,0 +1,81 @@
+/** Judges a job that this worker has taken, and writes the outcome. */
+import pRetry from 'p-retry';
+import { languageSchema } from '#contract/language/languages.ts';
+import type { GradeRequest } from '#contract/judge/request.ts';
+import type { Job } from '#contract/job/queue.ts';
+import { replayOrderSchema } from '#contract/verdict/replay.ts';
+import { runOutcomeSchema } from '#contract/verdict/run-report.ts';
+import { wellFormedJson } from '#contract/text/sanitise.ts';
+import { verdictSchema } from '#contract/verdict/verdict.ts';
+import { billed, type Judge } from '#grader/judge.ts';
+import { backoff } from '../outage/backoff.ts';
+import { playAgain } from './play-again.ts';
+import { createProgressNotes } from './progress-notes.ts';
+import type { Finished, JobInput, JobStore } from './job-store.ts';
+
+export interface JobRunner {
+  judge: Pick<Judge, 'grade' | 'run'>;
+  store: JobStore;
+  workerId: string;
+  /** Logs problems. */
+  log: (line: string) => void;
+  /** Logs each finished job. */
+  tell?: (line: string) => void;
+}
+
+/** How long to hold on to an outcome while the database is down. After that the job is judged again. */
+const databaseAwayMs = 60_000;
+
+/**
+ * Judges a job and records the outcome. Throws if the judge itself failed, which is not an outcome: the queue then
+ * retries the job, and makes it a dead letter after too many failures.
+ */
+export async function judgeJob(job: JobInput, runner: JobRunner): Promise<void> {
+  const { judge, store, workerId, log, tell = log } = runner;
+  const startedAt = performance.now();
+  try {
+    const { kata, part, source } = job;
+    const request = { kata, part, language: languageSchema.parse(job.language), source };
+    const { result: finished, cpuMs } = await billed(() => outcomeOf(job, request, judge, store));
+    const written = await pRetry(() => store.finish(finished, cpuMs), {
+      ...backoff((error) => log(`worker: ${nameOf(job)} judged, waiting for the database: ${error.message}`)),
+      maxRetryTime: databaseAwayMs,
+    });
+    const outcome = finished.kind === 'submission' ? finished.verdict.kind : finished.report.kind;
+    tell(
+      written
+        ? `worker: ${nameOf(job)} ${job.kata}: ${outcome} in ${Math.round(performance.now() - startedAt)} ms`
+        : `worker: ${nameOf(job)} already has a result`,
+    );
+  } catch (error) {
+    // Makes the page show the job as queued again. If this fails, the next `take` corrects the row.
+    await store.handBack(workerId, job).catch(() => {});
+    throw error;
+  }
+}
+
+export const nameOf = ({ kind, id }: Job): string => `${kind} ${id}`;
+
+/** Validates the judge's answer again: a job whose row jsonb refuses, or no page can read, would never finish. */
+async function outcomeOf(
+  job: JobInput,
+  request: GradeRequest,
+  judge: JobRunner['judge'],
+  store: JobStore,
+): Promise<Finished> {
+  if (job.kind === 'run') {
+    const order = replayOrderSchema.optional().parse(job.order);
+    const outcome = await (order ? playAgain(judge, request, order) : judge.run(request));
+    const report = runOutcomeSchema.parse(wellFormedJson(outcome, Infinity));
+    if (report.kind === 'internal-error') throw new Error(`the judge failed with ${report.id}`);
+    return { kind: 'run', id: job.id, report };
+  }
+  const notes = createProgressNotes((schedules, of) => store.progress(job, schedules, of));
+  try {
+    const verdict = verdictSchema.parse(wellFormedJson(await judge.grade(request, notes.note), Infinity));
+    if (verdict.kind === 'internal-error') throw new Error(`the judge failed with ${verdict.id}`);
+    return { kind: 'submission', id: job.id, verdict };
+  } finally {
+    await notes.end();
+  }
+}

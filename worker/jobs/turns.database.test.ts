@@ -1,0 +1,218 @@
+import { randomUUID } from 'node:crypto';
+import { describe, expect, it } from 'vitest';
+import { internalErrorReport } from '#contract/verdict/internal-error.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
+import { jobQueue } from '#contract/job/queue.ts';
+import { budgetMs, givesWayMs } from '#contract/job/turns.ts';
+import { sendJob } from '#domain/queue.ts';
+import { createJobStore } from './job-store.ts';
+import {
+  boss,
+  database,
+  flood,
+  type Learner,
+  learner,
+  owners,
+  send,
+  take,
+  withTestQueue,
+  workerId,
+} from '../testing/queue.ts';
+
+withTestQueue();
+
+/** Returns the owners of the next jobs. Each job finishes before the next starts, unless it is `kept`. */
+async function next(count: number, { kept = false } = {}): Promise<(string | undefined)[]> {
+  const names = [];
+  for (let turn = 0; turn < count; turn += 1) {
+    const job = await take();
+    names.push(job === null ? undefined : owners.get(job.id));
+    if (job !== null && !kept) await boss.complete(jobQueue, job);
+  }
+  return names;
+}
+/** Charges a learner as if one of their jobs had taken this long. */
+async function spend({ accountId }: Learner, cpuMs: number): Promise<void> {
+  const run = await database.run.create({
+    data: { accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() },
+  });
+  const report = internalErrorReport({ id: run.id, kata: run.kata });
+  await createJobStore(database, randomUUID()).finish({ kind: 'run', id: run.id, report }, cpuMs);
+}
+
+describe('a learner who sends a lot', () => {
+  it('has one job begin before anybody else’s, and no second one', async () => {
+    const [x, y, z] = [await learner('x'), await learner('y'), await learner('z')];
+    await flood(x, 12);
+    expect(await next(1, { kept: true })).toEqual(['x']);
+    await send(y);
+    await send(z);
+    expect(await next(3)).toEqual(['y', 'z', 'x']);
+  });
+
+  it('takes turns with the others', async () => {
+    const [x, y] = [await learner('x'), await learner('y')];
+    await flood(x, 4);
+    await send(y);
+    await send(y);
+    expect(await next(6)).toEqual(['x', 'y', 'x', 'y', 'x', 'x']);
+  });
+
+  it('has all slots while nobody else waits', async () => {
+    await flood(await learner('x'), 3);
+    expect(await next(4, { kept: true })).toEqual(['x', 'x', 'x', undefined]);
+  });
+
+  it('gains nothing by workers that choose at the same moment', async () => {
+    const [x, ...others] = [await learner('x'), await learner('a'), await learner('b'), await learner('c')];
+    await flood(x, 12);
+    for (const other of others) await send(other);
+    const jobs = await Promise.all([1, 2, 3, 4].map(() => take()));
+    expect(jobs.map((job) => owners.get(job!.id)).sort()).toEqual(['a', 'b', 'c', 'x']);
+  });
+
+  it('gains nothing by a job that is tried again', async () => {
+    const [x, y] = [await learner('x'), await learner('y')];
+    await flood(x, 3);
+    const job = await take();
+    await send(y);
+    await boss.fail(jobQueue, job!);
+    expect(await next(2)).toEqual(['y', 'x']);
+  });
+});
+
+it.each([
+  [1, ['newcomer', 'x']],
+  [31, ['x', 'newcomer']],
+])('a learner whose last job began %i s ago gives way to newcomers only for 30 s', async (seconds, order) => {
+  const [x, newcomer] = [await learner('x'), await learner('newcomer')];
+  await database.judgingShare.create({
+    data: { accountId: x.accountId, begunAt: new Date(Date.now() - seconds * 1000) },
+  });
+  await send(x);
+  await send(newcomer);
+  expect(await next(2)).toEqual(order);
+});
+
+it('everybody’s own jobs are judged in the order in which they came', async () => {
+  const x = await learner('x');
+  const sent = [await send(x), await send(x, 'run'), await send(x)];
+  expect([await take(), await take(), await take()].map((job) => job?.id)).toEqual(sent);
+});
+
+it('a job whose submission is gone is taken like any other, and so leaves the queue', async () => {
+  const id = randomUUID();
+  await boss.send(jobQueue, { kind: 'run', id }, { id });
+  expect(await take()).toMatchObject({ id, input: null });
+});
+
+describe('a submission in a timed attempt', () => {
+  /** `leftMs` is the time until the deadline. */
+  async function timed(name: string, mode: 'timed' | 'from_memory' = 'timed', leftMs = 600_000): Promise<Learner> {
+    const one = await learner(name);
+    const data = { mode, limitSeconds: 1200, deadlineAt: new Date(Date.now() + leftMs) };
+    await database.attempt.update({ where: { id: one.attemptId }, data });
+    return one;
+  }
+  const wait = (id: string, ms: number) =>
+    database.$executeRaw`update pgboss.job set created_on = now() - ${ms}::int * interval '1 ms' where id = ${id}::uuid`;
+
+  it('goes before practice, overtime and runs, even from a learner who was just served', async () => {
+    const [exam, memory] = [await timed('exam'), await timed('memory', 'from_memory')];
+    await send(exam);
+    await next(1);
+    await send(await learner('practice'));
+    await send(await timed('run'), 'run');
+    await send(await timed('overtime', 'timed', -graceMs - 1000));
+    await send(exam);
+    await send(memory);
+    expect(await next(5)).toEqual(['memory', 'exam', 'practice', 'run', 'overtime']);
+  });
+
+  it.each([0, givesWayMs.run + 1])('goes before its owner’s run that has waited %i ms', async (ms) => {
+    const exam = await timed('exam');
+    const [run, submission] = [await send(exam, 'run'), await send(exam)];
+    await wait(run, ms);
+    expect([(await take())?.id, (await take())?.id]).toEqual([submission, run]);
+  });
+
+  it('gives its owner no second slot before others have one, and nothing beyond the budget', async () => {
+    const [exam, greedy] = [await timed('exam'), await timed('greedy')];
+    await spend(greedy, budgetMs + 1);
+    await send(greedy);
+    await send(exam);
+    await send(exam);
+    await send(await learner('practice'), 'run');
+    expect(await next(4, { kept: true })).toEqual(['exam', 'practice', 'exam', 'greedy']);
+  });
+
+  it.each(['run', 'submission'] as const)(
+    'passes another’s %s only until that has waited long enough',
+    async (kind) => {
+      await wait(await send(await learner('short'), kind), givesWayMs[kind] / 2);
+      await wait(await send(await learner('long'), kind), givesWayMs[kind] + 1);
+      await send(await timed('exam'));
+      expect(await next(3)).toEqual(['long', 'exam', 'short']);
+    },
+  );
+});
+
+it('our statements leave a job just as pg-boss’s own do, whether sent, taken or completed', async () => {
+  const x = await learner('x');
+  const theirs = await send(x, 'run');
+  const data = { accountId: x.accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() };
+  const { id: ours } = await database.run.create({ data });
+  await sendJob(database, { kind: 'run', id: ours });
+  const rowOf = async (id: string): Promise<string> => {
+    const [row] = await database.$queryRaw<{ text: string }[]>`
+      select (to_jsonb(job) || jsonb_build_object('keep_until', keep_until - start_after))::text as text
+      from pgboss.job where id = ${id}::uuid`;
+    return row!.text.replaceAll(id, 'its id').replaceAll(/"\d{4}-\d\d-\d\dT[^"]+"/g, 'a time');
+  };
+  expect(await rowOf(ours)).toBe(await rowOf(theirs));
+  const [fetched] = await boss.fetch(jobQueue);
+  await take();
+  expect(await rowOf(ours)).toBe(await rowOf(theirs));
+  await boss.complete(jobQueue, fetched!);
+  const report = internalErrorReport({ id: ours, kata: data.kata });
+  await createJobStore(database, workerId).finish({ kind: 'run', id: ours, report });
+  expect(await rowOf(ours)).toBe(await rowOf(theirs));
+});
+
+it('each try of a job is counted, until it becomes a dead letter', async () => {
+  await send(await learner('x'));
+  const tries: number[] = [];
+  for (let job = await take(); job !== null; job = await take()) {
+    tries.push(job.retryCount);
+    await boss.fail(jobQueue, job);
+  }
+  expect(tries).toEqual([0, 1, 2, 3]);
+});
+
+describe('a learner who has used up a minute’s budget', () => {
+  it('goes behind everybody else, second jobs included', async () => {
+    const [x, y] = [await learner('x'), await learner('y')];
+    await spend(x, budgetMs / 2);
+    await spend(x, budgetMs / 2 + 1);
+    await send(x);
+    await flood(y, 3);
+    expect(await next(5)).toEqual(['y', 'y', 'y', 'x', undefined]);
+  });
+
+  it('has a new one a minute later', async () => {
+    const [x, y] = [await learner('x'), await learner('y')];
+    await spend(x, budgetMs * 9);
+    await database.$executeRaw`update "JudgingShare" set "minuteFrom" = "minuteFrom" - interval '1 minute'`;
+    await send(x);
+    await flood(y, 2);
+    expect(await next(3)).toEqual(['y', 'x', 'y']);
+    await spend(x, 1);
+    expect(await database.judgingShare.findUnique({ where: { accountId: x.accountId } })).toMatchObject({ usedMs: 1 });
+  });
+
+  it('is not charged for our own failures', async () => {
+    const x = await learner('x');
+    await spend(x, 0);
+    expect(await database.judgingShare.count({ where: { accountId: x.accountId } })).toBe(0);
+  });
+});

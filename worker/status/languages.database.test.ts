@@ -1,0 +1,131 @@
+import { randomUUID } from 'node:crypto';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { placeOf } from '#server/submission/line.ts';
+import { database } from '#server/database.ts';
+import { readQueue } from '#server/installation/queue-figures.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import type { Language } from '#contract/language/languages.ts';
+import type { Job } from '#contract/job/queue.ts';
+import { someoneWaits } from '#ops/commands/regrade/judge-again.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { sendJob } from '#domain/queue.ts';
+import { createHeartbeat, withdrawAfterSeconds } from './heartbeat.ts';
+import { watchLanguages } from './languages.ts';
+import { takeTurn, type Whose } from '../jobs/take-turn.ts';
+
+withServerDatabase();
+beforeEach(() => database().$executeRaw`truncate pgboss.job, "Worker", "AddedLanguage", "Account" cascade`);
+
+async function learner() {
+  const { id: accountId } = await someActor();
+  const { id: attemptId } = await someAttempt(database(), accountId);
+  let sent = Date.now() - 600_000;
+  return async (language: Language, kind: Job['kind'] = 'submission'): Promise<string> => {
+    const createdAt = new Date((sent += 1));
+    const data = { accountId, kata: 'logical-clocks', language, source: new Uint8Array(), createdAt };
+    const { id } = await (kind === 'run'
+      ? database().run.create({ data })
+      : database().submission.create({ data: { ...data, attemptId } }));
+    await sendJob(database(), { kind, id });
+    return id;
+  };
+}
+
+function someWorker(languages: Language[], isAlone = false) {
+  const workerId = randomUUID();
+  return {
+    ...createHeartbeat(database(), workerId, { languages: () => languages, isAlone }),
+    take: (whose: Whose = 'anybody') => takeTurn(whose, { database: database(), workerId, languages: () => languages }),
+  };
+}
+
+describe('a job in Go', () => {
+  it.each(['submission', 'run'] as const)('goes only to a worker that has Go, as a %s', async (kind) => {
+    const id = await (await learner())('go', kind);
+    expect(await someWorker([]).take()).toBeNull();
+    expect(await someWorker(['go']).take()).toMatchObject({ id, retryCount: 0, input: { language: 'go' } });
+  });
+
+  it('does not hold up its owner’s later jobs, not even in the slot for newcomers', async () => {
+    const send = await learner();
+    await send('go');
+    const id = await send('python');
+    expect(await someWorker([]).take('newcomers')).toMatchObject({ id, more: false });
+  });
+
+  it('uses up its owner’s turn on every worker while it is being judged', async () => {
+    const [one, other] = [await learner(), await learner()];
+    await one('go');
+    await one('python');
+    await someWorker(['go']).take();
+    const id = await other('python');
+    expect(await someWorker([]).take()).toMatchObject({ id });
+  });
+
+  it('says that it waits for a worker, and counts neither as ahead of others nor as a slow queue', async () => {
+    await someWorker([]).beat();
+    const send = await learner();
+    const go = await send('go');
+    expect(await readQueue()).toMatchObject({ oldestTurnSeconds: 0, lacking: [{ language: 'go', jobs: 1 }] });
+    expect(await someoneWaits(database())).toBe(false);
+    const python = await send('python');
+    expect(await placeOf(go)).toMatchObject({ lacks: 'go' });
+    expect(await placeOf(python)).toEqual({ kind: 'queued', ahead: 0 });
+
+    await someWorker(['go']).beat();
+    expect(await placeOf(go)).toEqual({ kind: 'queued', ahead: 0 });
+    expect(await readQueue()).toMatchObject({ lacking: [] });
+  });
+
+  it('leaves the queue once its run has been swept', async () => {
+    const id = await (await learner())('go', 'run');
+    await database().run.delete({ where: { id } });
+    expect(await someWorker([]).take()).toMatchObject({ id, input: null });
+  });
+});
+
+describe('the site’s offer of Go', () => {
+  const isOffered = async () => (await database().addedLanguage.count()) > 0;
+  const longAgo = new Date(Date.now() - (withdrawAfterSeconds + 60) * 1000);
+
+  it('begins with a worker’s first heartbeat, and outlasts a night without workers', async () => {
+    const [withGo, without] = [someWorker(['go']), someWorker([])];
+    await without.beat();
+    expect(await isOffered()).toBe(false);
+    await withGo.beat();
+    await Promise.all([withGo.end(), without.end()]);
+    await database().addedLanguage.updateMany({ data: { seenAt: longAgo } });
+    await someWorker([]).beat();
+    expect(await isOffered()).toBe(true);
+  });
+
+  it('ends once other workers have run without Go for ten minutes', async () => {
+    const without = someWorker([]);
+    await Promise.all([someWorker(['go']).beat(), without.beat()]);
+    await database().worker.updateMany({ data: { startedAt: longAgo } });
+    await without.beat();
+    expect(await isOffered()).toBe(true);
+    await database().addedLanguage.updateMany({ data: { seenAt: longAgo } });
+    await without.beat();
+    expect(await isOffered()).toBe(false);
+  });
+
+  it('ends at once if the only possible worker lacks Go', async () => {
+    await someWorker(['go'], true).beat();
+    await someWorker([], true).beat();
+    expect(await isOffered()).toBe(false);
+  });
+});
+
+it('a worker has Go only while it is both chosen and built, and logs each change once', () => {
+  let [isChosen, isBuilt] = [false, true];
+  const said: string[] = [];
+  const say = (line: string) => void said.push(line);
+  const own = watchLanguages({ chosen: () => (isChosen ? ['go'] : []), isBuilt: () => isBuilt, tell: say, warn: say });
+  expect(own()).toEqual([]);
+  isChosen = true;
+  expect([own(), own()]).toEqual([['go'], ['go']]);
+  isBuilt = false;
+  expect([own(), own()]).toEqual([[], []]);
+  expect(said).toEqual(['worker: judging Go', expect.stringContaining('run npm run operator -- add-language go')]);
+});
