@@ -10,7 +10,7 @@ withTestDatabase({
   ending: () => database.$disconnect(),
 });
 
-test('workers that start at once agree on one key, which stays', async () => {
+test('workers that start together agree on one lasting key', async () => {
   const keys = await Promise.all(Array.from({ length: 8 }, () => readSeedKey(database)));
   const all = [...keys, await readSeedKey(database)].map((key) => Buffer.from(key).toString('hex'));
   expect(new Set(all).size).toBe(1);

@@ -11,6 +11,6 @@ it.each([
   ['Instructor, learner', false, [learner, instructor]],
   ['Operator', true, []],
   ['Operator, instructor', true, [instructor]],
-])('calls somebody %s where their cohorts say so', (words, operator, memberships) => {
+])('a person’s cohorts give them the title %s', (words, operator, memberships) => {
   expect(roleWords({ operator, memberships })).toBe(words);
 });

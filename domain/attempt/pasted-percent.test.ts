@@ -18,45 +18,45 @@ const typed = (text: string, onto = ''): ArrivedText[] =>
   Array.from({ length: Math.ceil(text.length / 40) }, (_, index) => at(text.slice(0, 40 * (index + 1)) + onto, 4000));
 const percentOf = (...texts: ArrivedText[]): number => pastedPercentOf(texts.at(-1)!.text, [starter], texts);
 
-describe('a text is pasted', () => {
-  it('if all of it arrives over the starter, whether or not the starter is in it', () => {
+describe('pasted code', () => {
+  it('code that arrives all at once counts as pasted, with or without the starter', () => {
     expect(percentOf(at(starter), at(solution))).toBeGreaterThanOrEqual(95);
     expect(percentOf(at(solution))).toBeGreaterThanOrEqual(95);
   });
-  it('also after half an hour of reading, and if it is handed in before any draft was saved', () => {
+  it('a paste counts after half an hour of reading, and before the first save', () => {
     expect(percentOf(at(starter, 30 * minuteMs), at(solution, 0))).toBeGreaterThanOrEqual(95);
   });
-  it('if more was saved before than is looked at', () => {
+  it('a paste counts even if the attempt has more drafts than we examine', () => {
     const names = (round: number) => Array.from({ length: 8000 }, (_, line) => `n${(round * 8000 + line) * 7919}`);
     const noise = Array.from({ length: 12 }, (_, round) => at(names(round).join(';')));
     expect(percentOf(...noise, at(solution))).toBeGreaterThanOrEqual(95);
   });
-  it('in proportion to what remains of it, if the learner continued by hand', () => {
+  it('a paste counts in proportion to how much of it remains', () => {
     const half = solution.slice(0, solution.length / 2);
     const texts = [at(half), ...typed(solution.slice(half.length)).map((one) => at(half + one.text, 4000))];
     const percent = percentOf(...texts);
     expect(percent).toBeGreaterThan(35);
     expect(percent).toBeLessThan(65);
   });
-  it('if it takes the place of a solution of their own', () => {
+  it('a paste counts if it replaces the learner’s own solution', () => {
     expect(percentOf(...typed(other), at(solution))).toBeGreaterThan(50);
   });
 });
 
-describe('a text is typed', () => {
-  it('if it came letter by letter', () => {
+describe('typed code', () => {
+  it('code that arrives letter by letter counts as typed', () => {
     expect(percentOf(at(starter), ...typed(solution))).toBe(0);
   });
-  it('if ten minutes without a connection end in one save', () => {
+  it('ten minutes of offline work count as typed, although they arrive in one save', () => {
     expect(percentOf(at(starter), at(solution, 10 * minuteMs))).toBe(0);
   });
-  it('if it had been there before: undone, reset, restored, moved or formatted', () => {
+  it('code that is undone, reset, restored, moved or formatted counts as typed', () => {
     const [head, tail] = [solution.slice(0, 1500), solution.slice(1500)];
     const formatted = solution.replaceAll('  ', '\t').replaceAll('{\n', '{ \n\n');
     for (const again of [solution, tail + head, formatted])
       expect(percentOf(...typed(solution), at(starter), at(''), at(again))).toBe(0);
   });
-  it('if the editor’s formatter changes its quotes, semicolons and parentheses', async () => {
+  it('code counts as typed after the formatter changes its punctuation', async () => {
     const ownStyle = solution
       .replaceAll(';\n', '\n')
       .replaceAll("'", '"')
@@ -65,10 +65,10 @@ describe('a text is typed', () => {
     if (formatted.kind !== 'formatted') throw new Error(formatted.kind);
     expect(percentOf(...typed(ownStyle), at(formatted.source, 0))).toBe(0);
   });
-  it('if a variable is renamed throughout', () => {
+  it('renaming a variable does not count as pasting', () => {
     expect(percentOf(...typed(solution), at(solution.replaceAll(/\bclock\b/g, 'lamportClock')))).toBe(0);
   });
-  it('if its draft predates the recording of unsaved time', () => {
+  it('a draft from before we recorded unsaved time counts as typed', () => {
     expect(percentOf(at(solution, null))).toBe(0);
   });
 });

@@ -13,18 +13,18 @@ it('the deadline is the start, the limit and every granted minute', () => {
   expect(deadlineOf(startedAt, null, [5])).toBeNull();
 });
 
-describe('work is in time', () => {
+describe('the deadline', () => {
   it.each([
     ['a millisecond before the deadline', -1, true],
     ['at the deadline', 0, true],
     ['at the end of the grace', graceMs, true],
     ['a millisecond after it', graceMs + 1, false],
-  ])('%s: %s ms', (_when, ms, expected) => {
+  ])('work counts only until the grace period ends: %s (%s ms)', (_when, ms, expected) => {
     expect(inTime(open, after(ms))).toBe(expected);
     expect(attemptState(open, after(ms)).kind).toBe(expected ? 'open' : 'expiring');
   });
 
-  it('always if there is no clock', () => {
+  it('work is never late without a time limit', () => {
     const practice = { ...open, deadlineAt: null };
     expect(inTime(practice, after(1e12))).toBe(true);
     expect(attemptState(practice, after(1e12))).toEqual({ kind: 'open' });
@@ -36,7 +36,7 @@ it('an attempt that has ended stays as it ended, however late it is', () => {
   expect(attemptState(row, after(1e9))).toEqual({ kind: 'ended', end: 'handed-in', endedAt: deadlineAt });
 });
 
-it('work within the grace has used the whole time, overtime keeps counting, and no clock runs backwards', () => {
+it('time used stops at the limit during the grace period, grows in overtime and is never negative', () => {
   expect(usedMs(open, after(-1000))).toBe(1_199_000);
   expect(usedMs(open, after(graceMs))).toBe(1_200_000);
   expect(usedMs(open, after(graceMs + 1))).toBe(1_203_001);
@@ -44,7 +44,7 @@ it('work within the grace has used the whole time, overtime keeps counting, and 
   expect(usedMs(open, new Date(startedAt.getTime() - 5))).toBe(0);
 });
 
-it('takes work while it is open and, once it has run out, in overtime', () => {
+it('an attempt accepts work while it is open or in overtime', () => {
   expect(takesWork(open)).toBe(true);
   expect(takesWork({ ...open, endedAt: deadlineAt, end: 'expired' })).toBe(true);
   expect(takesWork({ ...open, endedAt: deadlineAt, end: 'handed_in' })).toBe(false);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { newJoinCode, readJoinCode, showJoinCode } from './join-code.ts';
 
-it('reads what it wrote, as it is shown and as it may be typed', () => {
+it('a join code works as shown and as people type it', () => {
   const code = newJoinCode();
   expect(readJoinCode(code)).toBe(code);
   expect(readJoinCode(` ${showJoinCode(code).toLowerCase()} `)).toBe(code);
@@ -28,11 +28,11 @@ it.each([
   '<https://cs50-2026.example:3000/join/7K3Q-9XWZ/?from=2026-fall#top>',
   'https://dojo.example/sign-in?to=%2Fjoin%2F7K3Q-9XWZ',
   `https://filter.example/?url=https%3A%2F%2Fdojo.example%2Fjoin%2F7K3Q-9XWZ&data=${'a'.repeat(300)}`,
-])('finds the code in %j', (typed) => {
+])('the site finds the join code in %j', (typed) => {
   expect(readJoinCode(typed)).toBe('7K3Q9XWZ');
 });
 
-it('finds a personal code in its link, and never takes part of one for a join code', () => {
+it('the site finds a personal code in its link, and never mistakes it for a join code', () => {
   const link = 'https://dojo.example/invited/7K3Q–9XWZ–AB12.';
   expect(readJoinCode(link, 12)).toBe('7K3Q9XWZAB12');
   expect(readJoinCode(link)).toBeNull();
@@ -40,7 +40,7 @@ it('finds a personal code in its link, and never takes part of one for a join co
 });
 
 it.each(['', '%', '/join/', '1234567', '123456789', '1234-567U', 'é2345678', '1'.repeat(101)])(
-  'does not take %j for a code',
+  'the site does not mistake %j for a code',
   (typed) => {
     expect(readJoinCode(typed)).toBeNull();
   },

@@ -14,7 +14,7 @@ test('an explanation’s stored word count is the one its writer saw, despite in
   expect(parseText('explanation', { sentence: hiding })).toMatchObject({ words: 12, complete: true });
 });
 
-test('so are those of an argument and of an analysis', () => {
+test('an argument’s and an analysis’s stored word counts match what their writer saw', () => {
   expect(parseText('argument', { argument: hiding })).toMatchObject({ words: 12 });
   const analysis = {
     incident: 'github-2018-10-21',

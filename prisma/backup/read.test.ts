@@ -64,7 +64,7 @@ test.each([
   ['a backup that was gzipped again', gzipSync(readFileSync(releasedBackup)), 'is gzipped twice; unpack it'],
   ['an unpacked backup of a later format', 'Quorum Dojo backup, format 2\n', 'from a newer version'],
   ['a later format', gzipSync('Quorum Dojo backup, format 2\n'), 'from a newer version'],
-])('%s is named for what it is', async (_, content, message) => {
+])('an operator who gives %s as a backup is told what it is', async (_, content, message) => {
   const file = join(scratchFolder(), 'file');
   writeFileSync(file, content);
   await expect(verifyBackup(file)).rejects.toThrow(message);
@@ -81,7 +81,7 @@ describe.each([
     return verifyBackup(file, undefined, { withoutChecksum });
   };
 
-  test('is intact, unless a bit was flipped or text was cut or added', async () => {
+  test('the backup is still intact, unless a bit was flipped or text was cut or added', async () => {
     const file = join(scratchFolder(), 'backup');
     expect(await verify(file, whole)).toMatchObject({ accounts: 2, checked: true });
     const places = [...whole.keys()].filter((at) => at % 7 === 0 || at > whole.length - 12);
@@ -93,7 +93,7 @@ describe.each([
     await expect(verify(file, withoutRow, true)).rejects.toThrow('is damaged: its checksum does not match');
   });
 
-  test('is named as such if 418128f wrote it, and is read on request if it has all its tables', async () => {
+  test('the check explains what happened to a backup from 418128f, and reads a complete one on request', async () => {
     const [file, old] = [join(scratchFolder(), 'backup'), gunzipSync(readFileSync(backupOfRelease('418128f')))];
     await expect(verify(file, old)).rejects.toThrow(/older backup that was unpacked.* add --without-checksum\.$/);
     expect(await verify(file, old, true)).toMatchObject({ rows: 163, checked: false });
@@ -107,12 +107,12 @@ test('a folder and a missing file are refused in one line', async () => {
   await expect(verifyBackup(join(folder, 'none'))).rejects.toThrow(/none: no such file or folder\.$/);
 });
 
-test('a sealed file whose tables are not those of its manifest is refused', async () => {
+test('the check refuses a sealed file whose tables differ from its manifest', async () => {
   await expect(verifyBackup(await sealed(text.slice(0, -3)))).rejects.toThrow('ends early');
   await expect(verifyBackup(await sealed(`${text}Bob\n`))).rejects.toThrow('follows the last table');
 });
 
-test('rows are read alike wherever the chunks end', async () => {
+test('chunk boundaries do not change the rows', async () => {
   const whole = Buffer.from('head\né\t\\\\.\n\nlast\n\\.\n\\.\n');
   for (let size = 1; size <= whole.length; size++) {
     const chunks = Array.from({ length: Math.ceil(whole.length / size) }, (_, n) =>

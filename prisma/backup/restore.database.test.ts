@@ -49,7 +49,7 @@ const duringBackup = <T>(
     return backup;
   });
 
-test('a restored database equals the original, row by row and constraint by constraint, whatever the server’s date style', async () => {
+test('a restore gives the same rows and constraints under any date style', async () => {
   const [original, copy, file] = [await scratchDatabase('migrated'), await scratchDatabase('empty'), newFile()];
   await query(original, addWork('ada@example.org'));
   const undoStep = `insert into "PublisherTextUndo" (incident) values ('outage') returning id`;
@@ -75,7 +75,7 @@ test('an unpacked backup is checked and restored like the original', async () =>
   expect(await allRows(copy)).toEqual(await allRows(original));
 });
 
-test('work that arrives during a backup is left out whole', async () => {
+test('a backup holds no part of work that arrives while it runs', async () => {
   const [original, copy, file] = [await scratchDatabase('migrated'), await scratchDatabase('empty'), newFile()];
   await query(original, addWork('ada@example.org'));
   const before = await allRows(original);
@@ -129,7 +129,7 @@ test('a database that is not empty is refused and keeps its rows', async () => {
   expect(await allRows(url)).toEqual(before);
 });
 
-test('a restore that fails at its last rows, or is of a newer version, leaves the database empty for another', async () => {
+test('a failed or refused restore leaves the database empty for another try', async () => {
   const url = await scratchDatabase('empty');
   const broken = await edited((text) => text.replace(/\\\.\n$/, 'not a job\n\\.\n'));
   await expect(restoreBackup(url, broken)).rejects.toThrow('Nothing was restored.');

@@ -37,38 +37,38 @@ async function leaveBehind(name: string, cwd: string, { fileOlderBySeconds = 0 }
 const isFileThere = () => existsSync(join(directory, 'postmaster.pid'));
 
 describe.each([...new Set([process.platform, 'darwin'])])('a start after a crash on %s', (platform) => {
-  it('stops the server that is still running on its data', async () => {
+  it('a start stops the server that still runs on its data', async () => {
     const ending = await leaveBehind('postgres', directory);
     await stopOrphan(directory, platform);
     expect(await ending()).toBe('SIGINT');
   });
 
-  it('spares another program that has the old server’s number, and clears the way for a new server', async () => {
+  it('a start spares another program with the old server’s pid, and removes the stale file', async () => {
     const ending = await leaveBehind('editor', directory);
     await stopOrphan(directory, platform);
     expect([await ending(), isFileThere()]).toEqual(['SIGKILL', false]);
   });
 
-  it('spares another PostgreSQL that has the old server’s number', async () => {
+  it('a start spares another PostgreSQL with the old server’s pid', async () => {
     const ending = await leaveBehind('postgres', folder, { fileOlderBySeconds: 3600 });
     await stopOrphan(directory, platform);
     expect([await ending(), isFileThere()]).toEqual(['SIGKILL', false]);
   });
 
-  it('spares the original’s server if the data is a copy, and clears the way for the copy’s own', async () => {
+  it('a start on copied data spares the original’s server', async () => {
     const ending = await leaveBehind('postgres', folder);
     await stopOrphan(directory, platform);
     expect([await ending(), isFileThere()]).toEqual(['SIGKILL', false]);
   });
 
-  it('spares a server that it reaches through a link, which a copy shares with its original', async () => {
+  it('a start spares a server that it reaches through a shared link', async () => {
     const ending = await leaveBehind('postgres', directory);
     symlinkSync(directory, join(folder, 'link'));
     await expect(stopOrphan(join(folder, 'link'), platform)).rejects.toThrow('is a link to a database that is running');
     expect([await ending(), isFileThere()]).toEqual(['SIGKILL', true]);
   });
 
-  it.each(['', '\0\0\0\0', '0\n'])('leaves a torn file %j to PostgreSQL', async (content) => {
+  it.each(['', '\0\0\0\0', '0\n'])('a start leaves a torn pid file %j to PostgreSQL', async (content) => {
     writeFileSync(join(directory, 'postmaster.pid'), content);
     await stopOrphan(directory, platform);
     expect(isFileThere()).toBe(true);

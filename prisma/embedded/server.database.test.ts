@@ -6,7 +6,7 @@ import { scratchDatabase, scratchFolder } from '../testing/scratch.ts';
 import { query } from '../testing/tables.ts';
 import { startEmbedded } from './server.ts';
 
-test('a server whose shutdown hangs is stopped all the same, and keeps what was committed', async () => {
+test('a server whose shutdown hangs still stops, and keeps its committed data', async () => {
   const directory = join(scratchFolder(), 'postgres');
   const postgres = await startEmbedded({ directory, password: 'secret' });
   await query(postgres.databaseUrl, `create table kept as select 'committed' as word`);

@@ -51,7 +51,7 @@ it('a job that has waited for months is still there after the sweep, in every qu
   expect(await waiting()).toEqual(sent);
 });
 
-it('so is one that was sent when its queue kept jobs for two weeks, once the installation has started anew', async () => {
+it('a start extends the life of jobs that were queued under a two-week limit', async () => {
   await sql('update pgboss.queue set retention_seconds = 14 * 24 * 3600');
   const sent = await leftForWeeks();
   await installQueues(url);
@@ -59,7 +59,7 @@ it('so is one that was sent when its queue kept jobs for two weeks, once the ins
   expect(await waiting()).toEqual(sent);
 });
 
-it('what is over is swept away all the same', async () => {
+it('the sweep still removes finished jobs', async () => {
   const [name] = names;
   await boss.send(name!, {});
   const [job] = await boss.fetch(name!);

@@ -31,11 +31,11 @@ beforeAll(async () => {
 });
 
 describe('the migrations', () => {
-  it('agree with schema.prisma', async () => {
+  it('the migrations agree with schema.prisma', async () => {
     await expect(run(process.execPath, [migrate, 'check'])).resolves.toMatchObject({ stdout: '' });
   });
 
-  it('are told apart from a schema that is ahead of them', async () => {
+  it('a change to schema.prisma gives the SQL for a new migration', async () => {
     const ahead = (await readFile(schemaFile, 'utf8')).replace(
       'model Account {',
       'model Account {\n  nickname String?',
@@ -45,7 +45,7 @@ describe('the migrations', () => {
     expect(sql).toContain('ALTER TABLE "Account" ADD COLUMN     "nickname" TEXT;');
   });
 
-  it('are recorded as Prisma itself records them, and applied once', async () => {
+  it('a second start applies no migration again', async () => {
     const { rows } = await client.query('select migration_name, finished_at from _prisma_migrations order by 1');
     expect(rows.length).toBeGreaterThan(0);
     expect(rows.every((row: { finished_at: Date | null }) => row.finished_at !== null)).toBe(true);
@@ -95,14 +95,14 @@ describe('the migrations', () => {
     expect(await applyMigrations(url, precautions)).toEqual(await migrationNames());
   });
 
-  it('bring every queue along', async () => {
+  it('a migrated database has every queue', async () => {
     const { rows } = await client.query('select name from pgboss.queue');
     expect(rows.map((row: { name: string }) => row.name)).toEqual(
       expect.arrayContaining(queues.map((queue) => queue.name)),
     );
   });
 
-  it('give every submission of before the attempts a practice attempt of its learner and kata', async () => {
+  it('an upgrade puts submissions that predate attempts into practice attempts', async () => {
     const url = new URL(databaseUrl);
     const name = `before_${randomBytes(6).toString('hex')}`;
     await client.query(`create database ${name}`);
@@ -142,7 +142,7 @@ describe('the migrations', () => {
     }
   });
 
-  it('say in one line that a database cannot be reached, and not its password', async () => {
+  it('an unreachable database gives a one-line error without its password', async () => {
     const unreachable = 'postgresql://dojo:hunter2@127.0.0.1:1/dojo';
     const failure = (await run(process.execPath, [migrate], {
       env: { ...process.env, DATABASE_URL: unreachable },

@@ -47,7 +47,7 @@ const waitingJobs = `select id, name, data, start_after from pgboss.job where st
 const prepare = (url: string, backupDir: string, log: (line: string) => void = () => {}) =>
   withConnection(url, (lock) => beforeMigrating(lock, url, { backupDir, authSecret: null, log }));
 
-test('three machines upgrade the data of db15bef at once: one backs up, explains and migrates, and every table keeps its rows', async () => {
+test('three machines upgrade db15bef’s data at once, with one backup and no lost row', async () => {
   const [url, folder] = [await releasedDatabase('db15bef'), scratchFolder()];
   const before = await allRows(url);
   const waiting = await query(url, waitingJobs);
@@ -104,7 +104,7 @@ test('nothing is migrated if the backup fails', async () => {
   expect(await query(url, 'select from _prisma_migrations')).toHaveLength(first._prisma_migrations.rows);
 });
 
-test('no backup is made of a new database, of one without rows, or of one that is up to date', async () => {
+test('a start backs up no database that is new, empty or up to date', async () => {
   const [url, folder] = [await scratchDatabase('migrated'), join(scratchFolder(), 'backups')];
   await prepare(await scratchDatabase('empty'), folder);
   await query(url, 'update pgboss.version set version = version - 1');
@@ -120,7 +120,7 @@ test('no backup is made of a new database, of one without rows, or of one that i
   expect(existsSync(folder)).toBe(false);
 });
 
-test('a database that a newer version migrated, or whose migration was cut off, is refused', async () => {
+test('a start refuses a database that is newer or has an unfinished migration', async () => {
   const [url, folder] = [await scratchDatabase('migrated'), scratchFolder()];
   await query(
     url,

@@ -4,10 +4,13 @@ import { decodePage } from './decode-page.ts';
 
 const text = 'The region’s queue in Malmö was “full” – it cost €5 a minute, and nobody noticed for an hour.';
 
-it.each(['utf-8', 'utf-16le', 'utf-16be', 'utf-32le', 'utf-32be'])('follows the byte order mark of %s', (encoding) => {
-  const html = `<meta charset="koi8-r">${text}`;
-  expect(decodePage(iconv.encode(html, encoding, { addBOM: true }))).toBe(html);
-});
+it.each(['utf-8', 'utf-16le', 'utf-16be', 'utf-32le', 'utf-32be'])(
+  'the reader follows the byte order mark of %s',
+  (encoding) => {
+    const html = `<meta charset="koi8-r">${text}`;
+    expect(decodePage(iconv.encode(html, encoding, { addBOM: true }))).toBe(html);
+  },
+);
 
 it.each([
   ['utf-16le', text],
@@ -22,10 +25,13 @@ it.each([
   ['shift_jis', "<meta charset='Shift_JIS'>障害の報告"],
   ['gbk', '<meta charset=gb2312>故障报告'],
   ['iso-8859-2', '<?xml version="1.0" encoding="ISO-8859-2"?>Łódź'],
-])('reads %s in %s', (encoding, html) => {
+])('the reader decodes %s in %s', (encoding, html) => {
   expect(decodePage(iconv.encode(html, encoding))).toBe(html);
 });
 
-it.each([text, 'Malmö', '<meta charset=utf-8>Malmö'])('keeps UTF-8 intact beside a stray byte: %s', (start) => {
-  expect(decodePage(Buffer.concat([Buffer.from(`${start} `), Buffer.of(0xa9)]))).toBe(`${start} ©`);
-});
+it.each([text, 'Malmö', '<meta charset=utf-8>Malmö'])(
+  'a stray byte does not damage the UTF-8 around it: %s',
+  (start) => {
+    expect(decodePage(Buffer.concat([Buffer.from(`${start} `), Buffer.of(0xa9)]))).toBe(`${start} ©`);
+  },
+);

@@ -4,14 +4,14 @@ import { fileLimitBytes, fileTooLarge } from '#contract/text/saved-report.ts';
 
 const odd = { name: 'odd.html', bytes: Buffer.from('<b>'.repeat(3e6)) };
 
-it.each([{ timeLimitMs: 1 }, { heapLimitMiB: 32 }])('refuses a file that exceeds %j', async (limit) => {
+it.each([{ timeLimitMs: 1 }, { heapLimitMiB: 32 }])('the reader refuses a file that exceeds %j', async (limit) => {
   expect(await readApart(odd, limit)).toEqual({ kind: 'refused', message: expect.stringContaining('too complex') });
 });
 
-it('refuses a file over 50 MB', async () => {
+it('the reader refuses a file over 50 MB', async () => {
   expect(await readApart({ name: 'big.html', bytes: new Uint8Array(fileLimitBytes + 1) })).toBe(fileTooLarge);
 });
 
-it('does not blame the file if the reader cannot start', async () => {
+it('a reader that cannot start does not blame the file', async () => {
   await expect(readApart(odd, { root: import.meta.dirname })).rejects.toThrow('A file’s reader failed.');
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { filler, page, read } from '../testing/reports.ts';
 
 describe('plain text', () => {
-  it.each(['\n', '\r\n', '\r', '\r\r\n'])('keeps its lines when they end in %j', async (end) => {
+  it.each(['\n', '\r\n', '\r', '\r\r\n'])('plain text keeps lines that end in %j', async (end) => {
     const lines = ['The outage', '', filler, 'At 5 < 7 & <host> lost its con-', 'nections.'];
     expect(await read(lines.join(end))).toMatchObject({ title: 'The outage', text: lines.join('\n'), words: 114 });
   });
@@ -13,11 +13,11 @@ describe('plain text', () => {
     'Date: 3 May',
     '<https://example.org>',
     'PK was on call.',
-  ])('stays plain text when it opens with %j', async (line) =>
+  ])('plain text that opens with %j stays plain', async (line) =>
     expect((await read(`${line}\n${filler}`)).text).toBe(`${line}\n${filler}`),
   );
 
-  it('loses stray control characters', async () => {
+  it('plain text loses stray control characters', async () => {
     expect((await read(`\u001b[32m${filler}\u0000\u001a`)).text).toBe(filler);
   });
 });
@@ -42,7 +42,7 @@ describe('HTML', () => {
     ['deep nesting', `${'<div>'.repeat(100_000)}deep`, 'deep'],
     ['very many siblings', `${'<br>'.repeat(150_000)}wide`, 'wide'],
     ['5 MB of images', `<img src="data:image/png;base64,${'A'.repeat(5e6)}">caption`, 'caption'],
-  ])('with %s gives what a reader would quote', async (_, html, text) => {
+  ])('HTML with %s gives the text that a learner would quote', async (_, html, text) => {
     expect(await read(page(`<p>${filler}</p>${html}`))).toMatchObject({ title: 'Report', text: `${filler}\n${text}` });
   });
 
@@ -51,11 +51,11 @@ describe('HTML', () => {
     ['a meta tag', '<meta charset="utf-8">'],
     ['a long comment', `<!-- ${'licence '.repeat(1000)} --><html>`],
     ['an XML declaration', '<?xml version="1.0"?>'],
-  ])('is recognised when it opens with %s', async (_, start) => {
+  ])('the reader recognises HTML that opens with %s', async (_, start) => {
     expect(await read(`${start}<h1>Q&amp;A</h1><p>${filler}`)).toMatchObject({ title: 'Q&A', text: `Q&A\n${filler}` });
   });
 
-  it('is recognised when it opens with text, or is named .md', async () => {
+  it('the reader recognises HTML that opens with text or is named .md', async () => {
     expect((await read(`Q&amp;A<p>${filler}</p>`, 'copy.html')).text).toBe(`Q&A\n${filler}`);
     expect((await read(page(`\n\n    <p>${filler}</p>`), 'view.md')).text).toBe(filler);
   });
@@ -65,15 +65,15 @@ describe('Markdown', () => {
   const markdown = `# Lost writes\n\n${filler}\n\n- **One** [node](https://example.org)[^1] set \`a_b\`\n\n| x |\n|---|\n| y |\n\n[^1]: A note.`;
   const text = `Lost writes\n${filler}\nOne node set a_b\nx\ny\nFootnotes\nA note.`;
 
-  it.each(['report.md', 'report.txt'])('is rendered when named %s', async (name) => {
+  it.each(['report.md', 'report.txt'])('the reader renders Markdown named %s', async (name) => {
     expect(await read(markdown, name)).toMatchObject({ title: 'Lost writes', text });
   });
 
-  it('may have no-break spaces after its marks', async () => {
+  it('Markdown may have no-break spaces after its marks', async () => {
     expect(await read(markdown.replaceAll(' ', '\u00A0'), 'a.md')).toMatchObject({ text });
   });
 
-  it('may open with a comment or front matter', async () => {
+  it('Markdown may open with a comment or front matter', async () => {
     expect(await read(`<!-- draft -->\n${markdown}`, 'A.MD')).toMatchObject({ text });
     expect(await read(`---\ntitle: "Outage"\n---\n${markdown}`, 'a.md')).toMatchObject({ title: 'Outage', text });
   });
@@ -92,11 +92,11 @@ describe('a single-file page or an email', () => {
     ['UTF-16', Buffer.from(`\uFEFF${saved}`, 'utf16le')],
     ['windows-1252', mime(quoted('<meta charset=3Dwindows-1252>It=92s down'))],
     ['base64', mime(`text/plain; charset=utf-8\nContent-Transfer-Encoding: base64\n\n${base64}`)],
-  ])('is unpacked from %s', async (_, file) => {
+  ])('the reader unpacks a report from %s', async (_, file) => {
     expect(await read(file)).toMatchObject({ title: 'Café', text: `It’s down\n${filler}` });
   });
 
-  it('is named if the report is missing or attached', async () => {
+  it('the reader says so if the report is missing or attached', async () => {
     await expect(read(mime('image/png\n\nx'))).rejects.toThrow('single-file page (MHTML)');
     const attached = mime('text/plain\n\nHere.', 'application/pdf\nContent-Disposition: attachment\n\nx');
     await expect(read(attached)).rejects.toThrow('email with an attachment');
@@ -121,7 +121,7 @@ describe('a file without a report', () => {
     ['is empty', ''],
     ['more than 2 MB of text', 'word '.repeat(500_000)],
     ['If a script fills the page', page('<div id="root"></div><script>fill()</script>')],
-  ])('is refused with the words “%s”, whatever its name', async (words, raw) => {
+  ])('a file without a report gets the message “%s” under any name', async (words, raw) => {
     await expect(read(Buffer.from(raw, 'latin1'), 'report.html')).rejects.toThrow(words);
   });
 });

@@ -15,7 +15,7 @@ import { emptyMachine, installPostgres, writeScript } from './testing/machine.ts
 
 const platform = `${process.platform}-${process.arch}`;
 
-test('micromamba is asked for conda-forge alone, whatever the user’s settings say', async () => {
+test('micromamba uses only conda-forge, despite the user’s settings', async () => {
   const { top, store, machine } = emptyMachine();
   installPostgres(join(top, 'package/bin'), '18.6');
   const script = `echo "$@" > '${top}/asked'; /usr/bin/env > '${top}/env'
@@ -32,7 +32,7 @@ test('micromamba is asked for conda-forge alone, whatever the user’s settings 
   expect(condaForge.whyUnavailable({ PATH: top })).toBe('micromamba is not on PATH');
 });
 
-test('a failed micromamba is quoted by its reason', async () => {
+test('the error quotes micromamba’s reason for failing', async () => {
   const { top, said, machine } = emptyMachine();
   const output = 'warning  libmamba Retrying\ncritical libmamba Several errors:\n    No such host\n    Try again';
   const PATH = writeScript(join(top, 'tools'), 'micromamba', `echo '${output}' >&2; exit 1`);
