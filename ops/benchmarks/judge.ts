@@ -2,15 +2,14 @@
  * `npm run bench`: measures the judge on this machine, and prints each figure beside its target.
  *
  *     npm run --silent bench -- [--json] [--thorough] [--each] [--shortest] [--against COMMIT] [--kata SLUG]
- *                               [--only languages|python|go|exec|variants]
+ *                               [--only languages|python|go|variants]
  *
  * - `--against` measures only what a verdict costs: here, at that commit, and in a fresh `node` process. It takes about
  *   a quarter of an hour.
  * - `--each` adds a row for each counterexample of each mutant: its length, and twice the shortest known.
- * - `--only languages` measures only what Python and Go cost beside JavaScript, in a few minutes per kata.
+ * - `--only languages` measures only what Python, Go and `grade --exec` cost, in a few minutes per kata.
  *   `--only python` or `--only go` measures one of them and its mutants, and with `--shortest` searches only those.
  *   `--only variants` measures only what a variant costs beside its kata, in about a minute each.
- *   `--only exec` measures only `grade --exec`, which `--only languages` includes, in about a minute.
  * - `--shortest` measures nothing. It searches for shorter counterexamples for about twenty minutes, and keeps them in
  *   each kata's mutants folder.
  * - `--thorough` judges every correct solution over a million schedules, 200,000 with each of five seeds, which takes
@@ -46,13 +45,13 @@ const print = (figures: readonly Figure[]) =>
   console.log(values.json ? JSON.stringify(figures, null, 2) : table(figures));
 
 const guests = languages.filter(isGuest);
-const parts = ['languages', ...guests, 'exec', 'variants'];
+const parts = ['languages', ...guests, 'variants'];
 if (values.only !== undefined && !parts.includes(values.only)) {
   say(`There is no part "${values.only}". Use --only with one of these: ${parts.join(', ')}.`);
   process.exit(2);
 }
 const onlyGuest = guests.find((language) => language === values.only);
-const measuresGuests = values.only !== 'variants' && values.only !== 'exec' && values.against === undefined;
+const measuresGuests = values.only !== 'variants' && values.against === undefined;
 const wanted = onlyGuest ? [onlyGuest] : measuresGuests ? guests : [];
 const whyNoGo = wanted.includes('go') ? await tryBuildGo(say) : undefined;
 if (whyNoGo !== undefined) say(`Cannot measure Go: ${whyNoGo}`);
@@ -88,13 +87,12 @@ const take = async (what: string, taken: Promise<Figure[]>) => {
 const ofKata = async (kata: MeasuredKata) => {
   await take(`${kata.slug}, solutions`, speed.measureSolutions(judge, kata));
   await take(`${kata.slug}, endurance`, speed.measureEndurance(judge, kata, values.thorough ? 200_000 : 10_000));
-  if (kata.slug === 'raft-election') await take('bare loop', speed.measureBareLoop(judge, kata));
   await take(`${kata.slug}, mutants`, measure.measureMutants(judge, kata, values.each === true));
   if (kata.slug === 'logical-clocks') await take('throughput', measure.measureThroughput(judge, kata, children));
 };
 for (const kata of katas)
   for (const guest of kata.guests) await take(`${kata.slug} in ${guest.language}`, measureLanguage(kata, guest, say));
-if ([undefined, 'languages', 'exec'].includes(values.only) && katas.some(({ slug }) => slug === 'raft-election'))
+if ([undefined, 'languages'].includes(values.only) && katas.some(({ slug }) => slug === 'raft-election'))
   await take('grade --exec', measureExec(say));
 if (values.only === undefined || values.only === 'variants')
   for (const kata of katas) await take(`${kata.slug}, as a variant`, measureVariant(kata, say));

@@ -3,9 +3,9 @@
  * would need, and whether anything that the site acknowledged was lost or judged twice.
  *
  *     npm run --silent bench:load -- [--learners 200] [--seconds 180] [--seed 1] [--habits busy|calm] [--kill]
- *                                    [--only build,costs,lesson] [--against COMMIT [--keep FOLDER]] [--json]
+ *                                    [--only costs|lesson] [--against COMMIT] [--json]
  *
- * It uses a temporary installation. It exits 1 if the records are wrong. Slowness is not a failure, because it may come
+ * It uses a temporary installation. It exits 1 if the database is wrong. Slowness is not a failure, because it may come
  * from other load on the machine.
  */
 import { readOptions } from './load/options.ts';

@@ -3,7 +3,7 @@
  * while → is held. It tries 20, 5,000 and 50,000 events, none of which fold. It then times each move of Break it, and
  * Run in the browser.
  *
- *     npm run --silent bench:steps -- [--only steps|moves|runs] [--json]
+ *     npm run --silent bench:steps -- [--json]
  *
  * It uses a temporary installation. It is not a test: on a busy machine pages open late and frames are missed, although
  * the work per step changes little.
@@ -13,10 +13,10 @@ import { measureMoves } from './steps/measure-moves.ts';
 import { measureRuns } from './steps/measure-runs.ts';
 import { measureSteps, type StepFigures } from './steps/measure-steps.ts';
 import type { WaitFigures } from './steps/time-key.ts';
-import { OperatorError, runCommand } from '#contract/command/failure.ts';
+import { runCommand } from '#contract/command/failure.ts';
 import { ensure, ensureGenerated, site } from '../build/products.ts';
 
-const { values } = parseArgs({ options: { only: { type: 'string' }, json: { type: 'boolean', default: false } } });
+const { values } = parseArgs({ options: { json: { type: 'boolean', default: false } } });
 const log = (line: string): void => console.error(line);
 
 const ms = (value: number): string => value.toFixed(1);
@@ -34,15 +34,11 @@ function waitLine({ what, kata, targetMs, count, firstMs, medianMs, slowestMs }:
 }
 
 await runCommand(async () => {
-  const chosen = Object.entries({ steps: measureSteps, moves: measureMoves, runs: measureRuns })
-    .filter(([name]) => name === (values.only ?? name))
-    .map(([, measure]) => measure);
-  if (chosen.length === 0) throw new OperatorError('--only takes steps, moves or runs.');
   await ensureGenerated(log);
   await ensure(site(), log);
   // Imported late: it needs the generated client.
   const { inVisits } = await import('./steps/visit.ts');
-  const figures = await inVisits<StepFigures | WaitFigures>(chosen, log);
+  const figures = await inVisits<StepFigures | WaitFigures>([measureSteps, measureMoves, measureRuns], log);
   if (values.json) console.log(JSON.stringify(figures, null, 2));
   else for (const one of figures) console.log('events' in one ? stepLine(one) : waitLine(one));
 });

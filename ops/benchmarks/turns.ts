@@ -20,6 +20,7 @@ import { runCommand } from '#contract/command/failure.ts';
 import { tell } from '#domain/queue.ts';
 import { ensureGenerated } from '../build/products.ts';
 import { root } from '../build/root.ts';
+import type { MeasuredSite } from '../server/installation/measured-site.ts';
 
 const { values } = parseArgs({ options: { json: { type: 'boolean', default: false } } });
 const log = (line: string): void => console.error(line);
@@ -92,30 +93,13 @@ await runCommand(async () => {
   await ensureGenerated(log);
   // Imported late: they need the generated client.
   const { PgBoss } = await import('pg-boss');
-  const { createPrisma } = await import('#prisma/client.ts');
-  const { withScratchPostgres } = await import('#prisma/embedded/server.ts');
-  const { startInstallation } = await import('../server/installation/installation.ts');
-  const { readSettings } = await import('../server/settings.ts');
-  const figures = await withScratchPostgres(async (databaseUrl) => {
-    const settings = readSettings({ DATABASE_URL: databaseUrl, AUTH_SECRET: 'of a benchmark on this machine alone' });
-    const installation = await startInstallation({ settings, mode: 'production', parts: ['worker'], log });
-    const database = createPrisma(databaseUrl);
-    const boss = new PgBoss({
-      connectionString: databaseUrl,
-      max: 1,
-      migrate: false,
-      schedule: false,
-      supervise: false,
-    });
-    await boss.start();
-    try {
-      return await measure({ database, boss });
-    } finally {
-      await boss.stop({ graceful: false });
-      await database.$disconnect();
-      await installation.stop();
-    }
-  });
+  const { withMeasuredSite } = await import('../server/installation/measured-site.ts');
+  async function withQueue({ database, databaseUrl }: MeasuredSite) {
+    const onlySends = { max: 1, migrate: false, schedule: false, supervise: false };
+    const boss = await new PgBoss({ connectionString: databaseUrl, ...onlySends }).start();
+    return measure({ database, boss }).finally(() => boss.stop({ graceful: false }));
+  }
+  const figures = await withMeasuredSite(log, withQueue, ['worker']);
   const worst = (times: number[]): string => `${Math.max(...times)} ms`;
   console.log(
     values.json

@@ -20,7 +20,7 @@ export async function measureExec(log: (line: string) => void): Promise<Figure[]
     log('Cannot measure Java: this machine has no JDK.');
     return figuresOf(kata, rows);
   }
-  const folder = await mkdtemp(join(tmpdir(), 'quorum-dojo-bench-'));
+  const folder = await mkdtemp(join(tmpdir(), 'quorum-dojo-benchmark-'));
   try {
     const file = join(folder, 'Raft.java');
     await writeFile(file, javaNode());

@@ -27,18 +27,18 @@ const settleMs = 150;
 type Requests = (() => Promise<unknown>)[];
 
 /** One learner's part of a batch. A round stays well within an account's rate limits. */
-const batches: Record<Exclude<RequestKind, 'first-visit'>, (learner: Learner, bench: Workbench) => Requests> = {
-  save: ({ edit, solution }, bench) =>
+const batches: Record<Exclude<RequestKind, 'first-visit'>, (learner: Learner, workbench: Workbench) => Requests> = {
+  save: ({ edit, solution }, workbench) =>
     Array.from({ length: 100 }, () => () => {
-      bench.change(edit(solution));
-      return bench.flush();
+      workbench.change(edit(solution));
+      return workbench.flush();
     }),
-  page: (learner, bench) => [...pagesOf(learner, bench), ...pagesOf(learner, bench)],
+  page: (learner, workbench) => [...pagesOf(learner, workbench), ...pagesOf(learner, workbench)],
   // A run in the browser costs the server only the runner's files, which are part of a first visit.
-  run: ({ edit, solution }, bench) => Array.from({ length: 4 }, () => () => bench.runOnServer(edit(solution))),
+  run: ({ edit, solution }, workbench) => Array.from({ length: 4 }, () => () => workbench.runOnServer(edit(solution))),
   // The lesson's share of solutions.
-  submission: ({ edit, solution, mistakes, random }, bench) =>
-    [random.pick(mistakes), solution, random.pick(mistakes)].map((work) => () => bench.submit(edit(work), false)),
+  submission: ({ edit, solution, mistakes, random }, workbench) =>
+    [random.pick(mistakes), solution, random.pick(mistakes)].map((work) => () => workbench.submit(edit(work), false)),
 };
 
 /** The sites take turns at each batch, so that a busy minute on the machine affects them all. */
@@ -61,7 +61,7 @@ async function openCosting(site: TouredSite, { learners, seed }: Options) {
   const ledger = createLedger();
   const newcomers = async () => (await gather(site, Math.min(learners, mostLearners), seed, ledger)).everybody;
   const seated = await newcomers();
-  const benches = await Promise.all(seated.map(openWorkbench));
+  const workbenches = await Promise.all(seated.map(openWorkbench));
   const measured: { kind: RequestKind; count: number; cpuMs: CpuTime; bytes: number }[] = [];
   const requireNoErrors = (): void => {
     const [error] = Object.keys(ledger.errors);
@@ -71,7 +71,7 @@ async function openCosting(site: TouredSite, { learners, seed }: Options) {
   async function batch(kind: RequestKind, counts: boolean): Promise<void> {
     const people = kind === 'first-visit' ? await newcomers() : seated;
     const lanes = people.map((learner, index): Requests =>
-      kind === 'first-visit' ? [() => openWorkbench(learner)] : batches[kind](learner, benches[index]!),
+      kind === 'first-visit' ? [() => openWorkbench(learner)] : batches[kind](learner, workbenches[index]!),
     );
     const received = (): number => people.reduce((sum, { browser }) => sum + browser.receivedBytes(), 0);
     const bytesBefore = received();

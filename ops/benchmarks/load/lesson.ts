@@ -1,4 +1,4 @@
-/** Holds one lesson, and checks the records afterwards. */
+/** Holds one lesson, and checks the database afterwards. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { randomOf } from '#grader/sim/random.ts';
 import { type CpuTime, cpuTimeOf } from './cpu-time.ts';
@@ -30,7 +30,7 @@ export interface LessonFigures {
 }
 
 /** How long learners wait for their last results once the lesson is over. */
-const patienceSeconds = 300;
+const timeoutSeconds = 300;
 
 export async function holdLesson(
   site: TouredSite,
@@ -45,9 +45,9 @@ export async function holdLesson(
   await recordWrites(site.database);
   await site.database.$disconnect();
 
-  log(`Working for ${seconds - first} s, then waiting up to ${patienceSeconds} s for the last results …`);
+  log(`Working for ${seconds - first} s, then waiting up to ${timeoutSeconds} s for the last results …`);
   const over = AbortSignal.timeout((seconds - first) * 1000);
-  const outOfTime = AbortSignal.timeout((seconds - first + patienceSeconds) * 1000);
+  const outOfTime = AbortSignal.timeout((seconds - first + timeoutSeconds) * 1000);
   // Every pause listens for the end, and a signal searches all its listeners each time.
   const ownOver = (): AbortSignal => AbortSignal.any([over]);
   const leave = (): void => [instructor, ...everybody].forEach(({ browser }) => browser.close());

@@ -9,7 +9,7 @@ import { canMeter } from './meter.ts';
 import type { Options } from './options.ts';
 import { requireDurable } from './rows.ts';
 import { type RunningSite, startSite } from './running-site.ts';
-import { compareCosts, type Compared, compared, sizeClasses, type Sizing } from './sizing.ts';
+import { compareCosts, sizeClasses, type Sizing } from './sizing.ts';
 import { buildVersions, type Version } from './versions.ts';
 
 /** What was not measured is missing. */
@@ -17,14 +17,9 @@ export interface LoadFigures extends Pick<Options, 'learners' | 'seconds' | 'see
   machine: string;
   /** False on a machine without Chromium, where learners fetch no files and no prefetches. */
   fetchesFiles: boolean;
-  buildMs?: number;
   costs?: Costs;
   sizing?: Sizing[];
-  against?: {
-    commit: string;
-    costs?: Costs;
-    ratios: Partial<ReturnType<typeof compareCosts> & { build: Compared }>;
-  };
+  against?: { commit: string; costs: Costs; ratios: ReturnType<typeof compareCosts> };
 }
 
 type Log = (line: string) => void;
@@ -34,17 +29,15 @@ export async function measureLoad(options: Options, log: Log): Promise<LoadFigur
   if (!canMeter && (options.kill || options.against !== undefined || !phases.includes('lesson')))
     throw new OperatorError('only the lesson runs on this system, without --kill or --against; the rest needs Linux.');
   const [machine, chromium] = [describeMachine(), findChromium()];
-  const [own, other] = (await buildVersions(options, log)) as [Version, Version?];
+  const [own, other] = await buildVersions(options.against, log);
   const { costs: [costs, otherCosts] = [], lesson } = await measureSites(own, other, chromium, options, log);
-  const ratios = {
-    ...(costs && otherCosts && compareCosts(costs, otherCosts)),
-    ...(own.buildMs && other?.buildMs ? { build: compared(own.buildMs, other.buildMs) } : {}),
-  };
   return {
     ...{ learners, seconds, seed, habits, machine, fetchesFiles: chromium !== undefined },
     ...lesson,
-    ...{ buildMs: own.buildMs ?? undefined, costs, sizing: costs && sizeClasses(costs) },
-    against: other && { commit: other.name, costs: otherCosts, ratios },
+    ...{ costs, sizing: costs && sizeClasses(costs) },
+    against: other &&
+      costs &&
+      otherCosts && { commit: other.name, costs: otherCosts, ratios: compareCosts(costs, otherCosts) },
   };
 }
 
@@ -56,7 +49,6 @@ async function measureSites(
   log: Log,
 ): Promise<{ costs?: Costs[]; lesson?: LessonFigures }> {
   const [wantsCosts, wantsLesson] = [options.phases.includes('costs') && canMeter, options.phases.includes('lesson')];
-  if (!wantsCosts && !wantsLesson) return {};
   const running: RunningSite[] = [];
   const start = async (version: Version): Promise<TouredSite> => {
     log(`Starting ${version.name}${chromium ? ', and recording what Chromium fetches from it' : ''} …`);
@@ -67,7 +59,7 @@ async function measureSites(
   };
   try {
     const site = await start(own);
-    const sites = other && wantsCosts ? [site, await start(other)] : [site];
+    const sites = other ? [site, await start(other)] : [site];
     log(wantsCosts ? 'Warming up, and measuring what each kind of request costs …' : 'Warming up …');
     const costs = wantsCosts ? await measureCosts(sites, options) : void (await warmUp(site, options));
     for (const finished of running.splice(1)) await finished.stop();
@@ -77,7 +69,7 @@ async function measureSites(
   }
 }
 
-/** Whether the records are wrong, or a killed part stayed dead. */
+/** Whether the database is wrong, or a killed part stayed dead. */
 export const hasFailed = ({ faults, kills = [] }: LoadFigures): boolean =>
   Object.values(faults ?? {}).some((count) => count !== 0) ||
   kills.some(({ backAfterSeconds }) => backAfterSeconds === null);

@@ -9,8 +9,7 @@ function whole(least: number, most: number, usual: number) {
   return z.coerce.number(message).int(message).min(least, message).max(most, message).default(usual);
 }
 
-const phases = ['build', 'costs', 'lesson'] as const;
-const phaseSchema = z.enum(phases, 'must be build, costs or lesson, or several with commas between them');
+const phases = ['costs', 'lesson'] as const;
 
 const optionsSchema = z
   .object({
@@ -19,32 +18,19 @@ const optionsSchema = z
     seconds: whole(1, 600, 180),
     seed: whole(0, 1_000_000, 1),
     habits: z.enum(habitsNames, `must be ${habitsNames.join(' or ')}`).default('busy'),
-    only: z
-      .string()
-      .transform((list) => list.split(','))
-      .pipe(z.array(phaseSchema))
-      .optional(),
+    only: z.enum(phases, 'must be costs or lesson').optional(),
     against: z.string().min(1, 'must name a commit').optional(),
-    /** A folder in which the other commit stays built for the next run. */
-    keep: z.string().min(1, 'must name a folder').optional(),
     kill: z.boolean().default(false),
     json: z.boolean().default(false),
   })
-  .transform(({ only, ...rest }) => ({
-    ...rest,
-    phases: only ?? phases.filter((phase) => phase !== 'build' || rest.against !== undefined),
-  }))
+  .transform(({ only, ...rest }) => ({ ...rest, phases: only ? [only] : [...phases] }))
   .refine(({ kill, phases }) => !kill || phases.includes('lesson'), {
     path: ['kill'],
-    message: 'needs the lesson; add it to --only',
+    message: 'needs the lesson; leave out --only',
   })
-  .refine(({ against, phases }) => against === undefined || phases.some((phase) => phase !== 'lesson'), {
+  .refine(({ against, phases }) => against === undefined || phases.includes('costs'), {
     path: ['against'],
-    message: 'compares builds and costs; add one of them to --only',
-  })
-  .refine(({ keep, against }) => keep === undefined || against !== undefined, {
-    path: ['keep'],
-    message: 'keeps the build of another commit; name one with --against',
+    message: 'compares costs; leave out --only',
   });
 export type Options = z.infer<typeof optionsSchema>;
 
@@ -57,12 +43,12 @@ export function readOptions(args: string[]): Options {
 
 function flagsOf(args: string[]): unknown {
   const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
-  const texts = { learners: text, seconds: text, seed: text, habits: text, only: text, against: text, keep: text };
+  const texts = { learners: text, seconds: text, seed: text, habits: text, only: text, against: text };
   try {
     return parseArgs({ args, options: { ...texts, kill: flag, json: flag } }).values;
   } catch {
     throw new OperatorError(
-      'the options are --learners N, --seconds N, --seed N, --habits NAME, --only PHASES, --against COMMIT, --keep FOLDER, --kill and --json.',
+      'the options are --learners N, --seconds N, --seed N, --habits NAME, --only PHASE, --against COMMIT, --kill and --json.',
     );
   }
 }

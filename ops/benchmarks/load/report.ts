@@ -45,7 +45,6 @@ const ratioNames = {
   run: 'run, outside the sandbox',
   submission: 'submission, the same',
   job: 'mean job, the same',
-  build: 'clean build',
 } as const;
 
 const row = (name: string, ...cells: (string | number)[]): string =>
@@ -55,7 +54,7 @@ const fixed = (value: number, digits: number): string =>
   value.toLocaleString('en-GB', { minimumFractionDigits: digits, maximumFractionDigits: digits });
 
 export function report(figures: LoadFigures): string {
-  const { learners, seconds, seed, habits, machine, buildMs, costs, sizing, against } = figures;
+  const { learners, seconds, seed, habits, machine, costs, sizing, against } = figures;
   const lesson = figures.waits && (figures as LessonFigures);
   const who = `${learners} ${learners === 1 ? 'learner' : 'learners'} for ${seconds} s, seed ${seed}, ${habits} habits`;
   const noFiles = 'Chromium was not found, so nobody fetched scripts, styles or fonts. Install it for full figures.';
@@ -68,11 +67,11 @@ export function report(figures: LoadFigures): string {
       ...(figures.fetchesFiles ? [] : [noFiles]),
     ],
     lesson && waitLines(lesson),
-    lesson && recordLines(lesson),
+    lesson && tallyLines(lesson),
     lesson?.cpuMs && cpuLines(lesson.cpuMs, seconds),
     costs && costLines('CPU ms per request', costs),
-    against?.costs && costLines(`the same at ${against.commit}`, against.costs),
-    against ? ratioLines(against) : buildMs && [row('clean build, CPU s', fixed(buildMs / 1000, 1))],
+    against && costLines(`the same at ${against.commit}`, against.costs),
+    against && ratioLines(against),
     sizing && sizingLines(sizing),
   ];
   return sections.flatMap((lines) => (lines ? [lines.join('\n')] : [])).join('\n\n');
@@ -86,15 +85,7 @@ const waitLines = ({ waits }: LessonFigures): string[] => [
   }),
 ];
 
-function recordLines({
-  acknowledged,
-  pace,
-  receivedBytes,
-  kills,
-  begunAgain,
-  faults,
-  errors,
-}: LessonFigures): string[] {
+function tallyLines({ acknowledged, pace, receivedBytes, kills, begunAgain, faults, errors }: LessonFigures): string[] {
   const failed = Object.entries(errors);
   const pauses = pace ? `  median ${fixed(pace.p50 / 1000, 1)} s, p95 ${fixed(pace.p95 / 1000, 1)} s` : '';
   return [
@@ -144,10 +135,9 @@ const costLines = (title: string, costs: Costs): string[] => [
 
 const ratioLines = ({ commit, ratios }: NonNullable<LoadFigures['against']>): string[] => [
   row('CPU ms', 'here', commit, 'ratio'),
-  ...Object.entries(ratios).map(([name, { ownMs, otherMs, ratio }]) => {
-    const digits = name === 'build' ? 0 : 1;
-    return row(ratioNames[name as keyof typeof ratios], fixed(ownMs, digits), fixed(otherMs, digits), fixed(ratio, 2));
-  }),
+  ...Object.entries(ratios).map(([name, { ownMs, otherMs, ratio }]) =>
+    row(ratioNames[name as keyof typeof ratios], fixed(ownMs, 1), fixed(otherMs, 1), fixed(ratio, 2)),
+  ),
 ];
 
 /** In Markdown, for the manual. */

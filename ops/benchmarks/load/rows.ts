@@ -1,4 +1,4 @@
-/** The benchmark's own use of the database: the class before the lesson, and the records after it. */
+/** The benchmark's own use of the database: the class before the lesson, and its rows after it. */
 import { randomUUID } from 'node:crypto';
 import { OperatorError } from '#contract/command/failure.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
@@ -24,10 +24,7 @@ export async function enrol(database: PrismaClient, size: number): Promise<Cohor
     insert into "Membership" ("cohortId", "accountId", role)
     select ${id}::uuid, id, (case id when ${instructor}::uuid then 'instructor' else 'learner' end)::"CohortRole"
     from unnest(${people}::uuid[]) as id`;
-  const sharing = await database.$queryRaw<unknown[]>`
-    select 1 from information_schema.columns where table_name = 'Membership' and column_name = 'sharesSince'`;
-  if (sharing.length > 0)
-    await database.$executeRaw`update "Membership" set "sharesSince" = "joinedAt" where "cohortId" = ${id}::uuid`;
+  await database.$executeRaw`update "Membership" set "sharesSince" = "joinedAt" where "cohortId" = ${id}::uuid`;
   return { id, instructor, learners };
 }
 
@@ -44,18 +41,18 @@ export async function requireDurable(database: PrismaClient): Promise<void> {
  */
 export async function recordWrites(database: PrismaClient): Promise<void> {
   const statements = [
-    `create table bench_step (id uuid not null, state text not null)`,
-    `create function bench_note_step() returns trigger language plpgsql
-     as 'begin insert into bench_step values (new.id, new.state::text); return null; end'`,
+    `create table benchmark_step (id uuid not null, state text not null)`,
+    `create function benchmark_note_step() returns trigger language plpgsql
+     as 'begin insert into benchmark_step values (new.id, new.state::text); return null; end'`,
     ...['Submission', 'Run'].map(
       (table) =>
-        `create trigger bench_step after update of state on "${table}" for each row execute function bench_note_step()`,
+        `create trigger benchmark_step after update of state on "${table}" for each row execute function benchmark_note_step()`,
     ),
-    `create table bench_draft (attempt uuid not null, revision int not null, digest bytea not null)`,
-    `create function bench_note_draft() returns trigger language plpgsql
-     as 'begin insert into bench_draft values (new."attemptId", new.revision, sha256(new.source)); return null; end'`,
-    `create trigger bench_draft after insert or update of revision, source on "Draft"
-     for each row execute function bench_note_draft()`,
+    `create table benchmark_draft (attempt uuid not null, revision int not null, digest bytea not null)`,
+    `create function benchmark_note_draft() returns trigger language plpgsql
+     as 'begin insert into benchmark_draft values (new."attemptId", new.revision, sha256(new.source)); return null; end'`,
+    `create trigger benchmark_draft after insert or update of revision, source on "Draft"
+     for each row execute function benchmark_note_draft()`,
   ];
   for (const statement of statements) await database.$executeRawUnsafe(statement);
 }
@@ -65,7 +62,7 @@ export async function readStored(database: PrismaClient, accounts: readonly stri
   const drafts = await database.$queryRaw<DraftEntry[]>`
     select "attemptId" as attempt, revision, encode(sha256(source), 'base64') as digest from "Draft"`;
   const draftWrites = await database.$queryRaw<DraftEntry[]>`
-    select attempt, revision, encode(digest, 'base64') as digest from bench_draft`;
+    select attempt, revision, encode(digest, 'base64') as digest from benchmark_draft`;
   const jobs = await database.$queryRaw<Stored['jobs']>`
     select id, encode(sha256(source), 'base64') as digest, outcome,
       coalesce(taken, 0)::int as taken, coalesce(finished, 0)::int as finished
@@ -75,7 +72,7 @@ export async function readStored(database: PrismaClient, accounts: readonly stri
     ) as job
     left join (
       select id, count(*) filter (where state = 'running') as taken, count(*) filter (where state = 'done') as finished
-      from bench_step group by id
+      from benchmark_step group by id
     ) as steps using (id)
     where "accountId" = any(${accounts}::uuid[])`;
   // Without this check, a change to how workers take jobs could blind the triggers and let the benchmark pass.

@@ -19,7 +19,7 @@ import { type Dialect, readDialect } from './people/dialect.ts';
 import { type Meter, openMeter } from './meter.ts';
 import type { Version } from './versions.ts';
 
-export interface RunningSite extends MeasuredSite {
+export interface RunningSite extends Omit<MeasuredSite, 'databaseUrl'> {
   name: string;
   dialect: Dialect;
   meter: Meter;

@@ -59,16 +59,7 @@ export function sizeFor(costs: Costs, learners: number, habits: HabitsName): Siz
   const memory =
     machines * memoryGb.machine + (pageProcesses - machines) * memoryGb.pageProcess + slots * memoryGb.slot;
   const busyCores = Math.round(busy(all) * 10) / 10;
-  return {
-    learners,
-    habits,
-    busyCores,
-    cores,
-    machines,
-    pageProcesses,
-    slots,
-    memoryGb: Math.ceil(memory),
-  };
+  return { learners, habits, busyCores, cores, machines, pageProcesses, slots, memoryGb: Math.ceil(memory) };
 }
 
 export const sizeClasses = (costs: Costs): Sizing[] =>
@@ -80,14 +71,16 @@ export interface Compared {
   ratio: number;
 }
 
-export const compared = (ownMs: number, otherMs: number): Compared => ({ ownMs, otherMs, ratio: ownMs / otherMs });
-
 /**
  * A save's cost to the site, and a job's cost outside the sandbox. `job` is the mean over busy learners' jobs if the
  * server plays every run, so that it compares the same work in every version.
  */
 export function compareCosts(own: Costs, other: Costs): Record<'save' | 'run' | 'submission' | 'job', Compared> {
-  const by = (ms: (costs: Costs) => number): Compared => compared(ms(own), ms(other));
+  const by = (ms: (costs: Costs) => number): Compared => ({
+    ownMs: ms(own),
+    otherMs: ms(other),
+    ratio: ms(own) / ms(other),
+  });
   const jobsPerSecond = perSecond(habitsByName.busy, 'run') + perSecond(habitsByName.busy, 'submission');
   return {
     save: by(({ save }) => siteOf(save.cpuMs)),

@@ -43,7 +43,7 @@ export async function measurePages(log: (line: string) => void): Promise<PageFig
 
 /** Runs `action` against a temporary site that counts its queries. */
 async function withSite<T>(log: (line: string) => void, action: (site: Site) => Promise<T>): Promise<T> {
-  const countsFolder = mkdtempSync(join(tmpdir(), 'quorum-dojo-bench-'));
+  const countsFolder = mkdtempSync(join(tmpdir(), 'quorum-dojo-benchmark-'));
   process.env['NODE_OPTIONS'] = `--import=${import.meta.resolve('./count-queries.ts')}`;
   process.env['QUERY_COUNTS'] = countsFolder;
   try {

@@ -16,6 +16,7 @@ const maxAge = 30 * 24 * 3600;
 
 export interface MeasuredSite {
   url: string;
+  databaseUrl: string;
   database: PrismaClient;
   /** The value of the session cookie that signs this account in. */
   sessionOf(accountId: string): Promise<string>;
@@ -46,7 +47,7 @@ export async function withMeasuredSite<T>(
     });
     const database = createPrisma(databaseUrl);
     try {
-      return await action({ url, database, sessionOf: sessionsWith(authSecret) });
+      return await action({ url, databaseUrl, database, sessionOf: sessionsWith(authSecret) });
     } finally {
       await database.$disconnect();
       await installation.stop();

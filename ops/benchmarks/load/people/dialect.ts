@@ -8,23 +8,21 @@ export interface Dialect {
   actionIds: ReadonlyMap<string, string>;
   /** With actions, the editor also refreshes its page after every verdict. */
   jobs: 'routes' | 'actions';
-  /** Whether the editor asks for the newest draft as it opens. */
-  readsDraft: boolean;
   /** Whether the editor downloads a runner, and plays TypeScript's and JavaScript's runs in it. */
   hasRunner: boolean;
 }
 
 const manifestSchema = z.object({ node: z.record(z.string(), z.object({ exportedName: z.string() })) });
 
+/** `root` may hold an earlier commit, so these paths must fit that too. */
 export function readDialect(root: string): Dialect {
-  const read = (path: string): string => (existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : '');
+  const read = (path: string): string => readFileSync(join(root, path), 'utf8');
   const manifest = read(join(process.env.NEXT_DIST_DIR ?? '.next', 'server/server-reference-manifest.json'));
   const { node } = manifestSchema.parse(JSON.parse(manifest));
   return {
     actionIds: new Map(Object.entries(node).map(([id, { exportedName }]) => [exportedName, id])),
     jobs: read('contract/access/addresses.ts').includes(`'POST /api/submissions'`) ? 'routes' : 'actions',
-    readsDraft: read('contract/attempt/newest-draft.ts') !== '',
-    hasRunner: read('contract/judge/runner.ts') !== '',
+    hasRunner: existsSync(join(root, 'grader/browser')),
   };
 }
 

@@ -23,8 +23,8 @@ export interface Lesson {
 }
 
 /** The workbench, which is reloaded, or one of the other pages, which open beside it. */
-export const pagesOf = (learner: Learner, bench: Workbench): (() => Promise<void>)[] => [
-  () => bench.reload(),
+export const pagesOf = (learner: Learner, workbench: Workbench): (() => Promise<void>)[] => [
+  () => workbench.reload(),
   ...learner.tour.others.map((other) => () => visit(learner, other)),
 ];
 
@@ -35,18 +35,18 @@ export async function work(learner: Learner, { habits, arrivalMs, over }: Lesson
   for (let ms = random.below(arrivalMs); !opened && (await pause(ms, over)); ms = retryMs)
     opened = await openWorkbench(learner).catch((error: unknown) => noteError(ledger, 'start', error));
   if (!opened) return;
-  const bench = opened;
+  const workbench = opened;
 
   const choose = (random: Random): Source => (random.chance(shareOfSolutions) ? solution : random.pick(mistakes));
   let program = choose(random);
   const take: Record<Step, (random: Random) => Promise<void> | void> = {
-    save: () => bench.change(edit(program)),
-    page: (random) => random.pick(pagesOf(learner, bench))(),
-    run: (random) => (random.chance(shareOfServerRuns) ? bench.runOnServer(edit(program)) : undefined),
+    save: () => workbench.change(edit(program)),
+    page: (random) => random.pick(pagesOf(learner, workbench))(),
+    run: (random) => (random.chance(shareOfServerRuns) ? workbench.runOnServer(edit(program)) : undefined),
     async submission(random) {
       const text = edit(program);
-      bench.change(text);
-      await bench.submit(text, program === solution);
+      workbench.change(text);
+      await workbench.submit(text, program === solution);
       program = choose(random);
     },
   };
@@ -61,5 +61,5 @@ export async function work(learner: Learner, { habits, arrivalMs, over }: Lesson
     }
   }
   await Promise.all(steps.map((step, index) => keepUp(step, random.split(index))));
-  await bench.flush();
+  await workbench.flush();
 }

@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto';
 import type { Acknowledged } from './tally.ts';
 
+/** `hand-in`, the wait until the site accepts a job, is a released key of `--json`. */
 export const waitKinds = ['page', 'save', 'hand-in', 'run', 'verdict', 'first-visit', 'editor', 'cohort'] as const;
 export type WaitKind = (typeof waitKinds)[number];
 

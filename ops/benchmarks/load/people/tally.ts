@@ -15,7 +15,7 @@ export interface JobEntry {
 
 export interface Acknowledged {
   drafts: DraftEntry[];
-  /** `mustPass`: it is one of the kata's own solutions, handed in for a verdict. */
+  /** `mustPass`: it is one of the kata's own solutions, submitted for a verdict. */
   jobs: (JobEntry & { mustPass: boolean })[];
 }
 
@@ -29,7 +29,7 @@ export interface Stored {
   jobs: (JobEntry & { outcome: string | null; taken: number; finished: number })[];
 }
 
-/** All are 0 if the records are correct. */
+/** All are 0 if the database is correct. */
 export interface Faults {
   draftsLost: number;
   jobsLost: number;

@@ -1,6 +1,6 @@
 /**
- * One learner's workbench: sends, times and records the requests behind each action. e2e/bench-load.spec.ts compares
- * them with the real editor's.
+ * One learner's workbench: sends, times and records the requests behind each action. e2e/benchmark-load.spec.ts
+ * compares them with the real editor's.
  */
 import { z } from 'zod';
 import type { Source } from '#ops/commands/demo/programs.ts';
@@ -52,7 +52,7 @@ export async function openWorkbench(seat: Seat): Promise<Workbench> {
     page.abort();
     page = new AbortController();
     void ignore(listen(seat, `/api/attempts/${attempt}/events`, page.signal));
-    const paths = [`/api/attempts/${attempt}`, ...(dialect.readsDraft ? [`/api/drafts/${attempt}`] : [])];
+    const paths = [`/api/attempts/${attempt}`, `/api/drafts/${attempt}`];
     await Promise.all(paths.map((path) => browser.load({ path })));
   }
 
@@ -64,10 +64,10 @@ export async function openWorkbench(seat: Seat): Promise<Workbench> {
         ? browser.json({ method: 'POST', path: `/api/${jobs}`, body })
         : act(actionNames[jobs], body),
     );
-    const handedIn = submitAnswerSchema.parse(answer);
-    if (handedIn.kind === 'refused') throw new Error(handedIn.message);
-    ledger.jobs.push({ id: handedIn.id, digest: digestOf(work.source), mustPass });
-    for await (const text of listen(seat, `/api/${jobs}/${handedIn.id}/events`)) {
+    const receipt = submitAnswerSchema.parse(answer);
+    if (receipt.kind === 'refused') throw new Error(receipt.message);
+    ledger.jobs.push({ id: receipt.id, digest: digestOf(work.source), mustPass });
+    for await (const text of listen(seat, `/api/${jobs}/${receipt.id}/events`)) {
       const { kind, verdict } = stateSchema.parse(JSON.parse(text));
       if (kind === 'done') return verdict?.kind;
     }
