@@ -24,7 +24,7 @@ function bench() {
   };
 }
 
-test('a page is refreshed where its server answers, once for all that asked meanwhile', async () => {
+test('a page refreshes once when its server answers, however often it was asked to', async () => {
   const { refresher, settled, counts } = bench();
   refresher.want();
   refresher.want();
@@ -32,7 +32,7 @@ test('a page is refreshed where its server answers, once for all that asked mean
   expect(counts()).toEqual({ asked: 1, refreshed: 1, waits: false });
 });
 
-test('without an answer the page stays, and is refreshed when there is one: after a while, or when the way may be free', async () => {
+test('an offline page stays, and tries again after a pause or when the connection returns', async () => {
   const { network, refresher, settled, counts, ring } = bench();
   network.up = false;
   refresher.want();
@@ -50,7 +50,7 @@ test('without an answer the page stays, and is refreshed when there is one: afte
   expect(counts()).toMatchObject({ asked: 3, refreshed: 1 });
 });
 
-test('a page that is gone is not refreshed', async () => {
+test('a closed page does not refresh', async () => {
   const { refresher, settled, counts } = bench();
   refresher.want();
   refresher.stop();

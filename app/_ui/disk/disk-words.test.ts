@@ -9,7 +9,7 @@ const disk = (free: number, total: number) => ({
   filling: isFilling(free * gigabyte, total * gigabyte),
 });
 
-test('an operator reads how much room there is', () => {
+test('an operator sees how much disk space is free', () => {
   expect(sizeWords(20_400_000)).toBe('20 MB');
   expect(sizeWords(1_240_000_000)).toBe('1.2 GB');
   expect(freeWords(disk(1200, 4000))).toBe('1,200 GB of 4,000 GB free');
@@ -17,7 +17,7 @@ test('an operator reads how much room there is', () => {
   expect(fillingWords(disk(0, 50))).toBe('The disk is full.');
 });
 
-test('a disk is filling up below 5 GB, or a tenth of a small one', () => {
+test('a disk counts as filling up with under 5 GB free, or under a tenth of a small disk', () => {
   expect(disk(4.9, 2000).filling).toBe(true);
   expect(disk(5.1, 2000).filling).toBe(false);
   expect(disk(1.9, 20).filling).toBe(true);

@@ -7,8 +7,8 @@ const accepted = (id: string) => ({ kind: 'accepted', subject: subject(id), stat
 const done = (id: string) => ({ kind: 'told', id, state: { kind: 'done' } }) as const;
 const judged = (id: string) => ({ subject: subject(id), state: { kind: 'done' }, connection: 'live' }) as const;
 
-describe('handing in', () => {
-  it('is under way from the first moment to the verdict, so that a second press does nothing', () => {
+describe('a job on its way', () => {
+  it('a second press of Submit does nothing until the verdict arrives', () => {
     const sending = after({ kind: 'sent' });
     expect(isUnderWay(sending)).toBe(true);
     expect(follow(sending, { kind: 'sent' })).toBe(sending);
@@ -17,17 +17,17 @@ describe('handing in', () => {
     expect(isUnderWay(follow(judging, { kind: 'told', id: 'a', state: { kind: 'done' } }))).toBe(false);
   });
 
-  it('is possible again while the last job waits for a worker that has its language', () => {
+  it('a learner can submit again while the last job lacks a worker for its language', () => {
     const waiting = after(accepted('a'), { kind: 'told', id: 'a', state: { kind: 'queued', lacks: 'go' } });
     expect(follow(waiting, { kind: 'sent' }).sending.kind).toBe('sending');
   });
 
-  it('stops saying that the server is out of reach once the browser is back online, but keeps a refusal', () => {
+  it('reconnecting clears the offline warning, but not a refusal', () => {
     expect(after({ kind: 'sent' }, { kind: 'unreachable' }, { kind: 'online' }).sending.kind).toBe('reconnected');
     expect(after({ kind: 'sent' }, { kind: 'unsent', message: 'No.' }, { kind: 'online' }).sending.kind).toBe('unsent');
   });
 
-  it('that fails keeps the verdict before it in view and may be tried again', () => {
+  it('a failed send keeps the previous verdict in view, and can be retried', () => {
     const failed = after(
       accepted('a'),
       { kind: 'told', id: 'a', state: { kind: 'done' } },
@@ -43,29 +43,29 @@ describe('handing in', () => {
   });
 });
 
-describe('following', () => {
-  it('takes no word about another submission', () => {
+describe('the job in view', () => {
+  it('the page ignores updates about another submission', () => {
     const second = after(accepted('a'), { kind: 'told', id: 'a', state: { kind: 'done' } }, accepted('b'));
     expect(follow(second, { kind: 'told', id: 'a', state: { kind: 'done' } })).toBe(second);
   });
 
-  it('never goes back from a verdict', () => {
+  it('a late update never replaces a verdict', () => {
     const done = after(accepted('a'), { kind: 'told', id: 'a', state: { kind: 'done' } });
     expect(follow(done, { kind: 'told', id: 'a', state: { kind: 'running' } })).toBe(done);
   });
 
-  it('notices a lost connection, and that it is back with the next word', () => {
+  it('the page notices a lost connection, and recovers with the next update', () => {
     const lost = after(accepted('a'), { kind: 'connection', id: 'a', connection: 'lost' });
     expect(lost.followed?.connection).toBe('lost');
     expect(follow(lost, { kind: 'told', id: 'a', state: { kind: 'running' } }).followed?.connection).toBe('live');
   });
 
-  it('shows an earlier submission in place of the newest if the address names it', () => {
+  it('the page shows an earlier submission if its address names one', () => {
     const followed = judged('a');
     expect(after(accepted('b'), { kind: 'shown', followed, named: true }).followed).toBe(followed);
   });
 
-  it('keeps a newer job in view when a stale answer arrives late', () => {
+  it('the page keeps a newer job in view when a stale answer arrives', () => {
     const late = { kind: 'shown', followed: judged('a'), named: false } as const;
     const sending = after(accepted('a'), done('a'), { kind: 'sent' });
     expect(follow(sending, late)).toBe(sending);
@@ -75,7 +75,7 @@ describe('following', () => {
     expect(follow(over, late)).toBe(over);
   });
 
-  it('shows the newest again once the address names none', () => {
+  it('the page shows the newest submission again once its address names none', () => {
     const newest = judged('b');
     const old = after({ kind: 'shown', followed: judged('a'), named: true });
     expect(follow(old, { kind: 'shown', followed: newest, named: false }).followed).toBe(newest);

@@ -51,7 +51,7 @@ test.each<[string, string, string, ...Held[]]>([
   ['German', 'ä', 'Quote'],
   ['Czech', '§', 'Quote'],
   ['Russian', 'э', 'Quote'],
-])('on a %s keyboard, Ctrl with %s runs', (_, key, code, ...held) => {
+])('on a %s keyboard, Ctrl with %s starts a run', (_, key, code, ...held) => {
   expect(inWorkbench(key, code, 'Ctrl', ...held)).toBe("Ctrl+'");
 });
 
@@ -109,7 +109,7 @@ test('keys that an input method handles are not shortcuts', () => {
   expect(shortcutOf({ ...press('Process', 'Digit1'), keyCode: 229 }, viewer)).toBeUndefined();
 });
 
-test('Alt Z and Shift Alt F work on US, Russian and Mac keyboards, and never take a letter that AltGr or Option types', () => {
+test('Alt shortcuts work on US, Russian and Mac keyboards, and never steal a typed letter', () => {
   const inEditor = (...stroke: Parameters<typeof press>) => shortcutOf(press(...stroke), ['Alt+z', 'Shift+Alt+f']);
   for (const key of ['z', 'я', 'Ω']) expect(inEditor(key, 'KeyZ', 'Alt')).toBe('Alt+z');
   expect(inEditor('F', 'KeyF', 'Alt', 'Shift')).toBe('Shift+Alt+f');

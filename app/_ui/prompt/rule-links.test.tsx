@@ -24,12 +24,12 @@ test('a broken rule links to its sentence and to the first hint that names it', 
   expect(addressesOf('sums')).toEqual(['/katas/counter#rule-sums']);
 });
 
-test('a rule has no links from memory, or if the prompt does not name it', () => {
+test('a rule has no links in a from-memory attempt, or if the prompt does not name it', () => {
   expect(addressesOf('counts', null)).toEqual([]);
   expect(addressesOf('retired')).toEqual([]);
 });
 
-test('an address names a rule, a hint or no place', () => {
+test('an address can link to a rule or a hint, and other fragments lead nowhere', () => {
   expect(placeOf('#rule-one-vote')).toEqual({ kind: 'rule', rule: 'one-vote' });
   expect(placeOf('#hint-3')).toEqual({ kind: 'hint', hint: 3 });
   for (const hash of ['', '#begun', '#hint-0', '#hint-2x', '#rule-', '#rule-"]']) expect(placeOf(hash)).toBeNull();

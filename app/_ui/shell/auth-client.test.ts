@@ -13,7 +13,7 @@ test('the right password signs in', async () => {
   expect(await signIn('a@b.c', 'x')).toEqual({ kind: 'signed-in' });
 });
 
-test('a refusal comes back as the sentence the server wrote', async () => {
+test('a refused sign-in shows the server’s own sentence', async () => {
   const message = 'E-mail and password do not match. 4 tries left in the next 10 minutes.';
   answers(() => json({ url: `http://dojo.test/sign-in?error=${encodeURIComponent(message)}` }, 401));
   expect(await signIn('a@b.c', 'x')).toEqual({ kind: 'refused', message });
@@ -28,7 +28,7 @@ test.each([
     },
   ],
   ['answers something else', () => json({})],
-])('where the server %s, what was typed is not lost to a navigation', async (_, answer) => {
+])('the sign-in form keeps its text if the server %s', async (_, answer) => {
   answers(answer);
   expect(await signIn('a@b.c', 'x')).toMatchObject({ kind: 'refused' });
 });

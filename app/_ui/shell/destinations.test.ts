@@ -9,7 +9,7 @@ const learns = { instructs: false, waiting: 0 };
 const instructs = { instructs: true, waiting: 7 };
 const titles = (query: string) => matching(destinationsFor(katas, true, learns), query).map(({ title }) => title);
 
-test('only an operator is offered the people', () => {
+test('Go to offers People only to an operator', () => {
   expect(destinationsFor(katas, false, learns).map(({ href }) => href)).toEqual([
     '/katas',
     '/standing',
@@ -25,7 +25,7 @@ test('only an operator is offered the people', () => {
   expect(destinationsFor(katas, true, learns).map(({ href }) => href)).toContain('/people');
 });
 
-test('reviews and cohorts are for instructors, cohorts also for an operator, each once', () => {
+test('Go to offers Reviews to instructors, and Cohorts once to instructors and operators', () => {
   expect(teachingPages(learns)).toEqual([]);
   expect(teachingPages(instructs)).toEqual([
     { title: 'Reviews', href: '/reviews', count: 7 },
@@ -36,7 +36,7 @@ test('reviews and cohorts are for instructors, cohorts also for an operator, eac
   expect(hrefs(true).filter((href) => href === '/cohorts')).toHaveLength(1);
 });
 
-test('an empty query lists everything, in order', () => {
+test('an empty query lists every destination, in order', () => {
   expect(titles('  ')).toEqual([
     'Katas',
     'Standing',
@@ -56,22 +56,22 @@ test('an empty query lists everything, in order', () => {
   ]);
 });
 
-test('words match anywhere and in any order, whatever their case', () => {
+test('a query’s words match anywhere, in any order and in any case', () => {
   expect(titles('CLOCKS vector')).toEqual(['Lamport and vector clocks']);
   expect(titles('election kata')).toEqual(['Raft leader election']);
   expect(titles('paxos')).toEqual([]);
 });
 
-test('a title that begins with the query comes before one that only holds it', () => {
+test('a title that begins with the query comes before one that only contains it', () => {
   expect(titles('k')[0]).toBe('Katas');
   expect(titles('l')[0]).toBe('Lamport and vector clocks');
 });
 
-test('each page of the bar has a key of its own', () => {
+test('each page in the top bar has its own key', () => {
   expect(new Set(mainPages.map(({ key }) => key)).size).toBe(mainPages.length);
 });
 
-test('a page of the bar is current on the pages below it, and Katas on the root too', () => {
+test('the top bar marks a section on all its pages, and Katas on the home page', () => {
   expect(isWithin('/attempts/0193', '/attempts')).toBe(true);
   expect(isWithin('/attemptsx', '/attempts')).toBe(false);
   expect(isWithin('/', '/katas')).toBe(true);

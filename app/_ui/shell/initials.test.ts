@@ -8,6 +8,6 @@ test.each([
   ['𝒜da 李', '𝒜李'],
   ['<script> "x"', 'SX'],
   ['— …', '?'],
-])('%s is shown as %s', (name, initials) => {
+])('the name %s has the initials %s', (name, initials) => {
   expect(initialsOf(name)).toBe(initials);
 });

@@ -10,23 +10,23 @@ const said = (review: ReviewState) => {
 const instructor = { kind: 'instructor', name: 'A. Okonkwo' } as const;
 const writer = { kind: 'writer' } as const;
 
-test('an acceptance says whose it is', () => {
+test('accepted work says who accepted it', () => {
   expect(said({ kind: 'accepted', at, by: instructor })).toBe('Accepted reviewed by A. Okonkwo');
   expect(said({ kind: 'accepted', at, by: writer })).toBe('Self-assessed as accepted reviewed');
 });
 
-test('waiting prose says who must review it, and since when', () => {
+test('work that awaits review says who must review it, and since when it has waited', () => {
   expect(said({ kind: 'waiting', for: 'instructor' })).toBe('Awaiting review since submitted');
   expect(said({ kind: 'waiting', for: 'writer' })).toBe('Awaiting self-assessment since submitted');
 });
 
-test('an unfinished attempt is called so, unless it was given up', () => {
+test('an unfinished attempt is labelled unfinished, unless the learner gave up', () => {
   const submission = { unfinished: 'right-so-far' } as const;
   expect(reasonWords({ counting: { kind: 'does-not-count', why: 'not-passed' }, submission })).toBe('unfinished');
   expect(reasonWords({ counting: { kind: 'does-not-count', why: 'given-up' }, submission })).toMatch(/^given up/);
 });
 
-test('only uncounted evidence has a reason', () => {
+test('evidence shows a reason only if it does not count', () => {
   expect(reasonWords({ counting: { kind: 'counts' } })).toBeNull();
   expect(reasonWords({ counting: { kind: 'waits' } })).toBeNull();
   expect(reasonWords({ counting: { kind: 'does-not-count', why: 'overtime' } })).toBe('in overtime, not counted');

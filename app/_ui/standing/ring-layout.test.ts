@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { layoutRing, ringSizes } from './ring-layout.ts';
 
-test('five nodes stand at the same distance from their neighbours, the first at the top', () => {
+test('the ring spaces its five nodes evenly, with the first at the top', () => {
   const { nodes } = layoutRing(5, 'large');
   expect(nodes[0]!.at).toEqual({ x: 118, y: 32.5 });
   const distances = nodes.map(({ at }, i) => {
@@ -11,13 +11,13 @@ test('five nodes stand at the same distance from their neighbours, the first at 
   for (const distance of distances) expect(distance).toBeCloseTo(distances[0]!, 1);
 });
 
-test('they go clockwise', () => {
+test('the ring’s nodes run clockwise', () => {
   const [, second, , , fifth] = layoutRing(5, 'small').nodes;
   expect(second!.at.x).toBeGreaterThan(46);
   expect(fifth!.at.x).toBeLessThan(46);
 });
 
-test('nodes and numbers stay within the square', () => {
+test('the ring’s nodes and numbers stay within its square', () => {
   const { nodes, nodeRadius, strokeWidth } = layoutRing(5, 'large');
   const edge = ringSizes.large;
   for (const { at, number } of nodes) {

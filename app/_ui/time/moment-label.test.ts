@@ -10,11 +10,11 @@ test.each([
   ['2026-11-19T19:02:00Z', 'Thu 19:02'],
   ['2026-11-16T19:02:00Z', '16 Nov'],
   ['2025-12-31T19:02:00Z', '31 Dec 2025'],
-])('%s reads %s', (at, words) => {
+])('the time %s reads “%s”', (at, words) => {
   expect(label(at)).toBe(words);
 });
 
-test('today is today on the reader’s own clock', () => {
+test('“today” follows the reader’s time zone', () => {
   expect(label('2026-11-22T23:30:00Z', 'Asia/Tokyo')).toBe('today 08:30');
   expect(label('2026-11-23T04:30:00Z', 'America/New_York')).toBe('Sun 23:30');
 });

@@ -31,20 +31,20 @@ it.each([
   ['It still hits an error', 'broken', 'crash', throws],
   ['A rule breaks', 'broken', 'crash', breaks('other')],
   ['It no longer hits an error here', 'held', 'crash', nothing],
-] as const)('answers “%s” in the tone %s', (heading, tone, outcome, found) => {
+] as const)('a replay answers “%s” in the tone %s', (heading, tone, outcome, found) => {
   expect(answer(outcome, found)).toMatchObject({ heading, tone });
 });
 
-it('says that one schedule is not a pass', () => {
+it('a replay says that one schedule is not a pass', () => {
   expect(answer('held', nothing).sentence).toBe(
     '“Title of asked” held this time. One schedule isn’t a pass: submit to try them all.',
   );
 });
 
-it('does not credit a rule that the new execution never reached', () => {
+it('a replay does not credit a rule that it never reached', () => {
   expect(answer('not-reached', breaks('other')).sentence).toContain('“Title of asked” never came up');
 });
 
-it('says what to do about a schedule that the suite can no longer read', () => {
+it('a replay says what to do if the suite can no longer read its schedule', () => {
   expect(answerOf({ kind: 'unplayable', kata: 'logical-clocks' }).sentence).toContain('Submit your code');
 });

@@ -12,7 +12,7 @@ const textOf = (verdict: Verdict, ruleNotes?: RuleNotes): string =>
     .replace(/<details[^>]*>/g, (tag) => (tag.includes(' open') ? '▾' : '▸'))
     .replace(/(<[^>]+>|\s)+/g, ' ');
 
-it('lists every rule of a failure by title, and counts the broken ones that have no counterexample', () => {
+it('a failure lists every rule by title, and counts broken ones without a counterexample', () => {
   const rules = [ruleThat('held', 'a'), ruleThat('broken', 'b'), ruleThat('broken', 'c'), ruleThat('not-reached', 'd')];
   const text = textOf(failedWith(rules, ['b']));
   expect(text).toContain('Rules broken 2 of 4');
@@ -20,27 +20,27 @@ it('lists every rule of a failure by title, and counts the broken ones that have
   expect(text).toContain('▸ Not reached 1 rule Title of d ▸ Held so far 1 rule Title of a');
 });
 
-it('puts the rules that a pass has mended first, and folds the others', () => {
+it('a pass lists the mended rules first, and folds the others', () => {
   const verdict = passedWith([ruleThat('held', 'a'), ruleThat('held', 'b')]);
   expect(textOf(verdict, { kind: 'mended', ids: ['b'] })).toContain(
     '▾ Broken before, held now 1 rule Title of b ▸ Also held 1 rule Title of a',
   );
 });
 
-it('does not count a rule that a pass never reached as held', () => {
+it('a pass does not count an unreached rule as held', () => {
   const text = textOf(passedWith([ruleThat('held', 'a'), ruleThat('not-reached', 'b')]));
   expect(text).toContain('1 rule held in');
   expect(text).toContain('Rules held 1 of 2');
 });
 
-it('names a missed bonus as missed and a held one as held', () => {
+it('a verdict says whether each bonus was missed or held', () => {
   const text = textOf(passedWith([ruleThat('held', 'a'), ruleThat('broken', 'b', true), ruleThat('held', 'c', true)]));
   expect(text).toContain(
     '1 required rule held in 1,000 schedules, 9,000 events. Bonus missed: Title of b Bonus held: Title of c',
   );
 });
 
-it('counts the rules that a from-memory attempt hides', () => {
+it('a verdict counts the rules that a from-memory attempt hides', () => {
   const verdict = { ...failedWith([ruleThat('broken', 'a')], ['a']), invariants: 9 };
   const text = textOf(verdict, { kind: 'withheld', counts: { broken: 1, 'not-reached': 3, held: 4 } });
   expect(text).toContain('Rules broken 2 of 9');
@@ -49,7 +49,7 @@ it('counts the rules that a from-memory attempt hides', () => {
   );
 });
 
-it('claims no more for an older verdict than it recorded', () => {
+it('an older verdict claims no more than it recorded', () => {
   const passed = passedWith([ruleThat('held', 'a'), ruleThat('broken', 'b', true)]);
   expect(textOf({ ...passed, rules: undefined })).toMatch(/Bonus missed: b .*didn’t record the result of each rule/);
   const failed = textOf({ ...failedWith([], ['a', 'b', 'c', 'd', 'e']), invariants: 9, rules: undefined });

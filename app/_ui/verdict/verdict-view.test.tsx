@@ -29,7 +29,7 @@ function failed(...violations: (Partial<Violation> & { invariant: string })[]): 
   return { ...verdict, violations: verdict.violations.map((one, place) => ({ ...one, ...violations[place] })) };
 }
 
-it('opens with the harm and its picture, and says under it where the mistake starts', () => {
+it('a verdict opens with the harm and its diagram, then says where the mistake starts', () => {
   const verdict = failed(
     { invariant: 'cause', message: 'A vote counted twice.', line: 23 },
     { invariant: 'other' },
@@ -44,7 +44,7 @@ it('opens with the harm and its picture, and says under it where the mistake sta
   expect(text).toContain('Other counterexamples Title of cause Title of other Rules');
 });
 
-it('claims no cause that the verdict lists after the harm, or without one', () => {
+it('a verdict names a cause only if the judge lists it before a harm', () => {
   for (const harm of [true, undefined] as const) {
     const text = textOf(viewOf(failed({ invariant: 'a', harm }, { invariant: 'b' })));
     expect(text).toMatch(/Title of a .*▣/);
@@ -52,24 +52,24 @@ it('claims no cause that the verdict lists after the harm, or without one', () =
   }
 });
 
-it('names the function, and no line, if the judge knows only the function', () => {
+it('a verdict names no line if the judge knows only the function', () => {
   const text = textOf(viewOf(failed({ invariant: 'a', within: 'receive' })));
   expect(text).toContain('In receive.');
   expect(text).not.toContain('line');
 });
 
-it('says that a line beside a function is only where it starts', () => {
+it('a verdict says that a function’s line is only where it starts', () => {
   const text = textOf(viewOf(failed({ invariant: 'a', within: 'Receive', line: 7 })));
   expect(text).toContain('In Receive, which starts on line 7.');
 });
 
-it('gives an older verdict today’s title, or words made from the id of a rule that is gone', () => {
+it('an older verdict gets its rule’s current title, or one made from a removed rule’s id', () => {
   const verdict = { ...failed({ invariant: 'kept' }, { invariant: 'since-removed' }), rules: undefined };
   const text = textOf(viewOf(verdict, { kept: { title: 'Today’s title', why: 'Because.' } }));
   expect(text).toMatch(/Today’s title It went wrong.*Other counterexamples Since removed/);
 });
 
-it('folds the seed, the hashes, the counts and the coverage under Details', () => {
+it('a verdict folds its seed, hashes, counts and coverage under Details', () => {
   const verdict = {
     ...failed({ invariant: 'a' }),
     seed: 4711,
@@ -81,7 +81,7 @@ it('folds the seed, the hashes, the counts and the coverage under Details', () =
   expect(textOf(viewOf(verdict))).not.toMatch(/Schedules|4711|0123456|feedface|Crashes/);
 });
 
-it('links both the harm and its cause to the prompt and to their hints', () => {
+it('a verdict links both the harm and its cause to the prompt and to their hints', () => {
   const rules = [
     { rule: 'cause', hint: 2 },
     { rule: 'harm', hint: 4 },
@@ -102,14 +102,14 @@ const unfinished = { ...base, kind: 'crashed', error: 'Not for pages', unfinishe
 it.each<Verdict>([
   { ...unfinished, stages: stages('held') },
   { ...failedWith([], ['not-started']), unfinished: true, stages: stages('held') },
-])('shows a right first stage and nothing else as good news, although its kind is $kind', (verdict) => {
+])('a correct first stage alone shows as good news, although the verdict’s kind is $kind', (verdict) => {
   const text = textOf(viewOf(verdict));
   expect(text).toMatch(/^ Right so far .* Process held verify not started What you have written breaks no rule\./);
   expect(text).not.toMatch(/Not for pages|went wrong|error|failure/);
   expect(renderToStaticMarkup(viewOf(verdict))).not.toContain('shu');
 });
 
-it('calls an untouched starter not started, in a verdict and in a run', () => {
+it('an untouched starter shows as not started, in a verdict and in a run', () => {
   const untouched = { ...unfinished, stages: stages('not-started') };
   for (const view of [viewOf(untouched), <RunView key="run" report={{ ...untouched, console: '' }} {...links} />]) {
     expect(textOf(view)).toMatch(/^ Not started .*Process and verify are not started\./);
@@ -117,18 +117,18 @@ it('calls an untouched starter not started, in a verdict and in a run', () => {
   }
 });
 
-it('still shows a real error beside a stage that is not started', () => {
+it('a verdict still shows a real error if another stage is not started', () => {
   const verdict = { ...unfinished, unfinished: undefined, error: 'TypeError', stages: stages('broken') };
   expect(textOf(viewOf(verdict))).toMatch(/^ Runtime error .* Process broken verify not started TypeError/);
 });
 
-it('says that a pass of a part covers only that part', () => {
+it('a part’s pass says that it covers only that part', () => {
   const pass = passedWith([ruleThat('held', 'a')]);
   expect(textOf(viewOf({ ...pass, part: 'process' }))).toContain('This pass covers the clock rules only.');
   expect(textOf(viewOf(pass))).not.toContain('covers');
 });
 
-it('draws no row for a single stage', () => {
+it('a verdict with a single stage has no row of stages', () => {
   const pass = passedWith([ruleThat('held', 'a')]);
   expect(textOf(viewOf({ ...pass, stages: stages('held') }))).toContain('Process held');
   expect(textOf(viewOf({ ...pass, stages: stages('held').slice(0, 1) }))).not.toContain('Process held');

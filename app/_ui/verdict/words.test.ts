@@ -16,8 +16,8 @@ const common = {
 const exhausted = (resource: 'time' | 'memory' | 'output', limit: number) =>
   ({ ...common, kind: 'exhausted', resource, limit }) satisfies Verdict;
 
-describe('every kind of verdict', () => {
-  it('has its own heading', () => {
+describe('a verdict’s words', () => {
+  it('every kind of verdict has its own heading', () => {
     const kinds: Verdict[] = [
       { ...common, kind: 'passed', bonus: [], bonusViolations: [], sample: { nodes: 1, events: [] } },
       { ...common, kind: 'failed', violations: [] },
@@ -31,23 +31,23 @@ describe('every kind of verdict', () => {
     expect(new Set(kinds.map(headingOf)).size).toBe(kinds.length);
   });
 
-  it('names the limit with its unit', () => {
+  it('a verdict names an exceeded limit with its unit', () => {
     expect(explainEnding(exhausted('time', 2000))).toContain('2,000 ms');
     expect(explainEnding(exhausted('memory', 64))).toContain('64 MiB');
     expect(explainEnding(exhausted('output', 64))).toContain('64 KiB');
   });
 
-  it('suspects an infinite loop only if one execution ran too long', () => {
+  it('a verdict suggests an infinite loop only if one execution ran too long', () => {
     expect(explainEnding(exhausted('time', 5000))).toContain('infinite loop');
     expect(explainEnding(exhausted('time', 15_000))).toContain('repeats too often');
   });
 
-  it('shows any error as harmless text', () => {
+  it('a verdict shows any error as harmless text', () => {
     const ended = { ...common, kind: 'crashed', error: 'Error: \u001b[31m<b>\u202e' } as const;
     expect(explainEnding(ended)).toBe('Error: <b>⟨U+202E⟩');
   });
 
-  it('points to a line only if it knows one', () => {
+  it('a verdict points to a line only if it knows one', () => {
     expect(lineOf({ ...common, kind: 'crashed', error: 'x', line: 82 })).toEqual({ line: 82 });
     expect(lineOf({ ...common, kind: 'rejected', reason: 'syntax', message: 'x', line: 41, column: 18 })).toEqual({
       line: 41,
@@ -56,7 +56,7 @@ describe('every kind of verdict', () => {
     expect(lineOf({ ...common, kind: 'crashed', error: 'x' })).toBeNull();
   });
 
-  it('says how many rules a pass held, in how many schedules', () => {
+  it('a pass says how many rules held, in how many schedules', () => {
     const passed = {
       ...common,
       kind: 'passed',
@@ -71,13 +71,13 @@ describe('every kind of verdict', () => {
   });
 });
 
-it('counts what is left out of an execution', () => {
+it('a trimmed counterexample counts the events that it omits', () => {
   expect(leftOut(0, 2)).toBe('2 after the violation');
   expect(leftOut(1, 0)).toBe('1 idle timer');
   expect(leftOut(140, 1)).toBe('140 idle timers and 1 event after the violation');
 });
 
-it('labels a stored coverage key, and shows a key without a label as it is', () => {
+it('a verdict shows a coverage key by its label, or as it is if it has none', () => {
   expect(coverageLabel('idempotent-payments', 'Charges asked for')).toBe('Charge calls');
   expect(coverageLabel('raft-election', 'Elections')).toBe('Elections');
 });

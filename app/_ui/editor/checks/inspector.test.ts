@@ -32,7 +32,7 @@ function editor(answer?: (source: string) => Finding) {
   return { ...inspector, sent, heard, land };
 }
 
-test('one request is in flight, an answer about older text is dropped, and the final text gets checked', async () => {
+test('the editor sends one check at a time, drops stale answers and checks the final text', async () => {
   const { want, sent, heard, land } = editor();
   for (const source of ['a', 'ab', 'abc']) want(source);
   await vi.advanceTimersByTimeAsync(10 * gapMs);
@@ -55,7 +55,7 @@ test('typing for a minute stays below the rate limit', async () => {
   expect(sent.length).toBeGreaterThan(inspectionsPerMinute / 2);
 });
 
-test('after failures it waits longer each time, claims nothing meanwhile, and tries at once when back online', async () => {
+test('the editor backs off after failed checks, and retries at once when it is back online', async () => {
   const { want, wake, sent, heard, land } = editor();
   want('a');
   await land(offline, 2 * gapMs);
@@ -68,7 +68,7 @@ test('after failures it waits longer each time, claims nothing meanwhile, and tr
   expect(heard.at(-1)).toEqual(['ab', inspected('ab')]);
 });
 
-test('it never gives up, and waits as long as the server says', async () => {
+test('the editor keeps retrying a check, and waits as long as the server asks', async () => {
   const { want, sent, land } = editor();
   want('a');
   for (let tries = 0; tries < 12; tries++) await land(offline, backOffMsMax);
@@ -88,7 +88,7 @@ test('a text that is too large is not sent again, and a closed editor sends noth
   expect([large.sent, closed.sent]).toEqual([['a'], ['a']]);
 });
 
-test('formatting uses the answer that is known or on its way, and otherwise asks next', async () => {
+test('formatting reuses a known or pending answer, and otherwise asks the server next', async () => {
   const { want, ask, sent, land } = editor();
   want('a');
   const [same, newer] = [ask('a'), ask('ab')];
@@ -105,7 +105,7 @@ test.each([
   ['too-large', () => Response.json({ kind: 'refused' }, { status: 413 }), 0],
   ['failed', () => new Response('<h1>Bad gateway</h1>', { status: 502 }), 0],
   ['offline', () => Promise.reject(new TypeError('Failed to fetch')), undefined],
-])('a response can mean %s', async (reason, respond, retryInMs) => {
+])('the editor recognises “%s” as the reason why a check got no answer', async (reason, respond, retryInMs) => {
   vi.stubGlobal('fetch', async () => respond());
   const finding = await sendForInspection({ kata: 'raft-election', language: 'go', source: '' });
   expect(finding).toEqual({ kind: 'hindered', reason, retryInMs });

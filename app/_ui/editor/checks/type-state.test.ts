@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
 import { describeContract, describeTypes } from './type-state.ts';
 
-it('claims nothing before the language service has answered', () => {
+it('the editor claims nothing before the language service has answered', () => {
   expect(describeTypes({ kind: 'starting' })).toBe('TypeScript starting');
   expect(describeContract({ kind: 'starting' })).toBeNull();
 });
 
-it('counts problems in words', () => {
+it('the editor’s status counts the problems', () => {
   expect(describeTypes({ kind: 'ready', problems: 0, contract: [] })).toBe('TypeScript ready, 0 problems');
   expect(describeTypes({ kind: 'ready', problems: 1, contract: [] })).toBe('TypeScript ready, 1 problem');
 });
 
-it('says which exports are missing and which are of another type', () => {
+it('the editor says which exports are missing and which have the wrong type', () => {
   const contract = [
     { kind: 'missing', name: 'simulate' },
     { kind: 'missing', name: 'verify' },
@@ -23,7 +23,7 @@ it('says which exports are missing and which are of another type', () => {
   expect(describeContract({ kind: 'ready', problems: 3, contract: [] })).toBeNull();
 });
 
-it('speaks of Python in its own words', () => {
+it('the editor’s status uses Python’s terms for Python', () => {
   const checker = 'Python';
   expect(describeTypes({ checker, kind: 'syntax-only', problems: 2 })).toBe('Python syntax only, 2 problems');
   expect(describeContract({ checker, kind: 'ready', problems: 0, contract: [{ kind: 'missing', name: 'Node' }] })).toBe(

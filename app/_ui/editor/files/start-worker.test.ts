@@ -25,13 +25,13 @@ async function startAmong(...ends: ('message' | 'error')[]) {
   return { worker: worker as unknown as FakeWorker, made, pauses };
 }
 
-test('the first worker that sends a message is used', async () => {
+test('the editor uses the first worker that sends a message', async () => {
   const { worker, made, pauses } = await startAmong('message');
   expect([made, pauses]).toEqual([[worker], 0]);
   expect(worker.ended).toBe(false);
 });
 
-test('while its script cannot be loaded, another is made after each pause, and none is left over', async () => {
+test('the editor ends a worker whose script fails to load, and starts another after a pause', async () => {
   const { worker, made, pauses } = await startAmong('error', 'error', 'message');
   expect(pauses).toBe(2);
   expect(made.map(({ ended }) => ended)).toEqual([true, true, false]);

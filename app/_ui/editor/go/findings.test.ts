@@ -13,7 +13,7 @@ const unparsed = (message: string): Finding => ({
 });
 const offline: Finding = { kind: 'hindered', reason: 'offline' };
 
-test('the foot claims only what the compiler has said', () => {
+test('the editor’s status claims only what Go’s compiler has said', () => {
   const foot = (finding: Finding) => describeTypes({ ...stateOf(finding, null), checker: 'Go' });
   expect(foot(clean)).toBe('Go ready, 0 problems');
   expect(foot({ ...clean, hidden: true })).toBe('Go syntax only, 0 problems');
@@ -35,7 +35,7 @@ test('formatting keeps the text’s line endings, and says why if it cannot form
   expect(words(offline)).toContain('Check your connection');
 });
 
-test('a mark covers the name at the problem, and stays visible at the end of a line or of the file', () => {
+test('an error mark covers its name, and stays visible at the end of a line or file', () => {
   const lines = ['import "os"', '\tn.env.Sned(1)'];
   const marked = (line: number, column: number) => {
     const { startLineNumber, startColumn, endColumn } = markOf({ line, column, message: '' }, lines);

@@ -20,7 +20,7 @@ function refusing() {
   return { place, editor, triggered, allow, refusals: () => refusals };
 }
 
-test('paste and drop do nothing, and each says so', () => {
+test('the editor refuses a paste or a drop while pasting is off, and says so', () => {
   const { place, refusals } = refusing();
   expect(arrive(place, 'paste')).toBe(true);
   expect(arrive(place, 'drop')).toBe(true);
@@ -29,7 +29,7 @@ test('paste and drop do nothing, and each says so', () => {
   expect(refusals()).toBe(4);
 });
 
-test('typing still works', () => {
+test('a learner can still type while pasting is off', () => {
   const { place, editor, triggered, refusals } = refusing();
   expect(arrive(place, 'beforeinput', 'insertText')).toBe(false);
   editor.trigger('keyboard', 'type');
@@ -38,7 +38,7 @@ test('typing still works', () => {
   expect(refusals()).toBe(0);
 });
 
-test('Monaco’s own command, which reads the clipboard without an event, does nothing either', () => {
+test('the editor also refuses Monaco’s own paste command, which fires no event', () => {
   const { editor, triggered, refusals } = refusing();
   editor.trigger('keyboard', 'paste');
   expect(triggered).toEqual([]);

@@ -3,16 +3,19 @@ import { readSettings, stepFontSize } from './settings.ts';
 
 const defaults = { wordWrap: null, fontSize: 13, vim: false };
 
-test('settings come back as they were stored', () => {
+test('the editor’s settings come back as they were stored', () => {
   const settings = { wordWrap: true, fontSize: 18, vim: true };
   expect(readSettings(JSON.stringify(settings))).toEqual(settings);
 });
 
-test.each([null, '', '{', 'null', '7', '[]', '"vim"'])('stored text %j means the defaults', (stored) => {
-  expect(readSettings(stored)).toEqual(defaults);
-});
+test.each([null, '', '{', 'null', '7', '[]', '"vim"'])(
+  'the editor uses its default settings if the stored text is %j',
+  (stored) => {
+    expect(readSettings(stored)).toEqual(defaults);
+  },
+);
 
-test('a bad value does not cost the other settings', () => {
+test('one bad setting does not reset the others', () => {
   expect(readSettings('{"wordWrap":"yes","fontSize":9000,"vim":true}')).toEqual({ ...defaults, vim: true });
 });
 

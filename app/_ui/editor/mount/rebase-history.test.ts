@@ -8,7 +8,7 @@ function rebase(own: string[], theirs: string): string[] {
   return history.map((text) => text.replaceAll('\n', ' ')).reverse();
 }
 
-test('a tab that only followed has nothing to undo', () => {
+test('a tab that only followed another has nothing to undo', () => {
   expect(rebase(['a b'], 'a THEIRS b')).toEqual([]);
 });
 
@@ -20,17 +20,17 @@ test('edits on both sides of the other tab’s line are each undone in their own
   expect(rebase(['a b', 'a b last', 'x y a b last'], 'x y a THEIRS b last')).toEqual(['a THEIRS b', 'a THEIRS b last']);
 });
 
-test('deleted lines return next to a neighbour that is still there', () => {
+test('undo restores deleted lines next to a neighbour that still exists', () => {
   expect(rebase(['a gone b', 'a b'], 'TOP a B')).toEqual(['TOP a gone B']);
   expect(rebase(['a gone b', 'a b'], 'TOP A b')).toEqual(['TOP A gone b']);
   expect(rebase(['a gone b', 'a b'], 'A B')).toEqual([]);
 });
 
-test('the history ends at an edit whose lines the other tab has changed or separated', () => {
+test('undo stops at an edit whose lines the other tab has changed or separated', () => {
   expect(rebase(['a b', 'a1 b', 'a1 b2'], 'a1THEIRS b2')).toEqual(['a1THEIRS b']);
   expect(rebase(['a', 'a x y'], 'a x THEIRS y')).toEqual([]);
 });
 
-test('line endings make no difference', () => {
+test('line endings make no difference to the undo history', () => {
   expect(rebaseHistory('a\r\nmine', ['a'], 'THEIRS\na\nmine')).toEqual(['THEIRS\na']);
 });

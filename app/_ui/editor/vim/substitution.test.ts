@@ -38,17 +38,17 @@ const asInVim = [
   ['/\\//', 'a/b', 'ab'],
 ] as const;
 
-describe('a substitution', () => {
+describe('Vim’s substitute command', () => {
   it.each(asInVim)(':s%s changes %j as Vim does', (written, before, after) => {
     expect(substituted(before, written)).toBe(after);
   });
 
-  it('stays inside its range', () => {
+  it('a substitution stays inside its range', () => {
     expect(substituted('a\na\na', '/a/b/', { first: 1, last: 1 })).toBe('a\nb\na');
     expect(substituted('a\na\na', '/a/b/', { first: 0, last: 0 })).toBe('b\na\na');
   });
 
-  it('repeats the last search and the last replacement, and matches case there too', () => {
+  it('a substitution can reuse the last search and replacement, and still matches case', () => {
     const earlier = { pattern: /\bnode\b/im, replacement: 'peer' };
     expect(substituted('Node node', '//~s/', { earlier })).toBe('Node peers');
     expect(substituted('Node node', '', { earlier })).toBe('Node peer');
@@ -62,7 +62,7 @@ describe('a substitution', () => {
     ['/\\(a/b/', 'Invalid pattern: \\(a'],
     ['//b/', 'There is no earlier pattern to repeat'],
     [' a/b/', 'Write it as :s/old/new/'],
-  ])('refuses :s%s rather than guess', (written, message) => {
+  ])('the editor refuses :s%s rather than guess', (written, message) => {
     expect(() => readSubstitution(written, nothingEarlier)).toThrow(message);
   });
 });

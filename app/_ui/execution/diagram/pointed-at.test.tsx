@@ -10,11 +10,11 @@ const [one, two]: [Trace, Trace] = [
   { nodes: 1, events: [event, { ...event, at: 1 }] },
 ];
 
-it('puts no small print under a diagram until the reader points at an event', () => {
+it('a diagram has no caption until the reader points at an event', () => {
   expect(renderToStaticMarkup(<SpaceTime trace={two} title="Two events" list={false} />)).not.toContain('<p ');
 });
 
-it('counts the events around the one under the pointer, unless it is the only one', () => {
+it('the caption counts the events around the chosen one, unless it is the only one', () => {
   expect(renderToStaticMarkup(<PointedAt trace={two} pointed={1} relations={['past', 'self']} />)).toContain(
     '1 before it',
   );

@@ -38,25 +38,25 @@ const reasonFor = (file: Uint8Array | string) => {
   return read.kind === 'refused' ? read.reason : 'read';
 };
 
-describe('an execution as a file', () => {
-  it('comes back as it was, with every optional field', () => {
+describe('an exported execution', () => {
+  it('an exported execution reads back unchanged, with every optional field', () => {
     expect(readExecution(text)).toEqual({ kind: 'read', execution });
   });
 
-  it('keeps the state of a payment whose key is __proto__', () => {
+  it('an export keeps the state of a payment whose key is __proto__', () => {
     const file = text.replace('"votedFor":null', '"__proto__":"in_progress"');
     const read = readExecution(file);
     expect(read.kind === 'read' && writeExecution(read.execution)).toBe(file);
   });
 
-  it('has a line for each event and each decision of its schedule', () => {
+  it('an export has one line per event and per decision', () => {
     const lines = text.split('\n');
     expect(lines.filter((line) => /"at":/.test(line))).toHaveLength(2);
     expect(lines).toContain('    {"kind":"deliver","message":3},');
     expect(lines[1]).toBe('  "format": "quorum-dojo-execution",');
   });
 
-  it('may be of code that threw, or of code that passed', () => {
+  it('an export can hold a crash or a pass', () => {
     const { invariant: _, ...thrown } = execution;
     const passed: ExportedExecution = {
       kata: 'raft-election',
@@ -68,7 +68,7 @@ describe('an execution as a file', () => {
       expect(readExecution(writeExecution(other))).toEqual({ kind: 'read', execution: other });
   });
 
-  it('opens however an editor saved it', () => {
+  it('an export reads back in UTF-8 or UTF-16, with Windows line endings', () => {
     const windows = text.replaceAll('\n', '\r\n');
     const utf16 = Buffer.from(windows, 'utf16le');
     const files = {
@@ -85,7 +85,7 @@ describe('an execution as a file', () => {
   });
 });
 
-describe('a file that is not an execution is refused with a reason', () => {
+describe('a file that is not an execution', () => {
   it.each([
     ['cut off anywhere', text.slice(0, 700), 'This file is truncated. Export or copy it again.'],
     ['cut off after a brace', text.slice(0, text.indexOf('},') + 1), /truncated/],
@@ -113,11 +113,11 @@ describe('a file that is not an execution is refused with a reason', () => {
       changed({ trace: { ...execution.trace, nodes: 1 } }),
       /damaged at trace\.events\[1\]\.node: there is no node 1/,
     ],
-  ])('%s', (_, file, reason) => {
+  ])('the reader explains why it refuses a bad file (%s)', (_, file, reason) => {
     expect(reasonFor(file)).toEqual(typeof reason === 'string' ? reason : expect.stringMatching(reason));
   });
 
-  it('in a legacy encoding', () => {
+  it('the reader refuses a file in a legacy encoding', () => {
     expect(reasonFor(Buffer.from('{"message":"é"}', 'latin1'))).toBe('This file is not UTF-8 or UTF-16 text.');
   });
 });

@@ -13,15 +13,15 @@ const frame: Frame = {
   measure: tenEach,
 };
 
-describe('a drawing as a file of its own', () => {
-  it('says which rule broke and how, above the drawing', () => {
+describe('an exported diagram', () => {
+  it('an exported diagram’s caption says which rule broke and how', () => {
     const text = svgText(framedDrawing([{ name: 'path', attributes: { d: 'M0 0H9' }, children: [] }], frame));
     expect(text).toMatch(/^<svg xmlns="http:\/\/www.w3.org\/2000\/svg" width="460" /);
     expect(text).toContain('<title>single-leader-per-term</title>');
     expect(text.indexOf('>Two led.</text>')).toBeLessThan(text.indexOf('<path d="M0 0H9"/>'));
   });
 
-  it('takes no markup, no script and nothing that XML cannot hold from a submission', () => {
+  it('a submission cannot put markup, scripts or invalid XML into an exported diagram', () => {
     const hostile = '</text><script>alert(1)</script>" onload="x\u0000\ud800&';
     const text = svgText(framedDrawing([], { ...frame, title: hostile, sentence: hostile, description: hostile }));
     expect(text).not.toMatch(/<script|" onload|&(?!lt;|gt;|amp;|quot;)/);
@@ -29,7 +29,7 @@ describe('a drawing as a file of its own', () => {
     expect(text.isWellFormed()).toBe(true);
   });
 
-  it('wraps between words, breaks only words wider than a line, and limits the lines', () => {
+  it('a caption wraps between words, splits only overlong ones, and has a limited length', () => {
     expect(wrapped('one two three', 80, tenEach)).toEqual(['one two', 'three']);
     expect(wrapped('a 1234567890 b', 40, tenEach)).toEqual(['a', '1234', '5678', '90 b']);
     expect(wrapped('x '.repeat(5000).trim(), 10, tenEach)).toHaveLength(8);
@@ -41,7 +41,7 @@ describe('a drawing as a file of its own', () => {
     ['color(srgb 1 0.5 0 / 0.25)', '#ff8000', 0.25],
     ['none', 'none', 1],
     ['url(#hatch)', 'url(#hatch)', 1],
-  ])('knows %s as old viewers do', (computed, colour, opacity) => {
+  ])('an export writes the colour %s so that old viewers understand it', (computed, colour, opacity) => {
     expect(plainColour(computed)).toEqual({ colour, opacity });
   });
 });

@@ -6,6 +6,6 @@ it.each([
   ['../..\\ Élection:\n“one”?', 'election-one.svg'],
   ['選挙', 'execution.svg'],
   ['x'.repeat(5000), `${'x'.repeat(100)}.svg`],
-])('a file may be called %j on every system', (title, name) => {
+])('an export titled %j gets a file name that every system accepts', (title, name) => {
   expect(fileName(title, 'svg')).toBe(name);
 });

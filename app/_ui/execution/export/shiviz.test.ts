@@ -57,7 +57,7 @@ const trace: Trace = {
   ],
 };
 
-it('says where a log for ShiViz leaves events out', () => {
+it('a ShiViz log says where it omits events', () => {
   const entries = parse(writeShiviz(executionOf({ ...trace, omitted: [{ before: 2, events: 4910 }] })));
   expect(entries[2]!.event).toMatch(/; after 4,910 more events$/);
 });
@@ -65,12 +65,12 @@ it('says where a log for ShiViz leaves events out', () => {
 describe('a log for ShiViz', () => {
   const entries = parse(writeShiviz(executionOf(trace)));
 
-  it('holds every event with its host', () => {
+  it('a ShiViz log holds every event with its host', () => {
     expect(entries.map(({ host }) => host)).toEqual(['Node-0', 'Node-2', 'Node-1', 'Network', 'Node-2', 'Node-0']);
     expect(entries[2]!.event).toMatch(/^2 ms: Receives .*RequestVote/);
   });
 
-  it('tells the same causal order as the picture', () => {
+  it('a ShiViz log has the same causal order as the diagram', () => {
     const direct = causality(trace);
     entries.forEach((b, j) => {
       const relations = relationsTo(direct, j);
@@ -80,12 +80,12 @@ describe('a log for ShiViz', () => {
     });
   });
 
-  it('shows that a message was lost, and lets nobody learn of it', () => {
+  it('a ShiViz log shows a lost message, and no node learns of it', () => {
     expect(entries[3]!.clock).toEqual({ 'Node-0': 1, Network: 1 });
     expect(entries[4]!.clock).toEqual({ 'Node-2': 2 });
   });
 
-  it('counts each host from 1 without a gap, as ShiViz demands', () => {
+  it('a ShiViz log counts each host’s events from 1 without a gap', () => {
     const counts = new Map<string, number>();
     for (const { host, clock } of entries) {
       counts.set(host, (counts.get(host) ?? 0) + 1);
@@ -93,12 +93,12 @@ describe('a log for ShiViz', () => {
     }
   });
 
-  it('is read the same when it is pasted, with the expression that ShiViz begins with', () => {
+  it('a pasted log reads the same with ShiViz’s default expression', () => {
     const pasted = [...writeShiviz(executionOf(trace)).matchAll(/(?<event>.*)\n(?<host>\S*) (?<clock>{.*})/g)];
     expect(pasted.map(({ groups }) => groups!.event)).toEqual(entries.map(({ event }) => event));
   });
 
-  it('survives any submission text and lane name', () => {
+  it('a ShiViz log survives any text or lane name from a submission', () => {
     const says = (type: string, node: number): TraceEvent => ({
       at: 0,
       node,

@@ -30,7 +30,7 @@ const execution: ExportedExecution = {
   },
 };
 
-it('writes an execution as plain text: the sentence, who did what when, and where it broke', () => {
+it('a text export gives the verdict’s sentence, each event, and where the rule broke', () => {
   const [title, , sentence, , first, beats, broken, , replay] = storyText(execution).split('\n');
   expect(title).toBe('raft-election: one-vote-per-term');
   expect(sentence).toBe('Node 1 voted for node 0 at 3.5 ms (1) and for itself at 20 ms (2).⟨U+202E⟩');

@@ -25,24 +25,24 @@ const trace: Trace = {
 const between = (one: number, another: number) => pairInWords(trace, causality(trace), one, another);
 
 describe('two events of a run', () => {
-  it('are explained by the messages that link them, in either order of choosing', () => {
+  it('a run names the messages that link two events, whichever is picked first', () => {
     const way =
       'process 0 sent a message at tick 0 that process 1 received at tick 2, then process 1 sent a message at tick 4 that process 2 received at tick 5';
     expect(between(0, 5)).toBe(`Tick 0 happened before tick 5: ${way}.`);
     expect(between(5, 0)).toBe(between(0, 5));
   });
 
-  it('of one process need no message', () => {
+  it('two events on one process are ordered without a message', () => {
     expect(between(1, 5)).toBe('Tick 1 happened before tick 5: both belong to process 2.');
   });
 
-  it('are concurrent because neither process had heard so much of the other', () => {
+  it('a run explains concurrent events by what each process had not yet heard', () => {
     expect(between(3, 4)).toBe(
       'Neither happened before the other. At tick 4, process 1 knew about process 0 only up to tick 0, and at tick 3, process 0 knew nothing about process 1.',
     );
   });
 
-  it('may be none at all, as a submission’s own answer may name any number', () => {
+  it('a pair with an unknown or repeated event gets no explanation', () => {
     expect(between(3, 99)).toBe('');
     expect(between(-1, 3)).toBe('');
     expect(between(3, 3)).toBe('');

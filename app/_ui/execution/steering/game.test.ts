@@ -22,7 +22,7 @@ test('keys typed ahead of the engine act on the position that each one meets', a
   expect(moves).toEqual(levelNamed('Raft 6').shortest.slice(0, 5));
 });
 
-test('the choice stays while its message flies, and then goes to the newest', async () => {
+test('a message stays chosen while it is in flight, and then the newest one is chosen', async () => {
   const { type } = open('Raft 6');
   expect((await type('0 A 2')).chosen?.letter).toBe('A');
   expect((await type('X')).chosen?.letter).toBe('D');
@@ -64,7 +64,7 @@ test('only the goal ends a level, and an undo reopens it', async () => {
   expect([won, position.breaches.length]).toEqual([undefined, 1]);
 });
 
-test('a move that cannot be played leaves the position, and voids the keys behind it', async () => {
+test('a failed move keeps the position, and cancels the keys typed after it', async () => {
   const { type, engine, shown } = open('Raft 6');
   await type('0');
   const { play } = engine;
@@ -78,7 +78,7 @@ test('a move that cannot be played leaves the position, and voids the keys behin
   expect(shown.at(-1)).toMatchObject({ state: { moves: ['fire 0', 'fire 1'] }, trouble: null });
 });
 
-test('resumed moves count up to the first impossible one', async () => {
+test('a resumed game keeps its moves up to the first impossible one', async () => {
   expect((await open('Raft 6', ['fire 0', 'fire 9', 'fire 1']).type('2')).moves).toEqual(['fire 0', 'fire 2']);
 });
 
@@ -104,6 +104,6 @@ test.each([
   ['K with Caps Lock', 'K', press('K', 'KeyK')],
   ['Ctrl R', undefined, press('r', 'KeyR', 'Ctrl')],
   ['Ctrl 1', undefined, press('1', 'Digit1', 'Ctrl')],
-])('%s is the key %s', (_, key, pressed) => {
+])('a game reads %s as the key %s', (_, key, pressed) => {
   expect(gameKeyOf(pressed)).toBe(key);
 });

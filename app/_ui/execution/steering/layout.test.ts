@@ -9,7 +9,7 @@ const desk = { width: 660, height: 560 };
 const phone = { width: 390, height: 240 };
 const raft = async (...moves: string[]) => positionIn(await levelNamed('Raft 6').play(moves));
 
-test.each(levels)('the win of $name has whole labels and separate letters', async ({ play, shortest }) => {
+test.each(levels)('the winning position of $name has whole labels and separate letters', async ({ play, shortest }) => {
   const position = positionIn(await play(shortest));
   for (const box of [desk, phone]) {
     const layout = layOut(position, box);

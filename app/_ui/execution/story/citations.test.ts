@@ -18,14 +18,14 @@ const written = (message: string, of: Counterexample) =>
     .join('');
 
 describe('the causes of a violation', () => {
-  it('are numbered where the sentence mentions them, the last as the break', () => {
+  it('a verdict numbers each cause where it mentions it, and marks the violation', () => {
     const message = 'Process 0 sent at tick 1 and process 1 received it at tick 4: 3 is not larger than 3.';
     expect(written(message, counterexample([1, 4]))).toBe(
       'Process 0 sent at tick 1(1) and process 1 received it at tick 4<2>: 3 is not larger than 3.',
     );
   });
 
-  it('stay on one line with the word before them', () => {
+  it('a cause’s number stays on one line with the word before it', () => {
     expect(citedParts('Received at tick 4: too late.', counterexample([4]))).toEqual([
       { kind: 'text', text: 'Received at tick ' },
       { kind: 'cause', word: '4', number: 1, event: 4, broken: true },
@@ -33,7 +33,7 @@ describe('the causes of a violation', () => {
     ]);
   });
 
-  it('keep a unit, its number and their badge on one line', () => {
+  it('a time, its unit and its cause’s number stay on one line', () => {
     expect(citedParts('Voted at 41.7 ms for node 2.', counterexample([0], [41.7]))).toEqual([
       { kind: 'text', text: 'Voted at ' },
       { kind: 'cause', word: '41.7 ms', number: 1, event: 0, broken: true },
@@ -41,13 +41,13 @@ describe('the causes of a violation', () => {
     ]);
   });
 
-  it('are not mistaken for longer numbers', () => {
+  it('a longer number is not mistaken for a cause', () => {
     expect(written('At tick 0: at tick 12, then at tick 1.', counterexample([1]))).toBe(
       'At tick 0: at tick 12, then at tick 1<1>.',
     );
   });
 
-  it('may be mentioned as events of a trace or by their time', () => {
+  it('a sentence may cite a cause by its event or by its time', () => {
     expect(written('It said event 2 was before event 5.', counterexample([2, 5]))).toBe(
       'It said event 2(1) was before event 5<2>.',
     );
@@ -56,23 +56,23 @@ describe('the causes of a violation', () => {
     );
   });
 
-  it('are told apart if two happened at the same moment', () => {
+  it('two simultaneous causes get separate numbers', () => {
     expect(written('Node 0 at 177 ms, and node 1 at 177 ms.', counterexample([0, 1], [177, 177]))).toBe(
       'Node 0 at 177 ms(1), and node 1 at 177 ms<2>.',
     );
   });
 
-  it('read a decimal point as one', () => {
+  it('a cited time may have a decimal point', () => {
     expect(written('At 1417 ms nothing; late at 1417 ms, at 14.7 ms.', counterexample([0], [14.7]))).toBe(
       'At 1417 ms nothing; late at 1417 ms, at 14.7 ms<1>.',
     );
   });
 
-  it('follow the sentence if it does not mention them', () => {
+  it('causes that the sentence does not mention follow at its end', () => {
     expect(written('Nothing is cited.', counterexample([3]))).toBe('Nothing is cited.<1>');
   });
 
-  it('go where the judge says, regardless of the wording', () => {
+  it('the causes’ numbers go where the judge says, regardless of the wording', () => {
     const message = 'Request A moved money at 16 ms and was killed at 136 ms, and nobody heard.';
     const cited = [message.indexOf(' and was'), message.indexOf(', and nobody')];
     expect(written(message, { ...counterexample([0, 1], [136, 136]), cited })).toBe(
@@ -80,12 +80,12 @@ describe('the causes of a violation', () => {
     );
   });
 
-  it('are searched for if the judge’s positions cannot fit the sentence', () => {
+  it('the page searches for the causes if the judge’s positions do not fit the sentence', () => {
     for (const cited of [[], [900], [0], [12, 14]])
       expect(written('It came at 8 ms.', { ...counterexample([0], [8]), cited })).toBe('It came at 8 ms<1>.');
   });
 
-  it('are found by any way of writing a time, and not by their order', () => {
+  it('the page finds a cause by its time in any format, not by its order', () => {
     expect(
       written(
         'It came at 10.2 s, and at 2 min 30 s, at 24 h 1 min.',
@@ -94,7 +94,7 @@ describe('the causes of a violation', () => {
     ).toBe('It came at 10.2 s(2), and at 2 min 30 s<3>, at 24 h 1 min(1).');
   });
 
-  it('have one number each, however often the sentence cites them', () => {
+  it('a cause keeps one number, however often the sentence cites it', () => {
     expect(
       written('A vote came at 196.9 ms, and node 0 led at 196.9 ms.', counterexample([3, 3], [0, 1, 2, 196.9])),
     ).toBe('A vote came at 196.9 ms<1>, and node 0 led at 196.9 ms<1>.');

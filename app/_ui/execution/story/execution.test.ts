@@ -29,46 +29,46 @@ const crashed: Verdict = { ...provenance, kind: 'crashed', error: 'TypeError', c
 const sample = { nodes: 2, events: [] };
 const passed: Verdict = { ...provenance, kind: 'passed', bonus: [], bonusViolations: [broken('heals', true)], sample };
 
-it('finds every broken rule by its id, a bonus too', () => {
+it('the viewer finds every broken rule’s counterexample by its id, even a bonus’s', () => {
   expect(executionOf(failed, 'one-vote')).toMatchObject({ violation: { invariant: 'one-vote' } });
   expect(executionOf(passed, 'heals')).toMatchObject({ violation: { invariant: 'heals' } });
 });
 
-it('finds the execution of a crash, and a pass’s typical schedule', () => {
+it('the viewer finds a crash’s execution, and a pass’s typical schedule', () => {
   expect(executionOf(crashed, 'crash')).toMatchObject({ kind: 'crash', error: 'TypeError' });
   expect(executionOf(passed, 'sample')).toEqual({ kind: 'sample', trace: sample });
 });
 
-it('finds nothing that the verdict has not', () => {
+it('the viewer finds no execution that the verdict lacks', () => {
   expect(executionOf(failed, 'crash')).toBeNull();
   expect(executionOf(failed, 'sample')).toBeNull();
   expect(executionOf(crashed, 'one-vote')).toBeNull();
   expect(executionOf({ ...crashed, counterexample: undefined }, 'crash')).toBeNull();
 });
 
-it('opens the worst failure first, and nothing for a pass', () => {
+it('the viewer opens the worst failure first, and nothing for a pass', () => {
   expect([failed, crashed, passed].map(firstExecution)).toEqual(['one-leader', 'crash', null]);
 });
 
-it('knows no break in a typical schedule', () => {
+it('a typical schedule has no violation', () => {
   expect(shownOf({ kind: 'sample', trace: sample })).toEqual({ trace: sample, causes: [] });
 });
 
-it('has an address for every name', () => {
+it('an execution with any name has an address', () => {
   expect(executionPath('0193', 'one-leader')).toBe('/submissions/0193/executions/one-leader');
 });
 
 const unplayed = violationWithoutExecution({ invariant: 'short', message: 'Too long.', state: {} }, 1);
 const played = { ...unplayed.counterexample, schedule: [{ kind: 'request' }] };
 
-it('offers to take over a replay’s crash, if a browser can steer its kata and language', () => {
+it('a learner can take over a replay’s crash if a browser can steer its kata and language', () => {
   const crash = executionFound({ kind: 'crashed', error: 'Error', counterexample: played })!;
   expect(steerableIn(crash, 'payments-on-redis', 'javascript')).toBe(played);
   expect(steerableIn(crash, 'raft-election', 'go')).toBeNull();
   expect(steerableIn(crash, 'election-on-etcd', 'typescript')).toBeNull();
 });
 
-it('offers to take over neither a static rule nor a typical schedule', () => {
+it('a learner cannot take over a static rule or a typical schedule', () => {
   expect(steerableIn({ kind: 'violation', violation: unplayed }, 'idempotent-payments', 'typescript')).toBeNull();
   expect(steerableIn({ kind: 'sample', trace: played.trace }, 'raft-election', 'typescript')).toBeNull();
   expect(executionFound({ kind: 'broken', title: 'Short', violation: unplayed })).toBeNull();

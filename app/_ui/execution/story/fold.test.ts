@@ -24,7 +24,7 @@ const beating = (beats: number): Trace => ({
 const inShort = (line: Line) => (line.kind === 'event' ? line.index : line.what);
 const none = new Set<number>();
 
-test('heartbeats that change nothing are one line with their number', () => {
+test('heartbeats that change nothing fold into one line with their count', () => {
   expect(linesOf(beating(24), none)).toEqual([
     { kind: 'event', index: 0 },
     { kind: 'event', index: 1 },
@@ -32,7 +32,7 @@ test('heartbeats that change nothing are one line with their number', () => {
   ]);
 });
 
-test('folded heartbeats are called answered only if none lacks its answer', () => {
+test('folded heartbeats are called answered only if all of them are', () => {
   const answer = (at: number): TraceEvent => {
     const message = { id: at, from: 1, to: 0, type: 'AppendEntriesReply' };
     return { at, node: 0, kind: 'receive', message, state: state('Leader') };
@@ -48,14 +48,14 @@ test('a cited event keeps its line, and the rest folds around it', () => {
   expect(lines.map(inShort)).toEqual([0, 1, '9 heartbeats of node 0', 20, '15 heartbeats of node 0']);
 });
 
-test('a short run stays, and so does a heartbeat that changes something', () => {
+test('a short run of heartbeats stays unfolded, and so does one that changes something', () => {
   expect(linesOf(beating(1), none).every(({ kind }) => kind === 'event')).toBe(true);
   const steps = beating(10);
   steps.events[10] = { ...steps.events[10]!, state: state('Follower') };
   expect(linesOf(steps, none)).toContainEqual({ kind: 'event', index: 10 });
 });
 
-test('every event is in exactly one line, in order, among 50,000', () => {
+test('each of 50,000 events is in exactly one line, in order', () => {
   const trace = beating(25_000);
   const lines = linesOf(trace, new Set([7, 30_000]));
   const counted = lines.flatMap((line) => (line.kind === 'event' ? [line.index, line.index] : [line.first, line.last]));

@@ -9,7 +9,7 @@ const receive = (node: number, from: number, id: number) => on(node, 'receive', 
 const on = (node: number, kind: TraceEvent['kind'], message: TraceMessage) => ({ ...local(node), kind, message });
 const trace = (...events: TraceEvent[]): Trace => ({ nodes: 3, events });
 
-test('an event follows what its own node did before, and nothing of another node', () => {
+test('an event follows its own node’s earlier events, but not another node’s', () => {
   const causes = causality(trace(local(0), local(1), local(0)));
   expect(causalPast(causes, 2)).toEqual(new Set([2, 0]));
 });
@@ -38,12 +38,12 @@ test('a network event is in no event’s past or future', () => {
   expect(relationsTo(causes, 0)).toEqual(['self', null, 'concurrent']);
 });
 
-test('a receive that nothing sent, or that comes before its send, has only its own node’s past', () => {
+test('a receive without an earlier send has only its own node’s past', () => {
   const causes = causality(trace(receive(1, 0, 5), local(1), receive(1, 0, 6), send(0, 1, 6)));
   expect(causes).toEqual([[], [0], [1], []]);
 });
 
-test('past, future and concurrent share out all other events of the nodes', () => {
+test('every other node event is before, after or concurrent with a given one', () => {
   const whole = trace(send(0, 1, 1), local(2), receive(1, 0, 1), send(1, 2, 2), local(0), receive(2, 1, 2), local(2));
   const causes = causality(whole);
   whole.events.forEach((_, i) => {

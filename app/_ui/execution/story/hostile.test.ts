@@ -97,7 +97,7 @@ function textsIn(value: unknown): string[] {
 // eslint-disable-next-line no-control-regex -- these are what is looked for
 const unsafe = /[\u0000-\u0008\u000b-\u001f\u202a-\u202e]/;
 
-test('no reported state or message makes the words throw, overflow or reorder the text', () => {
+test('no hostile state or message makes a story throw, overflow or reorder its text', () => {
   const rules = [
     undefined,
     'money-moves-once-per-key',

@@ -12,12 +12,12 @@ const payments: Trace = {
   events: [{ at: 0, node: 0, kind: 'receive', message, state: {} }],
 };
 
-test('lanes are called as the trace calls them', () => {
+test('lanes keep the names that the trace gives them', () => {
   expect([laneName(payments, 0), laneInShort(payments, 0), laneName(payments, 1)]).toEqual(['Request A', 'A', 'Store']);
   expect(playedByJudge(payments).size).toBe(0);
 });
 
-test('nodes are called by their ids, processes by their numbers', () => {
+test('nodes are named by their ids, and processes by their numbers', () => {
   const { lanes: _, ...nodes } = payments;
   expect(laneName({ ...nodes, ids: [26, 3] }, 0)).toBe('Node 26');
   expect(laneInShort({ ...nodes, ids: [26, 3] }, 1)).toBe('N3');

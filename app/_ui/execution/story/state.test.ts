@@ -17,22 +17,22 @@ function lines({ rows }: StatePart): string[] {
 const part = (view: StateView, title: string): string[] =>
   lines(view.parts.find((one) => one.title.startsWith(title))!);
 
-describe('after two nodes have won one term', () => {
+describe('the state after two nodes win one term', () => {
   const view = stateReaderOf(twoLeaders)(13);
 
-  test('both are marked, and what this event changed', () => {
+  test('the state marks both leaders, and what the event changed', () => {
     expect(view.parts[0]!.columns).toEqual(['Node 0', 'Node 1', 'Node 2']);
     expect(part(view, 'Memory')).toEqual(['state Leader! Follower Leader*!', 'currentTerm 1 1 1', 'votedFor 0 2~ 2']);
   });
 
-  test('a vote that is not on disk is odd in memory and on disk, and a sentence says what it leads to', () => {
+  test('the state marks a vote that is not on disk, and explains the risk', () => {
     expect(part(view, 'Disk')).toEqual(['currentTerm 1 1 1', 'votedFor 0 null~ 2']);
     expect(view.notes).toContain(
       'Node 1 says that it voted for 2; its disk has no vote. A crash would let it vote again.',
     );
   });
 
-  test('the node that voted twice is found by its votes', () => {
+  test('the state shows which node voted twice', () => {
     expect(part(view, 'Votes in term 1')).toEqual(['given to 0 0 and 2! 2', 'received from 0 and 1 none 2 and 1*']);
   });
 
@@ -48,13 +48,13 @@ test('a node that is down has a disk and no memory', () => {
   expect(part(view, 'Disk')).toEqual(['currentTerm 1 1 1', 'votedFor 0 null 2']);
 });
 
-test('nodes that the judge plays are not shown, and those to come have not started', () => {
+test('the state omits the judge’s nodes, and says which nodes have not started yet', () => {
   const played: Trace = { ...twoLeaders, events: twoLeaders.events.filter(({ node }) => node === 0) };
   expect(part(stateReaderOf(played)(0), 'Memory')[0]).toBe('state Follower not shown not shown');
   expect(part(stateReaderOf(twoLeaders)(0), 'Memory')[0]).toBe('state Follower not started not started');
 });
 
-test('the judge’s votes, timers, the console and a cut network are shown if the trace has them', () => {
+test('the state shows votes, timers, console output and partitions if the trace has them', () => {
   const last = twoLeaders.events[13]!;
   const event = {
     ...last,
@@ -75,10 +75,10 @@ test('the judge’s votes, timers, the console and a cut network are shown if th
   expect(view.console).toBe('won term 1⟨U+202E⟩');
 });
 
-describe('after a customer has paid twice', () => {
+describe('the state after a double charge', () => {
   const view = stateReaderOf(paidTwice)(13);
 
-  test('the money comes first, with its sum', () => {
+  test('a payment’s state shows the money first, with its sum', () => {
     expect(part(view, 'Money moved')).toEqual([
       'ch_1 17 ms B 19.99 EUR',
       'ch_2 26 ms* A* 19.99 EUR*',
@@ -86,7 +86,7 @@ describe('after a customer has paid twice', () => {
     ]);
   });
 
-  test('the record appears beside its previous value, and a change of writer is marked', () => {
+  test('the state shows an idempotency record’s previous value, and marks a change of writer', () => {
     expect(view.parts[1]).toMatchObject({ title: 'Store, order-81', columns: ['at 9 ms', 'now'] });
     expect(part(view, 'Store')).toEqual([
       'status in_progress completed',
@@ -104,7 +104,7 @@ describe('after a customer has paid twice', () => {
   });
 });
 
-test('the judge’s clocks appear only if they differ', () => {
+test('the judge’s clocks appear only if they differ from the learner’s', () => {
   const right = localEvent(0, 0, { lamport: 1, vector: [1, 0] });
   const wrong = { ...localEvent(1, 1, { lamport: 1, vector: [1, 1] }), ledger: { lamport: 1, vector: [0, 1] } };
   const trace = traceOf(2, right, wrong);
@@ -113,7 +113,7 @@ test('the judge’s clocks appear only if they differ', () => {
   expect(part(stateReaderOf(trace)(1), 'Expected by the judge')).toEqual(['Lamport 1 1', 'vector [1,0] [0,1]']);
 });
 
-test('a record that has expired says when, and how long it had to live when it was written', () => {
+test('an expired idempotency record shows when it expired, and its original lifetime', () => {
   const later = { ...paidTwice.events[0]!, at: 90_000_000, sent: [] };
   const view = stateReaderOf({ ...paidTwice, events: [...paidTwice.events, later] })(14);
   expect(part(view, 'Store').at(-1)).toBe('expires in 24 h none');
@@ -132,7 +132,7 @@ test('a simulation’s message that nobody receives stays in flight', () => {
   ]);
 });
 
-test('a disk that caught up after a message was sent does not pass for saved in time', () => {
+test('a disk write after a send does not count as saved in time', () => {
   const { notes } = stateReaderOf(twoLeaders, { rule: 'durable-before-send', causes: [3] })(3);
   expect(notes).toEqual(['The table shows the disk after this event, not when node 0 sent its message.']);
 });

@@ -14,8 +14,8 @@ const story = (trace: Trace, cited = {}): string[] => {
 const labels = (trace: Trace, cited = {}): string[] =>
   trace.events.map((_, index) => tellingOf(trace, cited).event(index).label.join(' / '));
 
-describe('two leaders of one term', () => {
-  test('have a story of who asked whom, and with what result', () => {
+describe('two leaders in one term', () => {
+  test('an election’s story says who asked whom, and with what result', () => {
     expect(story(twoLeaders, twoLeadersCited).slice(3)).toEqual([
       'Election timer fires: candidate of term 1, votes for itself',
       'Election timer fires: candidate of term 1, votes for itself',
@@ -31,7 +31,7 @@ describe('two leaders of one term', () => {
     ]);
   });
 
-  test('can be understood from the picture’s labels alone', () => {
+  test('the diagram’s labels alone explain how two nodes became leader', () => {
     expect(labels(twoLeaders, twoLeadersCited).filter((label) => label !== '')).toEqual([
       'timer fires / candidate of term 1',
       'timer fires / candidate of term 1',
@@ -46,11 +46,11 @@ describe('two leaders of one term', () => {
     ]);
   });
 
-  test('are nodes by their own ids', () => {
+  test('an election’s story names nodes by their own ids', () => {
     expect(story({ ...twoLeaders, ids: [11, 20, 31] })[5]).toContain('RequestVote from node 11');
   });
 
-  test('have message labels that give the term only if it is not the receiver’s', () => {
+  test('a message’s label gives its term only if the receiver’s differs', () => {
     const telling = tellingOf(twoLeaders);
     const granted = twoLeaders.events[8]!.message!;
     expect(telling.message(twoLeaders.events[5]!.message!)).toEqual({
@@ -69,7 +69,7 @@ describe('two leaders of one term', () => {
 });
 
 describe('a customer who pays twice', () => {
-  test('is told call by call', () => {
+  test('a payment’s story goes call by call', () => {
     expect(story(paidTwice, paidTwiceCited).slice(6)).toEqual([
       'Receives A’s insert claim: answers true',
       'Receives B’s insert claim: answers false',
@@ -82,7 +82,7 @@ describe('a customer who pays twice', () => {
     ]);
   });
 
-  test('can be understood from the picture’s labels alone', () => {
+  test('the diagram’s labels alone explain a double charge', () => {
     expect(labels(paidTwice, paidTwiceCited).filter((label) => label !== '')).toEqual([
       'key order-81, 19.99 EUR',
       'same request again',
@@ -107,30 +107,30 @@ test('a wrong clock appears beside the expected one', () => {
   expect(labels(event([1, 0], { lamport: 3, vector: [1, 0] }))).toEqual(['Lamport 1 / should be 3']);
 });
 
-test('a source that breaks a rule by itself has no process that did anything', () => {
+test('a static rule’s story does not claim that a process did anything', () => {
   const trace: Trace = { nodes: 1, events: [{ at: 0, node: 0, kind: 'local', state: { lines: 41 } }] };
   expect(story(trace, { violatedAt: 0, rule: 'handler-under-30-lines' })).toEqual([
     'The source is checked: 41 lines of code, must be under 30',
   ]);
 });
 
-describe('the picture names the cause', () => {
+describe('the cause in a diagram', () => {
   const changed = (trace: Trace, changes: Record<number, Partial<TraceEvent>>): Trace => ({
     ...trace,
     events: trace.events.map((event, index) => ({ ...event, ...changes[index] })),
   });
 
-  test('of a node that saved its term and does not load it', () => {
+  test('the diagram shows that a node saved its term but did not load it', () => {
     const trace = changed(twoLeaders, { 10: { state: { currentTerm: 0, votedFor: null, state: 'Follower' } } });
     expect(labels(trace)[10]).toBe('restarts in term 0, / its disk has term 1');
   });
 
-  test('of a second leader whose own vote was spent', () => {
+  test('the diagram shows that a second leader had already spent its own vote', () => {
     const trace = changed(twoLeaders, { 13: { ledger: { votes: { given: [0, 2], held: [2, 1] } } } });
     expect(labels(trace, twoLeadersCited)[13]).toBe('second leader of term 1 / after voting twice');
   });
 
-  test('of a late election, if a refusal moved the timer', () => {
+  test('the diagram shows that a refusal moved the timer and delayed an election', () => {
     const cited = { rule: 'election-not-late', causes: [4, 6, 13], violatedAt: 13 };
     const refusal = (due: number) =>
       labels(changed(twoLeaders, { 4: { timers: [400] }, 6: { timers: [due] } }), cited)[6];
@@ -138,14 +138,14 @@ describe('the picture names the cause', () => {
     expect(refusal(400)).toBe('refuses node 0 / has voted for itself');
   });
 
-  test('of a vote that arrives twice', () => {
+  test('the diagram shows that a vote arrived twice', () => {
     const first = twoLeaders.events[8]!.message!;
     const second = { ...first, id: 99 };
     const telling = tellingOf(changed(twoLeaders, { 11: { message: second } }));
     expect([first, second].map((message) => telling.message(message)?.label)).toEqual(['granted', 'granted again']);
   });
 
-  test('of a second charge under another downstream key', () => {
+  test('the diagram shows that a second charge used another downstream key', () => {
     const under = (index: number, idempotencyKey: string) => ({
       message: { ...paidTwice.events[index]!.message!, body: { idempotencyKey } },
     });
@@ -153,7 +153,7 @@ describe('the picture names the cause', () => {
     expect(labels(changed(paidTwice, { 10: under(10, 'a'), 13: under(13, 'a') }))[8]).toBe('');
   });
 
-  test('of a wrong merge, by what the message carried', () => {
+  test('the diagram explains a wrong merge by what the message carried', () => {
     const message = { id: 0, from: 0, to: 1, body: { lamport: 3, vector: [3, 0] } };
     const trace: Trace = {
       nodes: 2,

@@ -20,14 +20,14 @@ const counterexample = (violatedAt: number, of: Trace = trace, causes = [violate
   violatedAt,
 });
 
-test('an election ends at its violation, and remembers which messages arrive later', () => {
+test('an election’s story ends at its violation, and notes which messages arrive later', () => {
   const told = upToTheBreak(counterexample(1));
   expect(told.trace.events).toEqual(trace.events.slice(0, 2));
   expect(told.arrivesLater).toEqual(new Set([7]));
   expect(told.after).toBe(1);
 });
 
-test('one that ends with the break is whole', () => {
+test('an election that ends with its violation stays whole', () => {
   expect(upToTheBreak(counterexample(2))).toEqual({
     trace,
     causes: [2],
@@ -38,7 +38,7 @@ test('one that ends with the break is whole', () => {
   });
 });
 
-test('a trace of another kata is never cut', () => {
+test('another kata’s trace is never trimmed', () => {
   const clocks = { nodes: 1, events: [event(1, { state: { vector: [1] } }), event(2, { state: { vector: [2] } })] };
   expect(upToTheBreak(counterexample(0, clocks))).toMatchObject({ trace: clocks, after: 0, idle: 0 });
 });
@@ -47,7 +47,7 @@ const term = (currentTerm: number) => ({ state: { currentTerm } });
 const inTermTwo = [40, 50, 60].map((at) => event(at, term(2)));
 const ticking = traceOf(2, event(0, { kind: 'start' }), event(10), event(20, { node: 1 }), event(30), ...inTermTwo);
 
-test('timers that changed nothing are left out, and causes are numbered among what is left', () => {
+test('a story omits timers that changed nothing, and renumbers its causes', () => {
   const told = upToTheBreak(counterexample(5, ticking, [1, 4, 5]));
   expect(told.trace.events.map(({ at }) => at)).toEqual([0, 10, 20, 40, 50]);
   expect(told).toMatchObject({ causes: [1, 3, 4], violatedAt: 4, idle: 1, after: 1 });

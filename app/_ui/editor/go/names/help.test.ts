@@ -42,8 +42,8 @@ const persistent = ['CurrentTerm', 'VotedFor', 'Log'];
 const requestVote = ['Term', 'CandidateID', 'LastLogIndex', 'LastLogTerm', 'GetTerm'];
 const voteReply = ['Term', 'VoteGranted', 'GetTerm'];
 
-describe('after a dot', () => {
-  test('the package lists its exported names, under any name that the file gives it', () => {
+describe('completions after a dot', () => {
+  test('a package offers its exported names under any import name', () => {
     const names = offered(inNode('raft.‸'));
     expect(names).toEqual(expect.arrayContaining(['Env', 'None', 'Leader', 'RequestVote']));
     expect(names).not.toContain('GetTerm');
@@ -75,7 +75,7 @@ describe('after a dot', () => {
     ['timer := time.AfterFunc(time.Second, func() {})\ntimer.‸', ['C', 'Reset', 'Stop']],
     ['raft.Leader.‸', ['String']],
     ['from.‸', []],
-  ])('%j resolves', (body, names) => expect(offered(inNode(body))).toEqual(names));
+  ])('the editor offers the right members after %j', (body, names) => expect(offered(inNode(body))).toEqual(names));
 
   test('a type switch gives its variable the type of each case', () => {
     const inCase = (label: string) =>
@@ -85,7 +85,7 @@ describe('after a dot', () => {
     expect(inCase('default:')).toEqual(['GetTerm']);
   });
 
-  test('a variable ends with its block', () => {
+  test('a variable goes out of scope at the end of its block', () => {
     expect(offered(inNode('if m, ok := m.(raft.RequestVote); ok {\nm := n.env\n}\nm.‸'))).toEqual(['GetTerm']);
   });
 
@@ -95,9 +95,11 @@ describe('after a dot', () => {
     ['req.Header.‸', ['Get']],
     ['record, found, err := env.Store.Get("key")\nrecord.Response.‸', ['Status', 'Body']],
     ['_, err := env.Processor.Charge(req.Body, "")\nerr.‸', ['Error']],
-  ])('%j resolves in payments', (body, names) => expect(offered(inHandler(body), payments)).toEqual(names));
+  ])('the editor offers the payments contract’s members after %j', (body, names) =>
+    expect(offered(inHandler(body), payments)).toEqual(names),
+  );
 
-  test('an embedded struct lends its fields', () => {
+  test('a struct offers the fields of its embedded struct', () => {
     const source = 'package solution\nfunc Verify(a, trace []clocks.Event) {\n\ta[0].‸\n}';
     expect(offered(source, clocks)).toEqual(['Process', 'Kind', 'MessageID', 'Stamp', 'Lamport', 'Vector']);
   });
@@ -117,27 +119,27 @@ describe('after a dot', () => {
     ['package solution\nimport "sync"\n', 'package solution\nimport "sync"\nimport "time"\n'],
     ['package solution\nimport (\n\t"sync"\n)\n', 'package solution\nimport (\n\t"time"\n\t"sync"\n)\n'],
     ['package solution\nimport "time"\n', 'package solution\nimport "time"\n'],
-  ])('a package’s name brings its import to %j', (heading, expected) => {
+  ])('completing a package’s name adds its import to %j', (heading, expected) => {
     const { offset, text } = completionsAt(...at(`${heading}var d = time.‸`), raft)[0]!.adds ?? { offset: 0, text: '' };
     expect(heading.slice(0, offset) + text + heading.slice(offset)).toBe(expected);
   });
 });
 
-describe('in a composite literal', () => {
-  test('the fields that are left are offered as keys', () => {
+describe('completions in a composite literal', () => {
+  test('a struct literal offers its remaining fields as keys', () => {
     const found = completionsAt(...at(inNode('n.env.Send(from, raft.RequestVoteReply{Term: 1, ‸})')), raft);
     expect(found).toMatchObject([{ name: 'VoteGranted', isKey: true }]);
     expect(offered(inNode('_ = &raft.Status{\nState: raft.Leader,\n‸\n}'))).toEqual(['Persistent']);
     expect(offered(inNode('_ = raft.Status{Persistent: raft.Persistent{‸}}')).slice(0, 3)).toEqual(persistent);
   });
 
-  test('an element needs no type of its own', () => {
+  test('a literal’s element gets completions without naming its type', () => {
     const source =
       'package solution\nvar FailureModes = []payments.FailureMode{\n\t{},\n\t{Fault: "", Charges: 1, ‸},\n}';
     expect(offered(source, payments)).toEqual(['Response', 'RetryResponse', 'Because']);
   });
 
-  test('a value, and a function’s body after a struct’s name, get the names in scope, the nearest first', () => {
+  test('a field’s value and a function’s body get the names in scope, nearest first', () => {
     expect(offered(inNode('_ = raft.RequestVote{Term: ‸}')).slice(0, 3)).toEqual(['m', 'from', 'n']);
     expect(offered(inHandler('‸'), payments).slice(0, 2)).toEqual(['req', 'env']);
   });
@@ -150,7 +152,7 @@ test.each(['// see raft.‸', '_ = "raft.‸"', '_ = `\nraft.‸`', '/* n.‸ */
   },
 );
 
-test('a bracket that is left open spoils nothing after its function', () => {
+test('an unclosed bracket does not spoil completions in later functions', () => {
   expect(offered(inNode('if from > 0 {\nn.env.Send(from, n.env.‸'))).toEqual(env);
 });
 
@@ -190,7 +192,7 @@ test('a hidden contract reveals nothing, but the learner’s own names and the l
   expect(hoverAt(...at(inNode('_ = raft.N‸one')), hidden)).toBeUndefined();
 });
 
-test('no half-typed source, and no type that contains itself, makes it throw', () => {
+test('Go’s help survives half-typed sources and recursive types', () => {
   const source = inNode(
     'switch m := m.(type) {\ncase raft.RequestVote:\nfor i := 0; i < 3; i++ { go func(a, b int) (c []int) { x := <-n.inbox }() }\n}',
   ).concat(

@@ -12,20 +12,20 @@ import { eventOnTheAxis, hairlineOf, onTheAxis } from '../shapes/ticks.ts';
 const words = (trace: Trace) => partitionsOf(trace).map((partition) => partitionInWords(namesOf(trace), partition));
 
 describe('the order of lanes', () => {
-  test('puts requests beside the store and the processor', () => {
+  test('a diagram puts requests beside the store and the processor', () => {
     const lanes = ['Request A', 'Request B', 'Request C', 'Store', 'Processor'];
     const places = placesOf({ nodes: 5, lanes, events: [] });
     const order = lanes.toSorted((a, b) => places[lanes.indexOf(a)]! - places[lanes.indexOf(b)]!);
     expect(order).toEqual(['Request A', 'Store', 'Request B', 'Processor', 'Request C']);
   });
 
-  test('keeps the sides of a partition together', () => {
+  test('a diagram keeps each side of a partition together', () => {
     const cuts = [0, 2].flatMap((a) => [1, 3, 4].flatMap((b) => cutBetween(a, b, 5)));
     const places = placesOf({ nodes: 5, events: [], cuts });
     expect(Math.abs(places[0]! - places[2]!)).toBe(1);
   });
 
-  test('is the order of the nodes by default', () => {
+  test('lanes follow the nodes’ order by default', () => {
     expect(placesOf({ nodes: 4, events: [], cuts: cutBetween(0, 1, 5) })).toEqual([0, 1, 2, 3]);
   });
 });
@@ -49,25 +49,25 @@ describe('the time axis', () => {
   const ticks = (trace: Trace) => layoutSpaceTime(trace, { size: 'full', width: 806 }).ticks.map(({ text }) => text);
   const requests = of([0, 8, 150_008, 150_018, 150_028, 150_038], ['Request A']);
 
-  test('has round moments', () => {
+  test('the time axis shows round times', () => {
     expect(ticks(of([161, 163, 166, 168, 171, 174]))).toEqual(['165', '170']);
   });
 
-  test('shows a late request’s start in full, and counts on from there', () => {
+  test('the time axis shows a late request’s start in full, and counts on from there', () => {
     expect(ticks(requests)).toEqual(expect.arrayContaining(['0', '2 min 30 s', '+20']));
   });
 
-  test('names the moments that the sentence names, and round ones between them', () => {
+  test('the time axis shows the times that the verdict cites, and round ones between them', () => {
     const trace = of([0, 161.4, 163, 166, 168, 171, 174.2]);
     const { ticks } = layoutSpaceTime(trace, { size: 'full', width: 806, violatedAt: 6, causes: [1, 4, 6] });
     expect(ticks.map(({ text }) => text)).toEqual(expect.arrayContaining(['161.4', '168']));
   });
 
-  test('tells two late events apart', () => {
+  test('the time axis tells two late events apart', () => {
     expect([2, 5].map((index) => eventOnTheAxis(requests, index))).toEqual(['2 min 30 s', '+30 ms']);
   });
 
-  test('says moments as the sentences do', () => {
+  test('the time axis writes times as the verdict does', () => {
     const said = [168.44, 10_144, 150_000, 86_100_000].map((at) => onTheAxis(requests, at));
     expect(said).toEqual(['168.4', '10.1 s', '2 min 30 s', '23 h 55 min']);
     expect(onTheAxis(of([]), 27_712.3)).toBe('27712.3');
@@ -82,7 +82,7 @@ test('lane names are abbreviated if full ones would touch', () => {
   expect(narrow.map(({ text }) => text)).toEqual(['A', 'B', 'Store', 'Processor']);
 });
 
-test('texts are measured, broken and cut to a width', () => {
+test('a label wraps or is clipped to fit its width', () => {
   expect(textWidth('iii', 12)).toBeLessThan(textWidth('mmm', 12));
   const spaces = breakingSpaces(['node']);
   expect(wrapped('votes for node 2', 12, 60, 3, spaces)).toEqual(['votes for', 'node 2']);

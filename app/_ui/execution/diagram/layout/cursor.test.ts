@@ -7,8 +7,8 @@ import { windowAt, within } from './window.ts';
 const { trace, violatedAt, causes } = twoLeaders;
 const layout = layoutSpaceTime(trace, { size: 'full', width: 806, violatedAt, causes });
 
-describe('stepping through a picture', () => {
-  test('uncovers each event, and none of a later moment', () => {
+describe('the diagram’s cursor', () => {
+  test('each step uncovers its event, but no later one', () => {
     trace.events.forEach((event, index) => {
       const stop = stopAt(layout, index, violatedAt)!;
       expect(stop.at).toMatchObject({ index, y: stop.y });
@@ -19,7 +19,7 @@ describe('stepping through a picture', () => {
     });
   });
 
-  test('shows the messages that are under way, from their sending until they arrive', () => {
+  test('the cursor shows a message in flight from its send until its arrival', () => {
     const underWay = (index: number) => flightsAt(layout.messages, stopAt(layout, index)!, index).length;
     expect(underWay(2)).toBe(0);
     // Node 0 asks both others, and the network duplicates one request.

@@ -28,7 +28,7 @@ const threeProcesses: Trace = {
 const mini = { size: 'mini', width: 376 } as const;
 
 describe('a diagram of three processes', () => {
-  test('has a lane for each, in order from left to right within its width', () => {
+  test('a diagram fits one lane per process into its width, from left to right', () => {
     const { lanes, heads } = layoutSpaceTime(threeProcesses, mini);
     const xs = lanes.map((lane) => lane.x);
     expect(xs).toEqual(xs.toSorted((a, b) => a - b));
@@ -37,7 +37,7 @@ describe('a diagram of three processes', () => {
     expect(heads.map((head) => head.text)).toEqual(['Process 0', 'Process 1', 'Process 2']);
   });
 
-  test('leaves out the labels below a first screen, and keeps those on it', () => {
+  test('a diagram’s first frame labels only the first screen', () => {
     const whole = layoutSpaceTime(threeProcesses, mini);
     const { labels, events } = layoutSpaceTime(threeProcesses, { ...mini, labelledTo: whole.events[2]!.y });
     expect(events).toHaveLength(6);
@@ -46,7 +46,7 @@ describe('a diagram of three processes', () => {
     expect(labels.length).toBeGreaterThanOrEqual(3);
   });
 
-  test('joins every send with its receive, always falling', () => {
+  test('every message slopes down from its send to its receive', () => {
     const { messages, events } = layoutSpaceTime(threeProcesses, mini);
     expect(messages.map(({ send, receive, fate }) => [send, receive, fate])).toEqual([
       [0, 2, 'received'],
@@ -58,7 +58,7 @@ describe('a diagram of three processes', () => {
     }
   });
 
-  test('labels each event with its vector clock, also in a pane of 340 px', () => {
+  test('every event shows its vector clock, even in a pane of 340 px', () => {
     const { labels } = layoutSpaceTime(threeProcesses, { size: 'mini', width: 340 });
     const clocks = labels
       .filter(({ about }) => about.kind === 'event')
@@ -71,12 +71,12 @@ describe('a diagram of three processes', () => {
 describe('a violation', () => {
   const layout = layoutSpaceTime(threeProcesses, { ...mini, violatedAt: 4, causes: [0, 4] });
 
-  test('lights what happened before it and fades the rest', () => {
+  test('a diagram highlights what happened before the violation, and fades the rest', () => {
     expect(layout.events.filter((mark) => mark.lit).map((mark) => mark.index)).toEqual([0, 1, 2, 3, 4]);
     expect(layout.messages.every((line) => line.lit)).toBe(true);
   });
 
-  test('has its rule at its own moment, across all lanes', () => {
+  test('a line crosses all lanes at the time of the violation', () => {
     const at = layout.events.find((mark) => mark.index === 4)!;
     expect(layout.rule).toMatchObject({ y: at.y });
     expect(layout.rule!.x1).toBeLessThan(layout.lanes[0]!.x);
@@ -84,22 +84,22 @@ describe('a violation', () => {
     expect(at).toMatchObject({ broken: true, badge: 2 });
   });
 
-  test('numbers the events of the sentence and rings the other half of a pair', () => {
+  test('a diagram numbers the cited events, and rings the other half of a pair', () => {
     expect(layout.events[0]).toMatchObject({ badge: 1, paired: true, broken: false });
     expect(layout.events[1]).toMatchObject({ badge: undefined, paired: false });
   });
 
-  test('runs its highlighter along lanes and messages of the cone only', () => {
+  test('the highlight covers only the lanes and messages in the causal cone', () => {
     const narrow = layoutSpaceTime(threeProcesses, { ...mini, violatedAt: 2, causes: [2] });
     expect(narrow.cone).toHaveLength(3); // lanes 0 and 1, and the message between them
     expect(narrow.messages.map((line) => line.lit)).toEqual([true, false]);
   });
 });
 
-describe('time', () => {
+describe('the time scale', () => {
   const moments = (...ats: number[]): Trace => ({ nodes: 2, events: ats.map((at, i) => local(at, i % 2, [1, 1])) });
 
-  test('is cut where nothing happens for long, and the cut is marked', () => {
+  test('a diagram skips a long quiet stretch, and marks the gap', () => {
     const { breaks, events } = layoutSpaceTime(moments(0, 1, 2, 500, 501), mini);
     expect(breaks).toHaveLength(1);
     expect(breaks[0]!.y).toBeGreaterThan(events[2]!.y);
@@ -107,21 +107,21 @@ describe('time', () => {
     expect(events[3]!.y - events[2]!.y).toBeLessThan(3 * (events[2]!.y - events[1]!.y));
   });
 
-  test('never lets two events of one lane touch, even at the same moment', () => {
+  test('two events on one lane never touch, even if they are simultaneous', () => {
     const same: Trace = { nodes: 1, events: [local(3, 0, [1]), local(3, 0, [2]), local(3, 0, [3])] };
     const [a, b, c] = layoutSpaceTime(same, mini).events;
     expect(b!.y - a!.y).toBeGreaterThan(10);
     expect(c!.y - b!.y).toBeGreaterThan(10);
   });
 
-  test('fits into a given height for a thumbnail', () => {
+  test('a thumbnail fits its given height', () => {
     const { events, height } = layoutSpaceTime(threeProcesses, { size: 'thumb', width: 168, height: 108 });
     expect(height).toBe(108);
     expect(Math.max(...events.map((mark) => mark.y))).toBeLessThanOrEqual(100);
   });
 });
 
-test('a lost message ends between the lanes, one still under way before its goal', () => {
+test('a lost message ends between the lanes, and one in flight ends short of its receiver', () => {
   const { messages } = layoutSpaceTime(
     {
       nodes: 2,
@@ -139,7 +139,7 @@ test('a lost message ends between the lanes, one still under way before its goal
   for (const line of messages) expect(line.to.x).toBeGreaterThan(line.from.x);
 });
 
-test('no message runs through an event of another process, as if that had received it', () => {
+test('no message runs through an event of a process that did not receive it', () => {
   const trace: Trace = {
     nodes: 3,
     events: [send(0, 0, 2, 1, [1, 0, 0]), local(5, 1, [0, 1, 0]), receive(10, 2, 0, 1, [1, 0, 1])],
@@ -151,7 +151,7 @@ test('no message runs through an event of another process, as if that had receiv
   expect(Math.abs(crossing - between.y)).toBeGreaterThan(6);
 });
 
-test('anything a learner’s own trace may hold is laid out without a throw', () => {
+test('a learner’s malformed trace still gets a diagram', () => {
   const hostile: Trace = {
     nodes: 2,
     events: [

@@ -30,7 +30,7 @@ test('the legend gives nothing away while a class steps through an execution', (
   expect(told(soFar(layout, twoLeaders.trace.events.length))).not.toContain('what led to it');
 });
 
-test('on a phone it takes more lines, and none is wider than the picture', () => {
+test('the legend wraps on a phone, and stays within the diagram’s width', () => {
   const layout = layoutSpaceTime(twoLeaders.trace, { size: 'mini', width: 374, ...twoLeaders });
   const { entries, height } = legendOf(layout, 374);
   expect(new Set(entries.map(({ y }) => y)).size).toBeGreaterThan(1);

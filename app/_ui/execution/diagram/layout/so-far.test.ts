@@ -6,7 +6,7 @@ import { soFar } from './so-far.ts';
 
 const whole = layoutSpaceTime(exchange, { size: 'mini', width: 376, violatedAt: 8, causes: [3, 8] });
 
-test('one step after the other, events appear where they will stay', () => {
+test('events keep their positions as a class steps through a diagram', () => {
   for (let shown = 1; shown <= exchange.events.length; shown += 1) {
     const { events, height, heads } = soFar(whole, shown);
     expect(events.map(({ index, x, y }) => [index, x, y])).toEqual(
@@ -16,7 +16,7 @@ test('one step after the other, events appear where they will stay', () => {
   }
 });
 
-test('a message is under way from its sending until it arrives', () => {
+test('a message is in flight from its send until its arrival', () => {
   const fates = [1, 2, 3].map((shown) => soFar(whole, shown).messages.map(({ id, fate }) => [id, fate]));
   expect(fates).toEqual([
     [[1, 'flying']],
@@ -33,14 +33,14 @@ test('a message is under way from its sending until it arrives', () => {
     expect(to.y).toBeLessThanOrEqual(soFar(whole, 2).lanes[0]!.strokes.at(-1)!.y2);
 });
 
-test('nothing tells where the rule will break, not even once everything has happened', () => {
+test('stepping through in class never reveals where the rule breaks, even at the end', () => {
   const { rule, cone, rivals, events, messages } = soFar(whole, exchange.events.length);
   expect({ rule, cone, rivals }).toEqual({ rule: null, cone: [], rivals: [] });
   expect(events.every(({ lit, badge, broken, paired }) => lit && badge === undefined && !broken && !paired)).toBe(true);
   expect(messages.every(({ lit }) => lit)).toBe(true);
 });
 
-test('a crash that is still to come is not drawn', () => {
+test('a diagram does not show a crash before it happens', () => {
   const state = {};
   const trace: Trace = {
     nodes: 1,

@@ -31,20 +31,20 @@ const whole: Trace = {
 };
 const trace = partOf(whole, [0, 1, 2, 3]);
 
-test('a counterexample keeps nothing of a lease that came after its last event', () => {
+test('a counterexample omits what happened to a lease after its last event', () => {
   expect(trace.spans).toEqual([
     { node: 0, name: 'lease A1', since: 20, renewed: [1_000], safe: [{ since: 40, until: 4_000 }] },
   ]);
 });
 
-test('a leader visibly outlives its bar, even by two milliseconds', () => {
+test('a leader visibly outlives its lease, even by two milliseconds', () => {
   const layout = layoutSpaceTime(trace, { size: 'mini', width: 374, violatedAt: 3, causes: [3] });
   expect(layout.rule!.y - layout.bars[0]!.safe[0]!.y2).toBeGreaterThanOrEqual(15);
   expect(layout.bars[0]!.renewals).toHaveLength(1);
   expect(troubleReading(layout)).toEqual([]);
 });
 
-test('a reader who cannot see the bar is told when it ran out', () => {
+test('a screen reader hears when a lease ran out', () => {
   expect(describeTrace(trace)).toContain(
     'Lease A1 began at 20 ms, had 1 renewal, was safe until 4000 ms, and has not ended.',
   );

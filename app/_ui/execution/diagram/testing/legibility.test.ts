@@ -15,33 +15,39 @@ const cases = Object.entries(executions).flatMap(([name, told]) =>
   sizes.flatMap((size) => (['down', 'right'] as const).map((direction) => ({ name, told, direction, ...size }))),
 );
 
-test.each(cases)('$name at $width px, time to go $direction, can be read', ({ told, size, width, direction }) => {
-  const layout = layoutSpaceTime(told.trace, { size, width, direction, ...told });
-  expect(troubleReading(layout)).toEqual([]);
-  expect(silentCauses(layout)).toEqual([]);
-});
+test.each(cases)(
+  'the diagram of $name is legible at $width px, with time running $direction',
+  ({ told, size, width, direction }) => {
+    const layout = layoutSpaceTime(told.trace, { size, width, direction, ...told });
+    expect(troubleReading(layout)).toEqual([]);
+    expect(silentCauses(layout)).toEqual([]);
+  },
+);
 
-test.each(Object.entries({ twoLeaders, chargedTwice }))('%s, drawn tightly, is shorter and says as much', (_, told) => {
-  const [roomy, tight] = [false, true].map((tight) =>
-    layoutSpaceTime(told.trace, { size: 'mini', width: 374, tight, ...told }),
-  ) as [SpaceTimeLayout, SpaceTimeLayout];
-  const letters = ({ labels }: SpaceTimeLayout) => labels.flatMap(({ text }) => text).join(' ').length;
-  expect(tight.height).toBeLessThan(roomy.height * 0.85);
-  expect(letters(tight)).toBeGreaterThanOrEqual(letters(roomy));
-  expect([...troubleReading(tight), ...silentCauses(tight)]).toEqual([]);
-});
+test.each(Object.entries({ twoLeaders, chargedTwice }))(
+  'a tight diagram of %s is shorter, and says as much',
+  (_, told) => {
+    const [roomy, tight] = [false, true].map((tight) =>
+      layoutSpaceTime(told.trace, { size: 'mini', width: 374, tight, ...told }),
+    ) as [SpaceTimeLayout, SpaceTimeLayout];
+    const letters = ({ labels }: SpaceTimeLayout) => labels.flatMap(({ text }) => text).join(' ').length;
+    expect(tight.height).toBeLessThan(roomy.height * 0.85);
+    expect(letters(tight)).toBeGreaterThanOrEqual(letters(roomy));
+    expect([...troubleReading(tight), ...silentCauses(tight)]).toEqual([]);
+  },
+);
 
-describe('two leaders of one term', () => {
+describe('two leaders in one term', () => {
   const layout = layoutSpaceTime(twoLeaders.trace, { size: 'full', width: 806, ...twoLeaders });
   const said = layout.labels.map(({ text }) => text.join(' '));
   const line = (id: number) => layout.messages.filter((one) => one.id === id);
 
-  test('have labels that say who voted twice, and who already led', () => {
+  test('the labels say who voted twice, and who was already leader', () => {
     for (const words of ['votes for node 0', 'votes for node 2', 'still leader of term 1'])
       expect(said.some((text) => text.includes(words))).toBe(true);
   });
 
-  test('show what became of each message: late, doubled, lost, refused, or at a node that is down', () => {
+  test('a diagram shows if a message was late, duplicated, lost, refused or sent to a crashed node', () => {
     expect(line(4)).toMatchObject([{ fate: 'received', late: true }]);
     expect(line(1).map(({ fate }) => fate)).toEqual(['received', 'received']);
     expect(line(3)).toMatchObject([{ fate: 'lost' }]);
@@ -50,7 +56,7 @@ describe('two leaders of one term', () => {
     expect(line(10)).toMatchObject([{ fate: 'flying' }]);
   });
 
-  test('are neighbours if a partition divides them, and the band lies only between them', () => {
+  test('a partition’s band lies only between the two neighbouring lanes that it divides', () => {
     const xs = [0, 2].map((node) => layout.lanes[node]!.x).toSorted((one, other) => one - other);
     for (const { x1, x2 } of layout.cuts) expect(x1 > xs[0]! && x2 < xs[1]!).toBe(true);
     expect(layout.cuts.length).toBeGreaterThan(0);
@@ -58,7 +64,7 @@ describe('two leaders of one term', () => {
   });
 });
 
-test('a second charge is a pair of squares, the first ringed, beside the claim that should have prevented it', () => {
+test('a double charge shows as two squares, beside the claim that should have prevented it', () => {
   const { events, lanes } = layoutSpaceTime(chargedTwice.trace, { size: 'full', width: 806, ...chargedTwice });
   expect(events.filter(({ sign }) => sign === 'square')).toMatchObject([{ paired: true }, { broken: true }]);
   expect(lanes[2]!.records).toMatchObject([{ look: 'dashed' }]);
@@ -66,7 +72,7 @@ test('a second charge is a pair of squares, the first ringed, beside the claim t
   expect(order).toEqual([0, 2, 1, 3]);
 });
 
-test('legibility problems are reported as sentences', () => {
+test('the legibility check reports each problem in a sentence', () => {
   const layout = layoutSpaceTime(exchange, { size: 'full', width: 806, violatedAt: 8, causes: [3, 8] });
   const { x, y } = layout.events[0]!;
   const about = { kind: 'event', index: 0 } as const;
@@ -78,7 +84,7 @@ test('legibility problems are reported as sentences', () => {
   );
 });
 
-test('every call of a payment says what it is, whether or not it is a cause', () => {
+test('every call in a payment has a label, even if it is not a cause', () => {
   const { messages, labels } = layoutSpaceTime(chargedTwice.trace, {
     size: 'full',
     width: 765,
@@ -89,7 +95,7 @@ test('every call of a payment says what it is, whether or not it is a cause', ()
   expect(labels.filter(({ about }) => about.kind === 'line')).toHaveLength(messages.length);
 });
 
-test('a record that expires while nothing happens is drawn up to the cut in time', () => {
+test('an idempotency record that expires during skipped time is drawn up to the gap', () => {
   const events = [...paidTwice.events, { ...paidTwice.events[0]!, at: 900_000_000, sent: [] }];
   const { lanes, breaks } = layoutSpaceTime({ ...paidTwice, events }, { size: 'full', width: 806 });
   expect(lanes[2]!.records.at(-1)!.y2).toBe(breaks.at(-1)!.y);

@@ -8,18 +8,18 @@ const part = (title: string, nodes: number, fields: readonly string[]): StatePar
   rows: fields.map((name) => ({ name, cells: [...Array(nodes).keys()].map((node) => ({ text: `${name} ${node}` })) })),
 });
 
-it('sets memory and disk of the same nodes under one head', () => {
+it('the same nodes’ memory and disk share one table', () => {
   const [memory, disk] = [part('Memory', 3, ['term']), part('Disk', 3, ['term'])];
   expect(tablesOf([memory, disk])).toEqual([[memory, disk]]);
 });
 
-it('sets many nodes one below the other, each with its fields in a row', () => {
+it('a state table gives each node a row if there are many nodes', () => {
   const [[turned]] = tablesOf([part('Memory', 5, ['term', 'vote'])]) as [[StatePart]];
   expect(turned.columns).toEqual(['term', 'vote']);
   expect(turned.rows[4]).toEqual({ name: 'Node 4', cells: [{ text: 'term 4' }, { text: 'vote 4' }] });
 });
 
-it('keeps nodes side by side if they hold too much for a row', () => {
+it('a state table keeps nodes side by side if they have too many fields for a row', () => {
   const wide = part('Memory', 5, ['a', 'b', 'c', 'd', 'e']);
   expect(tablesOf([wide])).toEqual([[wide]]);
 });

@@ -27,28 +27,28 @@ const shortOf = (shown: Shown) => {
   return shortLines(story, allLines(story, none)).map((line) => (line.kind === 'event' ? line.index : line));
 };
 
-it('tells first only what led to the break', () => {
+it('the viewer first lists only the events that led to the violation', () => {
   expect(shortOf(shown)).toEqual([0, 3]);
 });
 
-it('tells all of an execution in which nothing broke', () => {
+it('the viewer lists every event if no rule broke', () => {
   expect(shortOf({ trace: shown.trace, causes: [] })).toEqual([0, 1, 2, 3, 4]);
 });
 
-it('has no shorter story if every event led to the violation', () => {
+it('the viewer offers no shorter story if every event led to the violation', () => {
   const story = storyOf({ ...shown, trace: { nodes: 1, events: [on(0), on(0)] }, violatedAt: 1, causes: [0, 1] });
   const all = allLines(story, none);
   expect(shortLines(story, all)).toBe(all);
 });
 
-it('tells payments by their calls, and by what else the sentence cites', () => {
+it('the viewer lists a payment’s calls, and any other cited events', () => {
   const get = { id: 1, from: 0, to: 1, type: 'get' };
   const events = [on(0, { sent: [get] }), on(1, { kind: 'receive', message: get }), on(0), on(0)];
   const payments = { nodes: 3, lanes: ['Request A', 'Store', 'Processor'], events };
   expect(shortOf({ trace: payments, violatedAt: 3, causes: [3] })).toEqual([1, 3]);
 });
 
-it('gives what a handler printed a row among its calls', () => {
+it('a handler’s console output gets a row among its calls', () => {
   const events = paidTwice.events.with(4, { ...paidTwice.events[4]!, console: 'no record' });
   const story = storyOf({ ...paidTwiceCited, trace: { ...paidTwice, events } });
   const rows = shortLines(story, allLines(story, new Set()));
