@@ -15,6 +15,7 @@ import { ensure, ensureGenerated, site } from './build/products.ts';
 import { proxyWarning, readSettings, settingWarnings } from './server/settings.ts';
 import { siteFirst } from './server/installation/site-first.ts';
 import { stopSignal, untilAborted } from './server/stop-signal.ts';
+import { createSetUpLink } from './server/installation/set-up-link.ts';
 
 const log = (line: string): void => console.log(line);
 
@@ -43,8 +44,6 @@ async function main(): Promise<void> {
     log(`\nQuorum Dojo is at ${settings.publicUrl}`);
     const warning = proxyWarning(settings);
     if (warning !== null) log(`\n${warning}`);
-    // Imported late: it needs the generated client.
-    const { createSetUpLink } = await import('./server/installation/set-up-link.ts');
     const link = await createSetUpLink(installation.databaseUrl, settings.publicUrl, new Date());
     if (link) log(`\nNo accounts yet. Create the first one with this link (expires in 30 minutes):\n${link}`);
   }

@@ -15,6 +15,7 @@ import { measureSteps, type StepFigures } from './steps/measure-steps.ts';
 import type { WaitFigures } from './steps/time-key.ts';
 import { runCommand } from '#contract/command/failure.ts';
 import { ensure, ensureGenerated, site } from '../build/products.ts';
+import { inVisits } from './steps/visit.ts';
 
 const { values } = parseArgs({ options: { json: { type: 'boolean', default: false } } });
 const log = (line: string): void => console.error(line);
@@ -36,10 +37,7 @@ function waitLine({ what, kata, targetMs, count, firstMs, medianMs, slowestMs }:
 await runCommand(async () => {
   await ensureGenerated(log);
   await ensure(site(), log);
-  // Imported late: it needs the generated client.
-  const { inVisits } = await import('./steps/visit.ts');
   const figures = await inVisits<StepFigures | WaitFigures>([measureSteps, measureMoves, measureRuns], log);
   if (values.json) console.log(JSON.stringify(figures, null, 2));
   else for (const one of figures) console.log('events' in one ? stepLine(one) : waitLine(one));
 });
-process.exit(0); // The migration engine leaves a timer of ten seconds behind.

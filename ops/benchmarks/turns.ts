@@ -12,7 +12,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import type { PgBoss } from 'pg-boss';
+import { PgBoss } from 'pg-boss';
 import { jobQueue } from '#contract/job/queue.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
@@ -20,7 +20,7 @@ import { runCommand } from '#contract/command/failure.ts';
 import { tell } from '#domain/queue.ts';
 import { ensureGenerated } from '../build/products.ts';
 import { root } from '../build/root.ts';
-import type { MeasuredSite } from '../server/installation/measured-site.ts';
+import { withMeasuredSite, type MeasuredSite } from '../server/installation/measured-site.ts';
 
 const { values } = parseArgs({ options: { json: { type: 'boolean', default: false } } });
 const log = (line: string): void => console.error(line);
@@ -91,9 +91,6 @@ async function measure(queue: Queue): Promise<{ idleMs: number[]; floodedMs: num
 
 await runCommand(async () => {
   await ensureGenerated(log);
-  // Imported late: they need the generated client.
-  const { PgBoss } = await import('pg-boss');
-  const { withMeasuredSite } = await import('../server/installation/measured-site.ts');
   async function withQueue({ database, databaseUrl }: MeasuredSite) {
     const onlySends = { max: 1, migrate: false, schedule: false, supervise: false };
     const boss = await new PgBoss({ connectionString: databaseUrl, ...onlySends }).start();
@@ -107,4 +104,3 @@ await runCommand(async () => {
       : `Slowest of ${rounds} verdicts: ${worst(figures.idleMs)} with an idle judge, ${worst(figures.floodedMs)} behind ${loops} infinite loops.`,
   );
 });
-process.exit(0); // The migration engine leaves a timer of ten seconds behind.

@@ -11,6 +11,6 @@ await runCommand(async () => {
   await ensureGenerated(log);
   if (!process.argv.includes('--front-door')) return;
   // Imported late, as the judge takes a second to load.
-  const { writeExample } = await import('./write-example.ts');
+  const { writeExample } = await import('./judge-example.ts');
   await writeExample(log);
 });

@@ -1,10 +1,12 @@
 /** Asks the judge to play the front door's example: one pinned schedule, on a wrong Raft node and on its fix. */
 import { join } from 'node:path';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import type { Example } from '#content/front-door/example.ts';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
-import type { Judge } from '#grader/judge.ts';
+import { createJudge, type Judge } from '#grader/judge.ts';
 import { root } from './root.ts';
+import { execFileSync } from 'node:child_process';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
 
 const wrong = readFileSync(join(root, 'content/katas/raft-election/samples/counts-replies.js'), 'utf8');
 const sources = { wrong, fixed: wrong.replace('this.votes++;', 'this.votes = this.voters.add(from).size;') };
@@ -66,4 +68,15 @@ export async function judgeExample(judge: Pick<Judge, 'grade'>): Promise<Example
     wrong: { lines: excerptOf(sources.wrong), message: violation.message, violatedAt, causes, cited, trace },
     fixed: { lines: excerptOf(sources.fixed), trace: after.sample },
   };
+}
+
+const file = 'content/front-door/example.json';
+
+/** Writes the front door's data. The file is committed, because a machine that only serves pages may have no judge. */
+export async function writeExample(log: (line: string) => void): Promise<void> {
+  const judge = createJudge({ katas: suiteFiles(), children: 1, log });
+  const example = await judgeExample(judge).finally(() => judge.close());
+  writeFileSync(join(root, file), JSON.stringify(example));
+  execFileSync(process.execPath, ['node_modules/.bin/oxfmt', file], { cwd: root });
+  log(`Wrote ${file}.`);
 }

@@ -11,6 +11,7 @@ export interface Product {
   doing: string;
   /** Where the hash of the inputs is noted once the product is complete. */
   stamp: string;
+  /** Whole folders, so that a new import cannot escape. package.json says where `#room/…` leads. */
   inputs: string[];
   module: string;
   arguments: string[];
@@ -33,14 +34,7 @@ export const prismaClient: Product = {
 export const ruleWords: Product = {
   doing: 'Collecting rule descriptions',
   stamp: 'content/generated/.inputs',
-  inputs: [
-    'content',
-    'contract',
-    'grader/check',
-    'grader/kit',
-    'ops/build/write-rules.ts',
-    'ops/build/write-kata-lists.ts',
-  ],
+  inputs: ['content', 'contract', 'grader/check', 'grader/kit', 'grader/sim', 'ops/build', 'package.json'],
   module: 'ops/build/write-rules.ts',
   arguments: [],
   env: {},
@@ -59,22 +53,9 @@ export const site = (distDir = process.env.NEXT_DIST_DIR ?? '.next'): Product =>
   doing: 'Building the site',
   stamp: `${distDir}/inputs`,
   inputs: [
-    'app',
-    'content',
-    'contract',
-    'grader',
-    'instrumentation-client.ts',
-    'ops/build/build-site.ts',
-    'ops/build/editor-bundle.ts',
-    'ops/build/products.ts',
-    'ops/build/runner-bundle.ts',
-    'prisma/client.ts',
-    'prisma/connection.ts',
-    'prisma/idle-timeout.ts',
-    'prisma/schema.prisma',
-    'public',
-    'domain',
-  ].concat(['next.config.mjs', 'postcss.config.mjs', 'tsconfig.json', 'package-lock.json']),
+    ...['app', 'content', 'contract', 'domain', 'grader', 'ops/build', 'prisma', 'public', 'instrumentation-client.ts'],
+    ...['next.config.mjs', 'postcss.config.mjs', 'tsconfig.json', 'package.json', 'package-lock.json'],
+  ],
   module: 'ops/build/build-site.ts',
   arguments: [],
   env: {

@@ -5,11 +5,12 @@
 import { globSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { runCommand } from '#contract/command/failure.ts';
-import { formatProblems } from './gofmt.ts';
 import { vetProblems } from './vet.ts';
 import { NoGo } from '../build/find-go.ts';
 import { tryFindGo } from '../build/try-go.ts';
 import { root } from '../build/root.ts';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { join } from 'node:path';
 
 const flag = { type: 'boolean', default: false } as const;
 const { vet, write } = parseArgs({ options: { vet: flag, write: flag } }).values;
@@ -21,9 +22,19 @@ await runCommand(async () => {
   const exclude = ['**/hostile/**', '**/generated/**'];
   const files = globSync('{app,content,e2e,grader,ops}/**/*.go', { cwd: root, exclude }).sort();
   const problems = [
-    ...(vet ? [] : formatProblems(go.executable, root, files, write)),
-    ...(write ? [] : await vetProblems(go.executable, root, files)),
+    ...(vet ? [] : formatProblems(go.executable, files)),
+    ...(write ? [] : await vetProblems(go.executable, files)),
   ];
   for (const problem of problems) console.log(problem);
   if (problems.length > 0) process.exitCode = 1;
 });
+
+/** Names the files that gofmt would change or cannot parse. With `write`, it changes them instead. */
+function formatProblems(go: string, files: readonly string[]): string[] {
+  const env = { ...process.env, GOTOOLCHAIN: 'local', GOROOT: '' };
+  const gofmt = join(execFileSync(go, ['env', 'GOROOT'], { env, encoding: 'utf8' }).trim(), 'bin/gofmt');
+  const { stdout, stderr, error } = spawnSync(gofmt, [write ? '-w' : '-l', ...files], { cwd: root, encoding: 'utf8' });
+  if (error) throw error;
+  const linesOf = (text: string) => text.split('\n').filter(Boolean);
+  return [...linesOf(stdout).map((file) => `${file} is not formatted. Run npm run format.`), ...linesOf(stderr)];
+}

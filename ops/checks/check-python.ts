@@ -2,13 +2,15 @@
  * Checks our own Python, for `npm test`. `npm run lint`, `types` and `format` each run one part, with `--lint`,
  * `--types` or `--write`.
  */
-import { globSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { globSync, readFileSync, writeFileSync, copyFileSync, mkdirSync, rmSync } from 'node:fs';
+import { join, basename, dirname } from 'node:path';
 import { parseArgs } from 'node:util';
 import { formatWidth } from '#content/source/format-source.ts';
 import { loadRuff } from './ruff.ts';
-import { typeProblems } from './type-problems.ts';
 import { root } from '../build/root.ts';
+import { spawnSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { pythonModuleOf } from '#content/kata-definition/kata.ts';
 
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 const flag = { type: 'boolean' } as const;
@@ -26,7 +28,26 @@ if (write) for (const file of unformatted) writeFileSync(join(root, file), ruff.
 const problems = [
   ...(all ? unformatted.map((file) => `${file} is not formatted. Run npm run format.`) : []),
   ...(all || lint ? files.flatMap((file) => ruff.lint(file, read(file))) : []),
-  ...(all || types ? typeProblems(root) : []),
+  ...(all || types ? typeProblems() : []),
 ];
 for (const problem of problems) console.log(problem);
 if (problems.length > 0) process.exitCode = 1;
+
+/** Python imports a contract by its kata's name, so each `api.pyi` gets a copy of that name. Editors use them too. */
+function writeStubs(): void {
+  const stubs = join(root, 'content/generated/python');
+  rmSync(stubs, { recursive: true, force: true });
+  mkdirSync(stubs, { recursive: true });
+  for (const contract of globSync('content/{katas,examples}/*/api.pyi', { cwd: root }))
+    copyFileSync(join(root, contract), join(stubs, `${pythonModuleOf(basename(dirname(contract)))}.pyi`));
+}
+
+/** Runs basedpyright, as pyrightconfig.json says. Warnings count too. */
+function typeProblems(): string[] {
+  writeStubs();
+  const checker = fileURLToPath(import.meta.resolve('basedpyright/index.js'));
+  // With an empty PATH it finds no Python, so the machine's packages cannot change the result.
+  const options = { cwd: root, env: { ...process.env, PATH: '' }, encoding: 'utf8' } as const;
+  const { status, stdout, stderr } = spawnSync(process.execPath, [checker, '--project', root, '--warnings'], options);
+  return status === 0 ? [] : [`${stdout}${stderr}`.replaceAll(`${root}/`, '').trim()];
+}

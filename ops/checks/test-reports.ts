@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Skipped } from './test-needs.ts';
+import { stripVTControlCharacters } from 'node:util';
 
 export interface Count {
   passed: number;
@@ -70,9 +71,7 @@ const flakyIn = ({ suites = [], specs = [] }: BrowserSuite): Flaky[] => [
   ...suites.flatMap(flakyIn),
 ];
 
-// eslint-disable-next-line no-control-regex -- Playwright colours its messages.
-const colours = /\u001B\[\d*m/g;
-const firstLine = (message = 'no reason given'): string => message.replace(colours, '').split('\n')[0]!;
+const firstLine = (message = 'no reason given'): string => stripVTControlCharacters(message).split('\n')[0]!;
 
 function readJson<T>(file: string): Partial<T> {
   try {

@@ -9,6 +9,7 @@ import { dirname, join } from 'node:path';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { importable } from '#grader/sandbox/go/toolchain/importable.ts';
 import { goKatasOf, goVersion, layOutModule } from '#grader/sandbox/go/toolchain/index.ts';
+import { root } from '../build/root.ts';
 
 type GoModule = Awaited<ReturnType<typeof layOutModule>>;
 
@@ -20,7 +21,7 @@ const packageOf = (file: string): string =>
   /^content\/\w+\/[^/]+\/(solutions\/)?[^/]+$/.test(file) ? file : dirname(file);
 
 /** `files` are relative to `root`. Type errors count too. */
-export async function vetProblems(go: string, root: string, files: readonly string[]): Promise<string[]> {
+export async function vetProblems(go: string, files: readonly string[]): Promise<string[]> {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-vet-'));
   try {
     const module = await layOutModule(go, goKatasOf(suiteFiles()), folder);

@@ -13,6 +13,7 @@ import { renewAddedGo } from '../server/installation/added-go.ts';
 import { ensureGenerated } from '../build/products.ts';
 import { readSettings } from '../server/settings.ts';
 import { stopSignal, untilAborted } from '../server/stop-signal.ts';
+import { createSetUpLink } from '../server/installation/set-up-link.ts';
 
 await runCommand(async () => {
   const stopping = stopSignal();
@@ -24,7 +25,6 @@ await runCommand(async () => {
   await ensurePython(log);
   await renewAddedGo(settings, log, { signal: stopping });
   const installation = await startInstallation({ settings, mode: 'development', parts, log });
-  const { createSetUpLink } = await import('../server/installation/set-up-link.ts');
   const link = await createSetUpLink(installation.databaseUrl, settings.publicUrl, new Date());
   log(`\n${settings.publicUrl}${link ? `\nCreate the first account: ${link}` : ''}\n${installation.databaseUrl}\n`);
   await Promise.race([untilAborted(stopping), installation.failed]);

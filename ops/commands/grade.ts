@@ -7,10 +7,9 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { createJudge } from '#grader/judge.ts';
 import { whyNoJudge } from '#grader/sandbox/why-no-judge.ts';
 import { gradeExec } from './grade/exec.ts';
-import { exitCodeOf, exitCodes } from './grade/exit-code.ts';
+import { exitCodeOf, exitCodes, UsageError } from './grade/exit-code.ts';
 import { prepareLanguage } from './grade/prepare-language.ts';
 import { type Command, readCommand } from './grade/read-command.ts';
-import { UsageError } from './grade/usage-error.ts';
 import { verdictText } from './grade/verdict-text.ts';
 
 const warn = (line: string): void => void process.stderr.write(`${line}\n`);

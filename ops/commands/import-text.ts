@@ -10,6 +10,7 @@ import { readReport } from './import-text/read-report.ts';
 import { openTerminal } from './import-text/terminal.ts';
 import { ensure, prismaClient } from '../build/products.ts';
 import { stopSignal } from '../server/stop-signal.ts';
+import { withPrisma } from '../server/with-prisma.ts';
 
 async function main(): Promise<void> {
   const command = parseArguments(process.argv.slice(2));
@@ -36,16 +37,8 @@ async function printFromDatabase(
   const settings = (await import('../server/settings.ts')).readSettings();
   const signal = stopSignal();
   await ensure(prismaClient, (line) => console.error(line), signal);
-  const { createPrisma } = await import('#prisma/client.ts');
   const { withDatabase } = await import('../server/database/reach-database.ts');
-  await withDatabase(settings, async (databaseUrl) => {
-    const database = createPrisma(databaseUrl);
-    try {
-      console.log(await work(database, signal));
-    } finally {
-      await database.$disconnect();
-    }
-  });
+  await withDatabase(settings, (url) => withPrisma(url, async (database) => console.log(await work(database, signal))));
 }
 
 // `--show | head` closes the pipe early.
@@ -53,4 +46,4 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
 });
 await runCommand(main);
-await exitWith(0); // The migration engine leaves a timer of ten seconds behind.
+await exitWith(0); // `stopSignal` keeps the channel to the bootstrap open.

@@ -1,7 +1,6 @@
 /** `npm run live -- <kata> <file>`: several processes of a solution against a real, throwaway server. */
 import { exitWith } from '#contract/command/failure.ts';
-import { exitCodeOf, exitCodes } from './grade/exit-code.ts';
-import { UsageError } from './grade/usage-error.ts';
+import { exitCodeOf, exitCodes, UsageError } from './grade/exit-code.ts';
 import { electionTrial } from './live/election/trial.ts';
 import type { Judged, Result } from './live/outcome.ts';
 import { paymentsTrial } from './live/payments/trial.ts';

@@ -24,6 +24,7 @@ import { ensure, prismaClient } from '../build/products.ts';
 import { withExistingDatabase } from '../server/database/reach-database.ts';
 import { readSettings, type Settings } from '../server/settings.ts';
 import { stopSignal } from '../server/stop-signal.ts';
+import { withPrisma } from '../server/with-prisma.ts';
 
 type Deed = (database: PrismaClient, account: Account, site: string) => Promise<string>;
 
@@ -84,17 +85,12 @@ async function main(): Promise<void> {
   // Tells the outbox whether a new address gets its confirmation.
   Object.assign(process.env, mailEnvironment(readSmtpUrl(settings.smtpUrl, settings.publicUrl)));
   await ensure(prismaClient, (line) => console.error(line), stopSignal());
-  // Imported late: it needs the generated client.
-  const { createPrisma } = await import('#prisma/client.ts');
-  await withExistingDatabase(settings, async (databaseUrl) => {
-    const database = createPrisma(databaseUrl);
-    try {
+  await withExistingDatabase(settings, (url) =>
+    withPrisma(url, async (database) => {
       if (deed === undefined) await list(database);
       else console.log(await deed(database, await selectAccount(database, address!), siteAddress(settings)));
-    } finally {
-      await database.$disconnect();
-    }
-  });
+    }),
+  );
 }
 
 async function changeLanguage(command: 'add-language' | 'remove-language', language: string): Promise<void> {
@@ -141,4 +137,4 @@ async function list(database: PrismaClient): Promise<void> {
 }
 
 await runCommand(main);
-process.exit(0); // The migration engine leaves a timer of ten seconds behind.
+process.exit(0); // `stopSignal` keeps the channel to the bootstrap open.

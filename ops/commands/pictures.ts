@@ -23,4 +23,3 @@ await runCommand(async () => {
   log('Judging the demo’s programs …');
   await takePictures({ wanted, executablePath, approaches: await judgeApproaches(() => undefined), log });
 });
-process.exit(0); // The migration engine leaves a timer of ten seconds behind.

@@ -19,6 +19,7 @@ import { ensure, prismaClient } from '../build/products.ts';
 import { withExistingDatabase } from '../server/database/reach-database.ts';
 import { readSettings } from '../server/settings.ts';
 import { stopSignal } from '../server/stop-signal.ts';
+import { withPrisma } from '../server/with-prisma.ts';
 
 interface Flags {
   apply: boolean;
@@ -35,17 +36,12 @@ async function main(): Promise<void> {
   const settings = readSettings();
   const signal = stopSignal();
   await ensure(prismaClient, log, signal);
-  // Imported late: it needs the generated client.
-  const { createPrisma } = await import('#prisma/client.ts');
-  await withExistingDatabase(settings, async (databaseUrl) => {
-    const database = createPrisma(databaseUrl);
-    try {
+  await withExistingDatabase(settings, (url) =>
+    withPrisma(url, async (database) => {
       await requireTable(database);
       await regrade(database, flags, signal);
-    } finally {
-      await database.$disconnect();
-    }
-  });
+    }),
+  );
 }
 
 async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags, signal: AbortSignal): Promise<void> {
@@ -102,4 +98,4 @@ async function requireTable(database: PrismaClient): Promise<void> {
 }
 
 await runCommand(main);
-await exitWith(0); // The migration engine leaves a timer of ten seconds behind.
+await exitWith(0); // `stopSignal` keeps the channel to the bootstrap open.

@@ -14,6 +14,7 @@ import { ensure, prismaClient } from '../build/products.ts';
 import { withDatabase, withExistingDatabase } from '../server/database/reach-database.ts';
 import { readSettings } from '../server/settings.ts';
 import { stopSignal } from '../server/stop-signal.ts';
+import { withPrisma } from '../server/with-prisma.ts';
 
 interface Flags {
   remove: boolean;
@@ -26,16 +27,9 @@ async function main(): Promise<void> {
   const flags = readFlags();
   const settings = readSettings();
   await ensure(prismaClient, (line) => console.error(line), stopSignal());
-  // Imported late: it needs the generated client.
-  const { createPrisma } = await import('#prisma/client.ts');
-  await (flags.remove ? withExistingDatabase : withDatabase)(settings, async (databaseUrl) => {
-    const database = createPrisma(databaseUrl);
-    try {
-      await (flags.remove ? remove(database) : seed(database, flags, settings.publicUrl));
-    } finally {
-      await database.$disconnect();
-    }
-  });
+  await (flags.remove ? withExistingDatabase : withDatabase)(settings, (url) =>
+    withPrisma(url, async (database) => (flags.remove ? remove(database) : seed(database, flags, settings.publicUrl))),
+  );
 }
 
 function readFlags(): Flags {
@@ -99,4 +93,4 @@ To remove the demo: ${commandLine('seed:demo', '--remove')}`);
 }
 
 await runCommand(main);
-process.exit(0); // The migration engine leaves a timer of ten seconds behind.
+process.exit(0); // `stopSignal` keeps the channel to the bootstrap open.

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /**
- * `npx quorum-dojo`. Like everything in this folder, it runs on the machine's own Node, from 18 on, and imports no
+ * `npx quorum-dojo`. Like all of ops/commands/npx, it runs on the machine's own Node, from 18 on, and imports no
  * library. It prepares a working copy of the package (copies.cjs) and hands over to the bootstrap there, as an npm
  * script does in a checkout.
  */

@@ -1,8 +1,9 @@
 /** What the front and the page processes have in common: their log, and how they stop. */
 import type { Server } from 'node:http';
 import { createLog, type Log } from '#contract/log/log.ts';
-import { sendConsoleTo } from './console-to-log.ts';
 import { requestContext } from './watch-requests.ts';
+import { stripVTControlCharacters } from 'node:util';
+import { describeError, oneLine } from '#contract/log/log-text.ts';
 
 export const isDevelopment = process.env.NODE_ENV !== 'production';
 
@@ -11,6 +12,25 @@ export function openSiteLog(): Log {
   // In development Next's own output, with its excerpts of code, is the more useful.
   if (!isDevelopment) sendConsoleTo(log);
   return log;
+}
+
+/** Next uses `log` for chatter, such as how long its configuration took to load. */
+const levels = { debug: 'debug', log: 'debug', info: 'info', warn: 'warn', error: 'error' } as const;
+
+/**
+ * Next, next-auth and our own pages report through `console`. This makes each report one line of the log, with its time
+ * and request id.
+ */
+export function sendConsoleTo(log: Log, target: Pick<Console, keyof typeof levels> = console): void {
+  for (const method of Object.keys(levels) as (keyof typeof levels)[])
+    target[method] = (...parts: unknown[]): void => {
+      const error = parts.find((part) => part instanceof Error);
+      const { message = '', ...fields } = error ? describeError(error) : {};
+      // Objects are left out: they may hold a request's body. So is the symbol that Next puts first.
+      const words = parts.filter((part) => typeof part === 'string' || typeof part === 'number').join(' ');
+      const text = `${oneLine(stripVTControlCharacters(words)).replace(/^[⨯⚠✓]\s*/, '')} ${message}`.trim();
+      if (text !== '') log[levels[method]](fields, text);
+    };
 }
 
 /** How long open requests may continue after a stop. Event streams never end by themselves. */

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { Registry } from 'prom-client';
 import { expect, onTestFinished, test } from 'vitest';
 import { createLog } from '#contract/log/log.ts';
-import { sendConsoleTo } from './console-to-log.ts';
+import { sendConsoleTo } from './site-process.ts';
 import { routeOf } from './route-of.ts';
 import { levelOf, requestContext, watchRequests } from './watch-requests.ts';
 

@@ -6,12 +6,13 @@ import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { engineOf, type Program } from '#content/testing/solutions.ts';
 import { findTwins, type Twins } from '#content/testing/twins.ts';
 import { languageTraits } from '#contract/language/languages.ts';
-import { createJudge, type Judge, type JudgeOptions } from '#grader/judge.ts';
+import { createJudge, billed, type Judge, type JudgeOptions } from '#grader/judge.ts';
 import { atMost, type Figure, figuresOf, median, type Row } from './figures.ts';
-import { timeGoBuild } from './go-build.ts';
 import { grade } from './grade.ts';
-import type { Guest, MeasuredKata } from './katas.ts';
+import type { Guest, MeasuredKata, Program } from './katas.ts';
 import { withProcessorTime } from './processor-time.ts';
+import { createGoEngine } from '#grader/sandbox/go/engine.ts';
+import { defaultLimits } from '#grader/sandbox/limits.ts';
 
 const seeds = [1, 2, 3, 4, 5];
 const pythonTimesMax = 3;
@@ -99,6 +100,17 @@ async function measureGo(
   } finally {
     await judge.close();
   }
+}
+
+const engine = createGoEngine(defaultLimits, 1);
+
+/** Times what Go's engine does before a verdict: it checks, compiles and links a source behind the walls. */
+async function timeGoBuild({ slug, suite }: MeasuredKata, { file, language, source }: Program) {
+  const kata = suiteFiles().find((one) => one.slug === slug)!;
+  const startedAt = performance.now();
+  const { result, cpuMs } = await billed(() => engine.admit({ kata, language, source, exports: suite.exports }));
+  if (result.kind !== 'admitted') throw new Error(`${slug}/${file} does not build: ${result.message}`);
+  return { cpuMs, wallMs: performance.now() - startedAt };
 }
 
 async function timed(judge: Judge, kata: MeasuredKata, program: Program, seed: number): Promise<Timing> {

@@ -5,9 +5,7 @@ import { goodResolverAnalysis } from '#content/katas/outage-postmortem/samples/g
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { analyse } from './analysis.ts';
 import type { Step } from './learner.ts';
-import { asking } from './questions.ts';
 import { solve } from './solving.ts';
-import { spot } from './spotting.ts';
 import { explanations } from './texts.ts';
 import {
   breaksManyRules,
@@ -20,6 +18,47 @@ import {
   writesPayments,
 } from './trouble.ts';
 import { handInText } from './writing.ts';
+import { minuteMs } from './calendar.ts';
+import { idAt } from './rows.ts';
+import { judgeSpotting } from '#content/spotting/judge-spotting.ts';
+import { dailyStories } from '#content/spotting/next-stories.ts';
+import { findStory } from '#content/spotting/stories/stories.ts';
+
+/** Takes the step, then asks at the line that the last verdict blames. Without an `answer`, the question still waits. */
+const asking =
+  (step: Step, question: string, answer?: string): Step =>
+  (learner, at) => {
+    step(learner, at);
+    const { id: accountId, instructorId, rows, random } = learner;
+    const { id: submissionId, program, createdAt } = rows.submissions.at(-1)!;
+    const { cohortId } = rows.memberships.findLast((membership) => membership.accountId === accountId)!;
+    const line = (program.verdict.kind === 'failed' && program.verdict.violations[0]?.line) || 1;
+    const askedAt = new Date(createdAt.getTime() + minuteMs);
+    const conversationId = idAt(random, askedAt);
+    const say = (authorId: string, text: string, saidAt: Date) =>
+      rows.comments.push({ id: idAt(random, saidAt), conversationId, authorId, text, createdAt: saidAt });
+    const waitingSince = answer === undefined ? askedAt : null;
+    rows.conversations.push({ id: conversationId, cohortId, submissionId, line, waitingSince });
+    say(accountId, question, askedAt);
+    if (answer !== undefined) say(instructorId, answer, new Date(askedAt.getTime() + minuteMs));
+  };
+
+const answersMost = 10;
+
+/** An evening with the spotting drill: what is due, and something new. */
+const spot: Step = ({ id: accountId, random, rows, spotted }, startedAt) => {
+  let at = startedAt.getTime();
+  for (const { id } of dailyStories(spotted, at).slice(0, answersMost)) {
+    at += random.between(25, 90) * 1000;
+    const story = findStory(id)!;
+    const [first, ...others] = story.concepts;
+    const picked = random.chance(0.7) ? [first, ...others] : [random.pick(story.tempting).id, ...others];
+    const { right } = judgeSpotting(story, picked);
+    const answeredAt = new Date(at);
+    rows.spottings.push({ id: idAt(random, answeredAt), accountId, vignette: id, picked, right, answeredAt });
+    spotted.push({ vignette: id, right, answeredAt: at });
+  }
+};
 
 export interface Character {
   /** How many steps of `path` they take. */

@@ -9,7 +9,7 @@ import type { Progress } from '#grader/exec/sittings.ts';
 import { stopSignal } from '#ops/server/stop-signal.ts';
 import { shown } from './paint.ts';
 import { type ExecRequest, gradeLine } from './read-command.ts';
-import { UsageError } from './usage-error.ts';
+import { UsageError } from './exit-code.ts';
 import { root } from '#ops/build/root.ts';
 
 /** `args` are the command's own. `notes` are the lines that follow the verdict. */

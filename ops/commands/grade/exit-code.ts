@@ -1,4 +1,4 @@
-/** The grade command's exit codes. */
+/** The exit codes of `grade`, `submit` and `live`. */
 import type { Verdict } from '#contract/verdict/verdict.ts';
 
 /** The internal error's code comes from sysexits.h. */
@@ -9,3 +9,6 @@ export function exitCodeOf(kind: Verdict['kind']): number {
   if (kind === 'passed') return exitCodes.passed;
   return kind === 'internal-error' ? exitCodes.internalError : exitCodes.notPassed;
 }
+
+/** A mistake that the user can put right. Its message is one line. */
+export class UsageError extends Error {}

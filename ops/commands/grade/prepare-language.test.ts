@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { OperatorError } from '#contract/command/failure.ts';
 import { NoGo } from '#ops/build/find-go.ts';
 import { prepareLanguage } from './prepare-language.ts';
-import { UsageError } from './usage-error.ts';
+import { UsageError } from './exit-code.ts';
 
 test('a missing Go is the user’s to mend, a failed build is not, and nothing is downloaded', async () => {
   const ensureGo = vi

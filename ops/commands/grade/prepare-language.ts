@@ -2,7 +2,7 @@
 import type { Language } from '#contract/language/languages.ts';
 import { ensureGo } from '#ops/build/ensure-go.ts';
 import { NoGo } from '#ops/build/find-go.ts';
-import { UsageError } from './usage-error.ts';
+import { UsageError } from './exit-code.ts';
 
 /** Throws a `UsageError` if the machine has no fitting Go, and an `OperatorError` if the build fails. */
 export async function prepareLanguage(

@@ -6,7 +6,7 @@ import { findLanguageOfFile, languageTraits, languages } from '#contract/languag
 import { type GradeRequest, seedSchema } from '#contract/judge/request.ts';
 import { chooseReplay, parseSaved } from './read-replay.ts';
 import { readSource, whyUnreadable } from './read-source.ts';
-import { UsageError } from './usage-error.ts';
+import { UsageError } from './exit-code.ts';
 
 /** Without --silent, npm prints lines of its own before the verdict. */
 export const gradeLine = (args: string): string => commandLine('grade', args).replace(/^npm run/, '$& --silent');

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { type Replay, replaySchema } from '#contract/verdict/replay.ts';
 import { printable } from '#contract/text/sanitise.ts';
 import { type Verdict, verdictSchema, violationsOf } from '#contract/verdict/verdict.ts';
-import { UsageError } from './usage-error.ts';
+import { UsageError } from './exit-code.ts';
 
 export interface Saved {
   kata: string;
@@ -28,7 +28,7 @@ const savedOf = ({ kata, part, suite }: Pick<Saved, 'kata' | 'part' | 'suite'>, 
   replays: candidates.flatMap((candidate) => replaySchema.safeParse(candidate).data ?? []),
 });
 
-/** docs/executions.md describes an execution's file. That of a passing sample has no schedule. */
+/** docs/formats.md describes an execution's file. That of a passing sample has no schedule. */
 const savedSchema = z.union([
   verdictSchema.transform((verdict): Saved => ({ ...savedOf(verdict, replaysOf(verdict)), seed: verdict.seed })),
   z

@@ -19,7 +19,7 @@ export async function readReport(path: string): Promise<Report> {
   const bytes = await buffer(createReadStream(path, { end: fileLimitBytes })).catch((error: NodeJS.ErrnoException) => {
     throw new OperatorError(`cannot read ${resolve(path)}: ${reasons[error.code ?? ''] ?? error.message}.`);
   });
-  const reading = await readApart({ name: path, bytes }, { root: root });
+  const reading = await readApart({ name: path, bytes }, { root });
   if (reading.kind === 'refused') throw new OperatorError(`${path}: ${reading.message}`);
   return reading.report;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { UsageError } from '../grade/usage-error.ts';
+import { UsageError } from '../grade/exit-code.ts';
 import { readCommand } from './read-command.ts';
 import type { Machine } from './servers/installed.ts';
 import { serverLines } from './servers/products.ts';

@@ -58,7 +58,10 @@ const commands = {
   'seed:demo': { takes: '[--remove]', does: 'adds a demo class to look at', runs: ['ops/commands/seed-demo.ts'] },
 };
 
-/** @param {string} version @param {string} home @returns {string} */
+/**
+ * @param {string} version
+ * @param {string} home
+ */
 function help(version, home) {
   const rows = Object.entries(commands).map(([name, { takes, does }]) => `  ${`${name} ${takes}`.padEnd(32)}${does}`);
   return `Quorum Dojo ${version}: timed katas in distributed systems.
@@ -73,7 +76,9 @@ The manual begins at ${resolve(__dirname, '../../../docs/operating.md')}, and pr
 
 /**
  * Takes `--name VALUE` or `--name=VALUE` out of the arguments. The others belong to the command's own module.
- * @param {string[]} args @param {string} name @returns {{ value?: string, rest: string[] }}
+ * @param {string[]} args
+ * @param {string} name
+ * @returns {{ value?: string, rest: string[] }}
  */
 function takeFlag(args, name) {
   const at = args.findIndex((arg) => arg === name || arg.startsWith(`${name}=`));
@@ -83,13 +88,17 @@ function takeFlag(args, name) {
   return { value: value.startsWith('--') ? '' : value, rest: [...args.slice(0, at), ...args.slice(at + 1 + +apart)] };
 }
 
-/** @param {string} message @returns {Command} */
+/**
+ * @param {string} message
+ * @returns {Command}
+ */
 const mistake = (message) => ({ kind: 'mistake', message });
 
 /**
  * Finds the mistakes that it can before anything is installed, which takes minutes.
- * @param {string[]} argv @param {{ env: Record<string, string | undefined>, cwd: string, home: string }} place @returns
- * {Command}
+ * @param {string[]} argv
+ * @param {{ env: Record<string, string | undefined>, cwd: string, home: string }} place
+ * @returns {Command}
  */
 function readCommand(argv, { env, cwd, home }) {
   const data = takeFlag(argv, '--data');

@@ -15,8 +15,9 @@ const copiesKept = 2;
 
 /**
  * Resolves to a complete copy that serves these needs. The site's copy serves all.
- * @param {string} root of the package @param {string} programs @param {import('./commands.cjs').Needs} needs @returns
- * {Promise<string>}
+ * @param {string} root of the package
+ * @param {string} programs
+ * @param {import('./commands.cjs').Needs} needs
  */
 async function readyCopy(root, programs, needs) {
   const hash = createHash('sha256').update(`${process.platform} ${process.arch}`);
@@ -42,7 +43,10 @@ async function readyCopy(root, programs, needs) {
   return copy;
 }
 
-/** Marks the copy as in use for as long as this process lives. @param {string} copy @returns {string} */
+/**
+ * Marks the copy as in use for as long as this process lives.
+ * @param {string} copy
+ */
 function noteUse(copy) {
   const note = join(copy, '.users', String(process.pid));
   try {
@@ -55,14 +59,21 @@ function noteUse(copy) {
   return copy;
 }
 
-/** The last used first. @param {string} programs @param {string} kind @returns {string[]} */
+/**
+ * The last used first.
+ * @param {string} programs
+ * @param {string} kind
+ */
 function copiesOf(programs, kind) {
   const used = (copy) => fs.statSync(join(copy, '.users'), { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
   const names = fs.readdirSync(programs).filter((name) => new RegExp(`^${kind}-[0-9a-f]{12}$`).test(name));
   return names.map((name) => join(programs, name)).sort((one, other) => used(other) - used(one));
 }
 
-/** @param {string} programs @param {string} kind */
+/**
+ * @param {string} programs
+ * @param {string} kind
+ */
 function removeOldCopies(programs, kind) {
   for (const copy of copiesOf(programs, kind).slice(copiesKept)) {
     const users = fs.existsSync(join(copy, '.users')) ? fs.readdirSync(join(copy, '.users')) : [];
@@ -76,7 +87,10 @@ function removeOldCopies(programs, kind) {
     if (/^growing-\d+$/.test(name) && !isAlive(Number(name.slice('growing-'.length)))) remove(join(programs, name));
 }
 
-/** @param {number} pid @returns {boolean} */
+/**
+ * A copy of the one in prisma/process-identity.ts, because the machine's Node may be too old to load TypeScript.
+ * @param {number} pid
+ */
 function isAlive(pid) {
   try {
     return process.kill(pid, 0);

@@ -9,8 +9,8 @@ const { judgeLock } = require('./judge-lock.cjs');
 const builtSite = 'built-site.tgz';
 
 /**
- * The files that npm packs, except the built site. A linked checkout has many more. @param {string} root @returns
- * {string[]}
+ * The files that npm packs, except the built site. A linked checkout has many more.
+ * @param {string} root
  */
 function sourcesOf(root) {
   const below = (path) => {
@@ -22,7 +22,7 @@ function sourcesOf(root) {
   return ['package.json', 'package-lock.json', ...listed].flatMap(below).sort();
 }
 
-/** @param {{ root: string, copy: string, needs: import('./commands.cjs').Needs, earlier: string[] }} wanted @returns {Promise<void>} */
+/** @param {{ root: string, copy: string, needs: import('./commands.cjs').Needs, earlier: string[] }} wanted */
 async function fillCopy({ root, copy, needs, earlier }) {
   console.error(`Setting up this release’s ${needs === 'live' ? 'live runs' : needs} in ${dirname(copy)} (once) …`);
   for (const file of sourcesOf(root)) {
@@ -44,7 +44,11 @@ async function fillCopy({ root, copy, needs, earlier }) {
   await install(copy);
 }
 
-/** Copies a folder with hard links, which saves a gigabyte. @param {string} from @param {string} to */
+/**
+ * Copies a folder with hard links, which saves a gigabyte.
+ * @param {string} from
+ * @param {string} to
+ */
 function share(from, to) {
   fs.mkdirSync(to);
   for (const entry of fs.readdirSync(from, { withFileTypes: true })) {
@@ -62,8 +66,8 @@ function share(from, to) {
 }
 
 /**
- * The bootstrap reports its own progress and failures. Standard output is reserved for the command. @param {string}
- * copy
+ * The bootstrap reports its own progress and failures. Standard output is reserved for the command.
+ * @param {string} copy
  */
 function install(copy) {
   const child = spawn(process.execPath, [join(copy, 'ops/bootstrap.cjs')], { stdio: ['ignore', 2, 2] });
@@ -84,7 +88,10 @@ function install(copy) {
   });
 }
 
-/** @param {string} folder @param {string} file */
+/**
+ * @param {string} folder
+ * @param {string} file
+ */
 const readJson = (folder, file) => JSON.parse(fs.readFileSync(join(folder, file), 'utf8'));
 
 module.exports = { builtSite, fillCopy, share, sourcesOf };

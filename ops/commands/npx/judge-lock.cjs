@@ -35,7 +35,10 @@ const livePackages = [
 
 /**
  * Where Node finds `name` from the package at `path`.
- * @param {Lock} lock @param {string} path @param {string} name @returns {string | undefined}
+ * @param {Lock} lock
+ * @param {string} path
+ * @param {string} name
+ * @returns {string | undefined}
  */
 function locate(lock, path, name) {
   const here = `${path && `${path}/`}node_modules/${name}`;
@@ -44,7 +47,11 @@ function locate(lock, path, name) {
   return locate(lock, path.slice(0, Math.max(path.lastIndexOf('/node_modules/'), 0)), name);
 }
 
-/** @param {Lock} lock @param {'judge' | 'live'} needs @returns {Lock} */
+/**
+ * @param {Lock} lock
+ * @param {'judge' | 'live'} needs
+ * @returns {Lock}
+ */
 function judgeLock(lock, needs = 'judge') {
   const names = needs === 'live' ? livePackages : judgePackages;
   const top = lock.packages[''];

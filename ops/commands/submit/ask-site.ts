@@ -2,7 +2,7 @@
 import type { z } from 'zod';
 import { apiRoot, errorSchema } from '#contract/api/errors.ts';
 import { shown } from '../grade/paint.ts';
-import { UsageError } from '../grade/usage-error.ts';
+import { UsageError } from '../grade/exit-code.ts';
 
 export interface Site {
   origin: string;

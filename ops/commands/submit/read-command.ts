@@ -7,7 +7,7 @@ import { findLanguageOfFile } from '#contract/language/languages.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { byteLength } from '#contract/text/codec.ts';
 import { readFile, unknownLanguage } from '../grade/read-command.ts';
-import { UsageError } from '../grade/usage-error.ts';
+import { UsageError } from '../grade/exit-code.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

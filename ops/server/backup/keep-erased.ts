@@ -11,6 +11,7 @@ import { withIdleTimeout } from '#prisma/idle-timeout.ts';
 import { addToLedger, readLedger } from '#domain/erasure/ledger.ts';
 import type { Settings } from '../settings.ts';
 import { accountsAmong, ledgersOf, noteErased, readErased } from './erased-ids.ts';
+import { withPrisma } from '../with-prisma.ts';
 
 interface Keeping {
   settings: Pick<Settings, 'backupDir' | 'dataDir'>;
@@ -90,18 +91,14 @@ async function settleErasures(keeping: Keeping, signal?: AbortSignal): Promise<s
 }
 
 async function eraseAll({ databaseUrl, log }: Keeping, ids: string[], decided: () => Promise<string[]>): Promise<void> {
-  // Imported late: they need the generated client.
-  const { createPrisma } = await import('#prisma/client.ts');
+  // Imported late: it needs the generated client.
   const { eraseAgain } = await import('#domain/erasure/erase.ts');
-  const database = createPrisma(databaseUrl);
-  try {
+  await withPrisma(databaseUrl, async (database) => {
     let count = 0;
     for (const id of ids) if (await eraseAgain(database, id, decided)) count++;
     if (count === 0) return;
     log(`Erased ${counted(count, 'account')} again, after a restore or an interrupted erasure.`);
     if ((await database.account.count({ where: { operator: true, removedAt: null } })) === 0)
       log(`No operator is left. Appoint one with ${commandLine('operator', 'make-operator EMAIL')}.`);
-  } finally {
-    await database.$disconnect();
-  }
+  });
 }

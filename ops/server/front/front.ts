@@ -33,8 +33,6 @@ import { root } from '#ops/build/root.ts';
  */
 const keepAliveMs = 75_000;
 
-const inRepository = (path: string): string => resolve(root, path);
-
 /** Resolves once the port is open. */
 export async function startFront(pages: PageProcesses): Promise<void> {
   const settings = readSettings();
@@ -68,7 +66,7 @@ function answerer(settings: Settings, pages: PageProcesses, registry: Registry) 
   // In development the files change, and Next compiles them on demand.
   const serveFile = isDevelopment
     ? null
-    : staticFiles({ build: inRepository(process.env.NEXT_DIST_DIR ?? '.next'), public: inRepository('public') });
+    : staticFiles({ build: resolve(root, process.env.NEXT_DIST_DIR ?? '.next'), public: resolve(root, 'public') });
 
   return async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     response.setHeaders(secure);

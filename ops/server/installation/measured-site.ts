@@ -1,11 +1,11 @@
 /** A temporary site with an empty database, for a benchmark or the manual's pictures. Nobody else can reach it, and it leaves nothing behind. */
 import { encode } from 'next-auth/jwt';
-import { createPrisma } from '#prisma/client.ts';
 import { withScratchPostgres } from '#prisma/embedded/server.ts';
 import { choosePort } from '#prisma/free-port.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { type InstallationOptions, startInstallation } from './installation.ts';
 import { readSettings } from '../settings.ts';
+import { withPrisma } from '../with-prisma.ts';
 
 const authSecret = 'of a benchmark on this machine alone';
 /**
@@ -45,12 +45,7 @@ export async function withMeasuredSite<T>(
       parts,
       log,
     });
-    const database = createPrisma(databaseUrl);
-    try {
-      return await action({ url, databaseUrl, database, sessionOf: sessionsWith(authSecret) });
-    } finally {
-      await database.$disconnect();
-      await installation.stop();
-    }
+    const site = { url, databaseUrl, sessionOf: sessionsWith(authSecret) };
+    return withPrisma(databaseUrl, (database) => action({ ...site, database })).finally(installation.stop);
   });
 }

@@ -1,5 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto';
-import { createPrisma } from '#prisma/client.ts';
+import { withPrisma } from '../with-prisma.ts';
 
 const minutesValid = 30;
 
@@ -9,8 +9,7 @@ const minutesValid = 30;
  * used.
  */
 export async function createSetUpLink(databaseUrl: string, publicUrl: string, now: Date): Promise<string | undefined> {
-  const prisma = createPrisma(databaseUrl);
-  try {
+  return withPrisma(databaseUrl, async (prisma) => {
     if ((await prisma.account.count({ where: { demo: false } })) > 0) return undefined;
     const token = randomBytes(32).toString('base64url');
     await prisma.setUpLink.deleteMany({ where: { expiresAt: { lt: now } } });
@@ -21,7 +20,5 @@ export async function createSetUpLink(databaseUrl: string, publicUrl: string, no
       },
     });
     return `${publicUrl}/set-up?token=${token}`;
-  } finally {
-    await prisma.$disconnect();
-  }
+  });
 }

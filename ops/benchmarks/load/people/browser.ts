@@ -8,7 +8,8 @@ import { buffer } from 'node:stream/consumers';
 import { finished } from 'node:stream/promises';
 import { brotliDecompressSync, gunzipSync, zstdDecompressSync } from 'node:zlib';
 import { returnedBy } from './dialect.ts';
-import { discard } from './discard.ts';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 
 /** A GET request. */
 export interface Fetch {
@@ -114,4 +115,21 @@ export function openBrowser(url: string, cookie: string, onSend?: (sent: Sent) =
       agent.destroy();
     },
   };
+}
+
+setFlagsFromString('--expose-gc');
+const collect = runInNewContext('gc') as NodeJS.GCFunction;
+setFlagsFromString('--no-expose-gc');
+
+const youngBytesMax = 6 * 2 ** 20;
+let youngBytes = 0;
+
+/**
+ * Frees downloads while they are young, and returns the piece's length. V8 collects the whole heap after every 64 MB of
+ * buffers, which costs a tenth of a core while a class arrives: time that real browsers would not take from the site.
+ */
+function discard({ length }: Buffer): number {
+  youngBytes = (youngBytes + length) % youngBytesMax;
+  if (youngBytes < length) collect({ type: 'minor' });
+  return length;
 }

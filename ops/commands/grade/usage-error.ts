@@ -1,2 +1,0 @@
-/** A mistake that the user can put right. Its message is one line. */
-export class UsageError extends Error {}
