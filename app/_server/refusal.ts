@@ -10,7 +10,7 @@ export const signedOut = refused('You’re signed out. Sign in from another tab,
 /** The body of a route's 401 response. */
 export const signInFirst = 'Sign in first.';
 
-/** For a page that submits an older revision of a leisure draft than the server has. */
+/** For a page that submits an older revision of a standalone draft than the server has. */
 export const changedElsewhere = refused(
   'This draft was changed elsewhere. Check the newer version, then submit again.',
 );

@@ -57,7 +57,7 @@ describe('at its deadline an attempt', () => {
     });
     const detail = await selectOptionalAttempt(actor, id);
     expect(detail?.state).toEqual({ kind: 'ended', end: 'expired', endedAt: deadlineAt });
-    expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ submissions: 1, draftHandedIn: true }]);
+    expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ submissions: 1, draftSubmitted: true }]);
   });
 
   it('is left alone until the last millisecond of the grace, and the job comes again after it', async () => {
@@ -99,7 +99,7 @@ describe('at its deadline an attempt', () => {
       expect(await expireAt(closed, id)).toEqual({ kind: 'expired', submission: null, writing: null });
       expect(await submissionsOf(id)).toEqual(before);
     }
-    expect(await listAttempts(same.actor, { limit: 1 })).toMatchObject([{ submissions: 1, draftHandedIn: false }]);
+    expect(await listAttempts(same.actor, { limit: 1 })).toMatchObject([{ submissions: 1, draftSubmitted: false }]);
   });
 
   it('does not hand in a starter that an earlier version shipped', async () => {

@@ -99,7 +99,7 @@ describe('an account', () => {
     await database().submission.create({ data: { accountId: id, attemptId, ...solution } });
     const begun = { tab: randomUUID(), base: 0, prose: { sentence: 'A leader' } };
     const lin = { id, name: 'Lin', email, operator: false };
-    const save = () => saveDraft(lin, { leisure: { kind: 'explanation', kata: 'raft-election' } }, begun);
+    const save = () => saveDraft(lin, { standalone: { kind: 'explanation', kata: 'raft-election' } }, begun);
     expect(await save()).toMatchObject({ kind: 'saved' });
     expect(await removeAndEndSessions(database(), id, null)).toBe(true);
     expect(await removeAndEndSessions(database(), id, null)).toBe(false);

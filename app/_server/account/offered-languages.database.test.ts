@@ -13,7 +13,7 @@ import { startByForm } from '../attempt/start.ts';
 import { database } from '../database.ts';
 import { selectSolutions } from '../solution/queries.ts';
 import { selectProgress } from '../standing/progress.ts';
-import { handInFrom } from '../submission/submit.ts';
+import { submitJobFrom } from '../submission/submit.ts';
 import { kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { actorOf, type Actor } from '../session/actor.ts';
@@ -59,7 +59,7 @@ it.each([
 ] as const)('once Go has gone, a %s attempt’s %s in Go is %s', async (mode, kind, answer) => {
   const actor = await someActor();
   await started(actor, mode);
-  const send = () => handInFrom(sessionFor(actor)!, kind, inGo, startedAt);
+  const send = () => submitJobFrom(sessionFor(actor)!, kind, inGo, startedAt);
   await addGo();
   expect(await send()).toMatchObject({ kind: 'accepted' });
   await removeGo();

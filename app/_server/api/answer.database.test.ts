@@ -6,7 +6,7 @@ import { restoreAccount } from '#domain/account/restore-account.ts';
 import { setPassword } from '#domain/account/set-password.ts';
 import { withClock } from '#domain/clock.ts';
 import { endSessions, removeAndEndSessions } from '../session/end-sessions.ts';
-import { ownRecords } from '../own-data/lists.ts';
+import { ownLists } from '../own-data/lists.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { someToken } from '../token/testing/some-token.ts';
@@ -30,7 +30,7 @@ describe('a token', () => {
     expect(headers.get('cache-control')).toBe('no-store');
     const usedAt = inDays(1);
     await withClock(usedAt, () => ask('/me'));
-    expect(await ownRecords['tokens']!(actor.id)).toMatchObject([{ name: 'Laptop', usedAt }]);
+    expect(await ownLists['tokens']!(actor.id)).toMatchObject([{ name: 'Laptop', usedAt }]);
     expect(inspect(await database().$queryRaw`select t::text from "PersonalToken" t`)).not.toContain(token.slice(-20));
   });
 

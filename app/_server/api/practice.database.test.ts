@@ -10,7 +10,7 @@ import { selectLastLanguage, selectWork } from '../attempt/work.ts';
 import { dailyBytes } from '../limit/quota.ts';
 import { database } from '../database.ts';
 import { raft, someTerm } from '../gradebook/testing/term.ts';
-import { deadlineAt, judgingJobs, kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
+import { deadlineAt, queuedJobs, kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { clientOf } from './testing/client.ts';
 
@@ -29,7 +29,7 @@ it('opens a practice attempt, queues the code and keeps its every character', as
   const source = '\uFEFF// Zoë\r\n\u0000';
   const { body } = await submit({ source });
   expect((await ask(`/submissions/${body.id}`)).body).toMatchObject({ ...body, mode: 'practice', source });
-  expect(await judgingJobs(body.id)).toHaveLength(1);
+  expect(await queuedJobs(body.id)).toHaveLength(1);
 });
 
 it('leaves the editor its draft and its language, and ending practice still submits that draft', async () => {

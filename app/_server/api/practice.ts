@@ -18,7 +18,7 @@ import { readMemberships } from '../cohort/own-memberships.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
 import { missing } from '../refusal.ts';
-import { mayHandIn } from '../submission/policy.ts';
+import { maySubmit } from '../submission/policy.ts';
 import { writeJob } from '../submission/write-job.ts';
 import { failure, failureOfLimit, type Handler, tryLater } from './handler.ts';
 import { urlOf } from './submissions.ts';
@@ -35,7 +35,7 @@ export const submitPractice: Handler<'submitPractice'> = async ({ actor }, pract
   // Answer a repeat first: its code is already submitted, so no check may refuse it.
   const repeated = await answerRepeat(database(), actor.id, practice);
   if (repeated !== null) return repeated;
-  const decision = mayHandIn(kata, language);
+  const decision = maySubmit(kata, language);
   if (decision.kind === 'denied') return failure('not-offered', decision.message);
   if (!isOffered(actor, language)) return failure('not-offered', notOfferedWords(language));
   if (byteLength(source) > sourceLimitBytes) return failure('too-large', sourceTooLarge);

@@ -22,17 +22,17 @@ const done = [pass, { ...sentence, review: accepted }];
 const daysOn = (days: number) => pass.at.getTime() + days * 86_400_000;
 const wall = (days: number) => wallAt(daysOn(days), 'UTC');
 
-function see(courses: OwnCourse[], records: WorkItem[] = [], nowMs = daysOn(0)) {
-  const course = courseProgressOf(courses, records, nowMs);
-  const { requirements, katas } = agendaOf(courses, course, records, catalogue);
+function see(courses: OwnCourse[], work: WorkItem[] = [], nowMs = daysOn(0)) {
+  const course = courseProgressOf(courses, work, nowMs);
+  const { requirements, katas } = agendaOf(courses, course, work, catalogue);
   return { ...course, requirements, katas, step: nextBestStep(requirements, katas), date: course.dates[raft]?.kind };
 }
 
 test('a cohort whose instructor changed nothing asks what the standard asks', () => {
-  for (const records of [[], [pass], done])
-    expect(see([someCourse()], records)).toMatchObject({
+  for (const work of [[], [pass], done])
+    expect(see([someCourse()], work)).toMatchObject({
       ...{ tailored: false, scores: [], date: undefined },
-      ...{ requirements: requirementsOf(records), katas: catalogue },
+      ...{ requirements: requirementsOf(work), katas: catalogue },
     });
 });
 
@@ -47,7 +47,7 @@ describe('the next step', () => {
   test('leads through the set katas, their sentences and the set variants before the rest of the standard', () => {
     const course = someCourse({ ...others, [raft]: { points: 20 }, [etcd]: {} });
     const journey = [[], [pass], [pass, sentence], [pass, sentence, submission(attempt(etcd, 'timed'))]];
-    expect(journey.map((records) => see([course], records).step).map(({ kind, kata }) => [kind, kata])).toEqual([
+    expect(journey.map((work) => see([course], work).step).map(({ kind, kata }) => [kind, kata])).toEqual([
       ['begin', raft],
       ['explain', raft],
       ['begin', etcd],
@@ -98,9 +98,7 @@ describe('a due date', () => {
 test('a learner sees what their points still need, per cohort', () => {
   const spring = someCourse({ ...others, [raft]: { points: 20 }, [etcd]: { points: 5 } });
   const evening = someCourse({ [raft]: { points: 7 } }, { name: 'Evening', languages: ['python'] });
-  const states = [[], [pass], [pass, sentence], done].map(
-    (records) => see([spring], records).scores[0]!.katas[0]!.state,
-  );
+  const states = [[], [pass], [pass, sentence], done].map((work) => see([spring], work).scores[0]!.katas[0]!.state);
   expect(states).toEqual(['open', 'unexplained', 'unaccepted', 'earned']);
   expect(see([spring, evening, someCourse()], done).scores).toMatchObject([
     { cohort: 'Spring', earned: 20, possible: 25 },

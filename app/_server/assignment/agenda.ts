@@ -19,11 +19,11 @@ export interface Agenda {
   katas: readonly Kata[];
 }
 
-/** `records` must be as the learner's cohorts count them. Work that meets their count also meets the standard. */
+/** `work` must be as the learner's cohorts count them. Work that meets their count also meets the standard. */
 export function agendaOf(
   courses: readonly OwnCourse[],
   { set, dates }: CourseProgress,
-  records: readonly WorkItem[],
+  work: readonly WorkItem[],
   katas: readonly Kata[],
 ): Agenda {
   const measure = (requirement: Requirement): RequirementStanding => {
@@ -31,9 +31,9 @@ export function agendaOf(
     // Every course counts an explanation alike.
     const strict = requirement.demand === 'explanations' ? [] : setting(courses, kata.slug);
     const all = strict.map((course) =>
-      withCondition(standingOn(requirement, inCourse(records, course), katas), conditionOf(course, kata)),
+      withCondition(standingOn(requirement, inCourse(work, course), katas), conditionOf(course, kata)),
     );
-    return all.find(isOwed) ?? all.find(isUnmet) ?? all[0] ?? standingOn(requirement, records, katas);
+    return all.find(isOwed) ?? all.find(isUnmet) ?? all[0] ?? standingOn(requirement, work, katas);
   };
   const asked = courses.flatMap((course) => syllabusOf(course).requirements.map(kataOf));
   const extras = katas.filter(({ slug, required }) => !required && asked.includes(slug)).map(onePass);

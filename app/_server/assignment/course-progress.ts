@@ -41,14 +41,14 @@ export interface CourseProgress {
   scores: readonly Score[];
 }
 
-/** `records` must be as a cohort counts them. `katas` have the languages on offer. */
+/** `work` must be as a cohort counts them. `katas` have the languages on offer. */
 export function courseProgressOf(
   courses: readonly OwnCourse[],
-  records: readonly WorkItem[],
+  work: readonly WorkItem[],
   nowMs: number,
   katas: readonly Kata[] = catalogue,
 ): CourseProgress {
-  const credited = courses.map((course) => ({ course, credits: creditsOf(records, course) }));
+  const credited = courses.map((course) => ({ course, credits: creditsOf(work, course) }));
   const dated = credited.map(({ course, credits }) => credits.flatMap((one) => datedWork(course, one, nowMs)));
   const dates = [...Map.groupBy(dated.flat(), ({ kata }) => kata)].flatMap(([kata, all]) => {
     const date = nextDateOf(all, lockedUntil(courses, kata, nowMs), nowMs);

@@ -5,7 +5,7 @@ import type { Actor } from '../session/actor.ts';
 import { start, startByForm } from '../attempt/start.ts';
 import { database } from '../database.ts';
 import { saveDraft } from '../draft/save.ts';
-import { handIn } from '../submission/submit.ts';
+import { submitJob } from '../submission/submit.ts';
 import { after, deadlineAt, kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 
@@ -39,8 +39,8 @@ test('a lock refuses every way into a new attempt until the kata opens', async (
       expect(await start(learner, { kata, mode })).toEqual(locked);
     expect(await start(learner, { kata: outage, mode: 'timed', incident: 'github-2018-10-21' })).toEqual(locked);
     expect(await startByForm(learner, form)).toEqual(locked);
-    expect(await handIn('submission', learner, { kata, ...code })).toEqual(kept);
-    expect(await handIn('run', learner, { kata, ...code })).toEqual(kept);
+    expect(await submitJob('submission', learner, { kata, ...code })).toEqual(kept);
+    expect(await submitJob('run', learner, { kata, ...code })).toEqual(kept);
     expect(await saveDraft(learner, { kata }, { tab: randomUUID(), base: 0, ...code })).toMatchObject(locked);
   });
   expect(await attemptsOf(learner)).toEqual([]);

@@ -133,12 +133,12 @@ describe('the editor opens', () => {
     await saved(actor, id, after(startedAt, 2000), { language: 'python', source: 'py draft' });
     const { javascript } = (await readKataTexts(kata)).starters;
     expect((await selectOpenAttempt(actor, kata))?.work).toMatchObject({ language: 'python', sources: { javascript } });
-    await submitted(actor, after(startedAt, 3000), { source: 'handed in' });
+    await submitted(actor, after(startedAt, 3000), { source: 'submitted' });
     const detail = await selectOpenAttempt(actor, kata);
     expect(detail?.draft).toMatchObject({ revision: 2, source: 'py draft' });
     expect(detail?.work).toEqual({
       language: 'typescript',
-      sources: { typescript: 'handed in', javascript, python: 'py draft' },
+      sources: { typescript: 'submitted', javascript, python: 'py draft' },
       prose: { argument: 'because' },
     });
   });

@@ -57,7 +57,7 @@ export type AttemptDetail = AttemptSummary & {
 /** Everything that an attempt's page needs. Checks no policy: the caller must have done so. */
 export async function attemptDetail(row: Attempt): Promise<AttemptDetail> {
   const kata = findKata(row.kata);
-  // Records outlive the catalogue, so a kata may be gone from it.
+  // Attempts outlive the catalogue, so a kata may be gone from it.
   const texts = kata && (await readKataTexts(kata.slug));
   const mode = modeOf(row.mode);
   const { id, number, limitSeconds } = row;

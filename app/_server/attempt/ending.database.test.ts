@@ -3,10 +3,10 @@ import { graceMs } from '#contract/attempt/attempt.ts';
 import type { Actor } from '../session/actor.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { handIn } from '../submission/submit.ts';
+import { submitJob } from '../submission/submit.ts';
 import { selectOptionalSubmission } from '../submission/queries.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { after, deadlineAt, judgingJobs, kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
+import { after, deadlineAt, queuedJobs, kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
 import { end } from './end.ts';
 import { selectOpenAttempt, selectOptionalAttempt } from './queries.ts';
 
@@ -38,7 +38,7 @@ describe('a submission', () => {
       const actor = await someActor();
       const outcomes = await Promise.all(
         [1, 2, 3].map(() =>
-          withClock(startedAt, () => handIn(kind, actor, { kata, language: 'typescript', source: '' })),
+          withClock(startedAt, () => submitJob(kind, actor, { kata, language: 'typescript', source: '' })),
         ),
       );
       const attempts = await database().attempt.findMany({ where: { accountId: actor.id } });
@@ -54,7 +54,7 @@ describe('a submission', () => {
     expect((await submitted(actor, after(deadlineAt, 60_000), { attempt: id })).attempt).toBe(id);
     const next = await started(actor, 'timed', after(deadlineAt, 120_000));
     const stale = withClock(after(deadlineAt, 180_000), () =>
-      handIn('submission', actor, { kata, language: 'typescript', source: 'export class Process {}', attempt: id }),
+      submitJob('submission', actor, { kata, language: 'typescript', source: 'export class Process {}', attempt: id }),
     );
     expect(await stale).toMatchObject({ kind: 'refused', message: expect.stringContaining('A new timed attempt') });
     expect((await submitted(actor, after(deadlineAt, 180_000), { attempt: next.id })).attempt).toBe(next.id);
@@ -82,7 +82,7 @@ describe('ending', () => {
     const outcomes = await Promise.all([ended(actor, id, 'handed-in'), ended(actor, id, 'handed-in')]);
     const submissions = outcomes.flatMap((outcome) => (outcome.kind === 'ended' && outcome.submission) || []);
     expect(submissions).toHaveLength(1);
-    expect(await judgingJobs(submissions[0]!)).toHaveLength(1);
+    expect(await queuedJobs(submissions[0]!)).toHaveLength(1);
     expect(await selectOptionalSubmission(actor, submissions[0]!)).toMatchObject({
       source: 'a draft',
       createdAt: soon,

@@ -5,7 +5,7 @@ import { statementsOf } from '#prisma/testing/count-statements.ts';
 import type { Actor } from '../session/actor.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { database } from '../database.ts';
-import { selectRecords } from '../standing/work.ts';
+import { selectLearnerWork } from '../standing/work.ts';
 import { completeAlone } from '../standing/testing/self-assessed.ts';
 import { after, kata, saved, started, startedAt } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
@@ -48,8 +48,8 @@ it('reads the work in all languages in one statement, and a list of attempts in 
 it('reads a learner’s cohorts in one statement, and their records in three, or four with written work', async () => {
   const actor = await learnerAtWork();
   expect(await count(() => listOwnMemberships(actor.id))).toBe(1);
-  expect(await count(() => selectRecords(actor))).toBe(3);
+  expect(await count(() => selectLearnerWork(actor))).toBe(3);
   const graduate = await someActor();
   await completeAlone(graduate);
-  expect(await count(() => selectRecords(graduate))).toBe(4);
+  expect(await count(() => selectLearnerWork(graduate))).toBe(4);
 });

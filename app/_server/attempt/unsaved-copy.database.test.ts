@@ -26,8 +26,8 @@ it('a text that arrived although its answer was lost is found in any attempt of 
   expect(await askAboutCopy(actor, { attempt, source: 'saved', prose: argument })).toEqual({ kind: 'held' });
   const next = await someAttempt(database(), actor.id);
   const common = { accountId: actor.id, kata: 'logical-clocks', language: 'typescript' };
-  await database().submission.create({ data: { ...common, attemptId: next.id, source: Buffer.from('handed in') } });
-  expect(await askAboutCopy(actor, { attempt, source: 'handed in', prose: null })).toEqual({ kind: 'held' });
+  await database().submission.create({ data: { ...common, attemptId: next.id, source: Buffer.from('submitted') } });
+  expect(await askAboutCopy(actor, { attempt, source: 'submitted', prose: null })).toEqual({ kind: 'held' });
 });
 
 it('a text that never arrived comes with its attempt’s final draft', async () => {

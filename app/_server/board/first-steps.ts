@@ -1,5 +1,5 @@
 /**
- * What a new cohort still needs before its first day. It is computed from the records, so nobody ticks anything off.
+ * What a new cohort still needs before its first day. It is computed from the database, so nobody ticks anything off.
  */
 import { courseOf } from '#content/course/course.ts';
 import { storedZone } from '../cohort/time-zone.ts';

@@ -27,7 +27,7 @@ export function workOf(learner: Measured, { syllabus, dueOf, wordsOf, nowMs }: R
   const { credits } = learner;
   const cells = learner.standings.map((standing): BoardCell => {
     const kata = kataOf(standing.requirement);
-    const cell = { ...cellOf(standing, triesAt(kata, learner), learner.records) };
+    const cell = { ...cellOf(standing, triesAt(kata, learner), learner.work) };
     const credit = credits.find((one) => one.kata === kata);
     if (credit === undefined) return cell;
     cell.lateness = latenessOf(duePartsOf(credit, syllabus.course), dueOf(credit.kata), nowMs);
@@ -45,9 +45,9 @@ export function workOf(learner: Measured, { syllabus, dueOf, wordsOf, nowMs }: R
 }
 
 type Tries = readonly TryInLanguage[];
-type Records = Measured['records'];
+type Work = Measured['work'];
 
-const cellOf = remembered((standing: RequirementStanding, tries: Tries, records: Records): BoardCell => {
+const cellOf = remembered((standing: RequirementStanding, tries: Tries, work: Work): BoardCell => {
   const { state, have, need, evidence } = standing;
   const best = evidence[0]?.counting.kind === 'counts' && isWhole(evidence[0]) ? evidence[0] : null;
   return {
@@ -55,7 +55,7 @@ const cellOf = remembered((standing: RequirementStanding, tries: Tries, records:
     have,
     need,
     bestMs: best?.kind === 'attempt' ? best.submission.usedMs : best?.kind === 'analysis' ? best.usedMs : null,
-    tries: textsFor(standing, records) ?? tries.length,
+    tries: textsFor(standing, work) ?? tries.length,
     stages: stagesHeld(sincePass(tries).findLast(({ progress }) => progress)?.progress),
     pasted: best?.kind === 'attempt' && isPasted(best.submission.pastedPercent),
     lateness: 'not-late',
@@ -63,9 +63,9 @@ const cellOf = remembered((standing: RequirementStanding, tries: Tries, records:
 });
 
 /** How many texts the learner submitted for a requirement. Null if it asks for code. */
-function textsFor({ requirement: { demand, katas } }: RequirementStanding, records: Records): number | null {
+function textsFor({ requirement: { demand, katas } }: RequirementStanding, work: Work): number | null {
   const kind = demand === 'explanations' ? 'explanation' : demand === 'two-analyses' ? 'analysis' : null;
-  return kind && records.filter((record) => record.kind === kind && katas.includes(record.kata)).length;
+  return kind && work.filter((item) => item.kind === kind && katas.includes(item.kata)).length;
 }
 
 const noTries: Tries = [];

@@ -27,7 +27,7 @@ interface Counts {
 
 /**
  * Returns the cohort's pulse, or null unless the actor manages it. This runs every second while a class works, so it
- * only counts index entries. That is enough because records are only ever added, or erased with a member.
+ * only counts index entries. That is enough because rows are only ever added, or erased with a member.
  */
 export async function selectOptionalPulse(actor: Actor, cohortId: string): Promise<string | null> {
   if (!isUuid(cohortId)) return null;

@@ -1,4 +1,4 @@
-/** Checks every dashboard figure against an independent count, from the learner's own records or the raw rows. */
+/** Checks every dashboard figure against an independent count, from the learner's own work or the raw rows. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { variants } from '#content/catalogue.ts';
 import { forCohort } from '#content/standing/cohort-count.ts';
@@ -7,7 +7,7 @@ import type { Submission } from '#prisma/generated/client.ts';
 import type { Actor } from '../session/actor.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { selectRecords } from '../standing/work.ts';
+import { selectLearnerWork } from '../standing/work.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import type { Board } from './board.ts';
 import { selectOptionalBoard } from './select-board.ts';
@@ -74,7 +74,7 @@ describe('a cohort’s dashboard', () => {
   it('matches the cohort’s count on the learner’s home page, with the fastest time that counts', async () => {
     let met = 0;
     for (const learner of learners) {
-      const { requirements } = standingOf(forCohort((await selectRecords(learner)).records));
+      const { requirements } = standingOf(forCohort((await selectLearnerWork(learner)).work));
       const own = requirements.map(({ state, have, need, evidence }) => {
         const times = evidence.flatMap((one) =>
           one.counting.kind !== 'counts' || one.kind === 'explanation'
@@ -106,11 +106,11 @@ describe('a cohort’s dashboard', () => {
   /** For code, the fastest pass in time, with or without an argument. For an analysis, the matrix's value. */
   async function fastestMs(learner: Actor, kata: string): Promise<number[]> {
     if (kata === 'outage-postmortem') return [workOf(learner).cells[3]!.bestMs].filter((ms) => ms !== null);
-    const { records } = await selectRecords(learner);
-    const passes = records.flatMap((record) => {
-      if (record.kind !== 'submission' || record.kata !== kata || record.outcome !== 'passed') return [];
-      const { mode, end, deadlineAt } = record.attempt;
-      return mode === 'practice' || end === 'abandoned' || record.at > deadlineAt! ? [] : record.usedMs;
+    const { work } = await selectLearnerWork(learner);
+    const passes = work.flatMap((item) => {
+      if (item.kind !== 'submission' || item.kata !== kata || item.outcome !== 'passed') return [];
+      const { mode, end, deadlineAt } = item.attempt;
+      return mode === 'practice' || end === 'abandoned' || item.at > deadlineAt! ? [] : item.usedMs;
     });
     return passes.length > 0 ? [Math.min(...passes)] : [];
   }

@@ -10,7 +10,7 @@ import { database } from '../database.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
 import { makeRecord, withdrawRecord } from '../record/make-record.ts';
 import { selectSharedRecord } from '../record/queries.ts';
-import { handInExplanation, handInRevision } from '../writing/submit.ts';
+import { receiveExplanation, receiveRevision } from '../writing/submit.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';
 import { listWaiting } from '../review/waiting.ts';
 import { recordReview, recordSelfAssessment } from '../review/record-review.ts';
@@ -69,9 +69,9 @@ async function joinedComplete() {
 }
 
 async function explain(learner: Actor, text: string): Promise<string> {
-  const handedIn = await handInExplanation(learner, { kata: 'raft-election', sentence: text });
-  if (handedIn.kind !== 'accepted') throw new Error(JSON.stringify(handedIn));
-  return handedIn.id;
+  const received = await receiveExplanation(learner, { kata: 'raft-election', sentence: text });
+  if (received.kind !== 'accepted') throw new Error(JSON.stringify(received));
+  return received.id;
 }
 
 async function issue(learner: Actor): Promise<string> {
@@ -181,7 +181,7 @@ describe('a self-assessed text that an instructor returns', () => {
       rubric: null,
     });
 
-    const revised = await handInRevision(learner, { writing: github, prose: goodGithubAnalysis });
+    const revised = await receiveRevision(learner, { writing: github, prose: goodGithubAnalysis });
     if (revised.kind !== 'accepted') throw new Error(JSON.stringify(revised));
     expect((await listWaiting(cohort.instructor)).at(-1)).toMatchObject({
       id: revised.id,

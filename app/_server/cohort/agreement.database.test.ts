@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Actor } from '../session/actor.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { handInExplanation } from '../writing/submit.ts';
+import { receiveExplanation } from '../writing/submit.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { answerSharing, listPlaces, selectOptionalQuestion } from './agreement.ts';
 import { archiveCohort, makeCohort } from './cohorts.ts';
@@ -84,7 +84,7 @@ it('treats rejoining as agreement, because the join page lists what is shared', 
 it('tells learners who left what their instructors still see', async () => {
   const { id, learner } = await earlierMember();
   const sentence = 'A leader needs a majority, majorities share a node, and no node votes twice in a term.';
-  expect(await handInExplanation(learner, { kata: 'raft-election', sentence })).toMatchObject({ kind: 'accepted' });
+  expect(await receiveExplanation(learner, { kata: 'raft-election', sentence })).toMatchObject({ kind: 'accepted' });
   await leaveCohort(learner, id);
   expect(await listPlaces(learner)).toMatchObject([{ id, kind: 'left' }]);
 });

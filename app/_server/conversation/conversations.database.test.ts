@@ -4,7 +4,7 @@ import { commentsMax, conversationsMax, type Discussed, waitingMax } from '#cont
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import type { Actor } from '../session/actor.ts';
-import { ownRecords } from '../own-data/lists.ts';
+import { ownLists } from '../own-data/lists.ts';
 import { attemptEvents } from '../attempt/events.ts';
 import { selectOptionalPlace } from '../cohort/learner-place.ts';
 import { selectOptionalPulse } from '../board/pulse.ts';
@@ -188,7 +188,7 @@ it.each(Object.keys(endings))('shows instructors nothing of a learner who %s, wh
   expect(await write(learner, 'Hello?')).toMatch(/^You can ask only in an open cohort/);
   const kept = [{ comments: [{ text: 'Look here.' }, { text: 'Why?' }] }];
   expect(await seenBy(learner)).toMatchObject(kept);
-  expect(await ownRecords['conversations']!(learner.id)).toMatchObject(kept);
+  expect(await ownLists['conversations']!(learner.id)).toMatchObject(kept);
 });
 
 it('hides every comment during a from-memory attempt at any kata, and shows it afterwards', async () => {

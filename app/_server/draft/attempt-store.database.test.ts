@@ -5,7 +5,7 @@ import type { Attempt } from '#prisma/generated/client.ts';
 import type { Actor } from '../session/actor.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { handIn } from '../submission/submit.ts';
+import { submitJob } from '../submission/submit.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { answerDraftSave } from './requests.ts';
 import { saveDraft } from './save.ts';
@@ -102,7 +102,7 @@ describe('a save', () => {
       withClock(at(seconds), () => saveDraft(actor, { attempt: attempt.id }, content(`at ${seconds}`, { base })));
     await save(10, 0);
     await withClock(at(11), () =>
-      handIn('submission', actor, { kata: 'logical-clocks', language: 'typescript', source: 'at 10' }),
+      submitJob('submission', actor, { kata: 'logical-clocks', language: 'typescript', source: 'at 10' }),
     );
     await save(12, 1);
     expect((await listDrafts(actor, attempt.id)).map(({ revision }) => revision)).toEqual([1, 2]);

@@ -17,16 +17,16 @@ import type { DraftDetail } from '../attempt/detail.ts';
 import { selectAttemptNews } from '../attempt/events.ts';
 import { selectOptionalDraft } from './queries.ts';
 import { selectOptionalAttempt } from '../attempt/queries.ts';
-import { selectLeisureDraft } from '../writing/standalone-drafts.ts';
+import { selectStandaloneDraft } from '../writing/standalone-drafts.ts';
 
 /** `explanation` and a kata's slug, or another kind and the id of a writing or review. */
-export interface LeisureAddress {
+export interface StandaloneAddress {
   kind: string;
   of: string;
 }
 
 /** `attempt` is an id, or `practice` if there is no attempt yet: the body then names the kata. */
-export type DraftAddress = { attempt: string } | LeisureAddress;
+export type DraftAddress = { attempt: string } | StandaloneAddress;
 
 const statuses = {
   malformed: 400,
@@ -111,14 +111,14 @@ function answerOf(outcome: SaveOutcome, { accountId }: Session): Response {
 const kataSchema = z.object({ kata: z.string().max(100) });
 
 /** Null if the address is malformed. Each kind keeps only the one field that it needs. */
-export const leisureTextOf = ({ kind, of }: LeisureAddress): StandaloneText | null =>
+export const standaloneTextOf = ({ kind, of }: StandaloneAddress): StandaloneText | null =>
   standaloneTextSchema.safeParse({ kind, kata: of, writing: of.toLowerCase(), review: of.toLowerCase() }).data ?? null;
 
 /** The draft that a save is meant for. Checks only the address's form: the store finds out whether the draft exists. */
 export function targetOf(address: DraftAddress, body: unknown): DraftTarget | Refused {
   if (!('attempt' in address)) {
-    const leisure = leisureTextOf(address);
-    return leisure === null ? refused('unknown', 'Text not found.') : { leisure };
+    const standalone = standaloneTextOf(address);
+    return standalone === null ? refused('unknown', 'Text not found.') : { standalone };
   }
   const { attempt } = address;
   const unknown = refused('unknown', missing.attempt);
@@ -158,14 +158,14 @@ async function selectNewest(actor: Actor, id: string): Promise<NewestDraft | nul
 }
 
 /**
- * Answers with a leisure draft. 401 if signed out; 410 once the text was submitted; 404 if the actor has none that they
+ * Answers with a standalone draft. 401 if signed out; 410 once the text was submitted; 404 if the actor has none that they
  * may see now.
  */
-export async function answerLeisureDraft(session: Session | null, address: LeisureAddress): Promise<Response> {
+export async function answerStandaloneDraft(session: Session | null, address: StandaloneAddress): Promise<Response> {
   const actor = await actorOf(session);
   if (actor === null) return plain(401, signInFirst);
-  const text = leisureTextOf(address);
-  const found = text === null ? ({ kind: 'nothing' } as const) : await selectLeisureDraft(actor, text);
+  const text = standaloneTextOf(address);
+  const found = text === null ? ({ kind: 'nothing' } as const) : await selectStandaloneDraft(actor, text);
   switch (found.kind) {
     case 'saved':
       return json(200, found.draft);

@@ -95,7 +95,7 @@ const measured = (draft: Revision | NewDraft): Pick<Saved, 'bytes' | 'fits'> => 
 
 /** The text that the first draft is compared with. */
 async function textAtStart({ kata, mode }: AttemptFacts, language: string | null): Promise<string> {
-  // Records outlive the catalogue, so a kata may be gone from it.
+  // Attempts outlive the catalogue, so a kata may be gone from it.
   if (findKata(kata) === undefined) return '';
   const texts: Partial<Record<string, string>> = untouched(modeOf(mode), await readKataTexts(kata));
   return texts[language ?? ''] ?? '';

@@ -10,8 +10,8 @@ import { selectOptionalAttempt } from '../attempt/queries.ts';
 import { dailyBytes } from '../limit/quota.ts';
 import { database, databaseUrl } from '../database.ts';
 import { limits } from '../limit/limits.ts';
-import { handInExplanation } from '../writing/submit.ts';
-import { selectOptionalLeisureDraft } from '../writing/standalone-drafts.ts';
+import { receiveExplanation } from '../writing/submit.ts';
+import { selectOptionalStandaloneDraft } from '../writing/standalone-drafts.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { answerDraftSave, type DraftAddress } from './requests.ts';
 
@@ -38,15 +38,15 @@ async function inAttempt(actor: Actor): Promise<Place> {
   };
 }
 
-async function atLeisure(actor: Actor): Promise<Place> {
+async function standalone(actor: Actor): Promise<Place> {
   const kata = 'raft-election';
   const sentence = 'A leader needs a majority, majorities share a node, and no node votes twice in a term.';
   return {
     address: { kind: 'explanation', of: kata },
     attempt: null,
     locked: { table: 'Account', id: actor.id },
-    newest: () => selectOptionalLeisureDraft(actor, { kind: 'explanation', kata }),
-    end: () => handInExplanation(actor, { kata, sentence, revision: 1 }),
+    newest: () => selectOptionalStandaloneDraft(actor, { kind: 'explanation', kata }),
+    end: () => receiveExplanation(actor, { kata, sentence, revision: 1 }),
   };
 }
 
@@ -58,7 +58,7 @@ const bodyOf = (text: string, over: object = {}): string =>
 
 describe.each([
   ['an attempt’s draft', inAttempt],
-  ['a leisure draft', atLeisure],
+  ['a standalone draft', standalone],
 ])('%s', (_name, createPlace) => {
   async function begin() {
     const actor = await someActor();

@@ -13,7 +13,7 @@ import { database } from '../database.ts';
 import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
 import { attemptStore, type AttemptTarget } from './attempt-store.ts';
-import { leisureStore } from './standalone-store.ts';
+import { standaloneStore } from './standalone-store.ts';
 import {
   holdsSame,
   largestPart,
@@ -25,10 +25,10 @@ import {
   type SaveOutcome,
 } from './store.ts';
 
-export type DraftTarget = AttemptTarget | { leisure: StandaloneText };
+export type DraftTarget = AttemptTarget | { standalone: StandaloneText };
 
 const storeOf = (target: DraftTarget): DraftStore =>
-  'leisure' in target ? leisureStore(target.leisure) : attemptStore(target);
+  'standalone' in target ? standaloneStore(target.standalone) : attemptStore(target);
 
 /**
  * Parses `given` and saves it as the next revision of the actor's draft, or says why not. Throws only if the database

@@ -1,6 +1,11 @@
-/** Stores a leisure draft as one row per text, under a lock on the account's row. */
+/** Stores a standalone draft as one row per text, under a lock on the account's row. */
 import { listHidings } from '../visibility/hiding.ts';
-import { findLeisureRow, maySeeLeisure, putLeisureRow, selectLeisureState } from '../writing/standalone-drafts.ts';
+import {
+  findStandaloneRow,
+  maySeeStandalone,
+  putStandaloneRow,
+  selectStandaloneState,
+} from '../writing/standalone-drafts.ts';
 import { refused, type DraftStore } from './store.ts';
 import { standaloneSaveSchema, type StandaloneText } from '#contract/attempt/draft.ts';
 
@@ -8,7 +13,7 @@ import { standaloneSaveSchema, type StandaloneText } from '#contract/attempt/dra
 const schema = standaloneSaveSchema.transform((save) => ({ ...save, language: null, source: '', unsavedMs: 0 }));
 
 /** Accepts saves only while the actor may still submit `text` and no from-memory attempt hides it. */
-export const leisureStore = (text: StandaloneText): DraftStore => ({
+export const standaloneStore = (text: StandaloneText): DraftStore => ({
   schema,
   async prepare(actor) {
     const hidings = await listHidings(actor);
@@ -16,18 +21,18 @@ export const leisureStore = (text: StandaloneText): DraftStore => ({
       // Submitting and removing the account take the same lock, so a late save cannot bring a deleted draft back.
       const [account] = await transaction.$queryRaw<unknown[]>`
         select from "Account" where id = ${actor.id}::uuid and "removedAt" is null for no key update`;
-      const state = await selectLeisureState(transaction, actor, text);
+      const state = await selectStandaloneState(transaction, actor, text);
       if (account === undefined || state.kind === 'unknown') return refused('unknown', 'Text not found.');
       if (state.kind === 'ended') return { kind: 'ended', end: null, endedAt: null, current: null };
       // A diverged save is answered with the stored text, which would reveal it.
-      const seen = maySeeLeisure(hidings, state);
+      const seen = maySeeStandalone(hidings, state);
       if (seen.kind === 'denied') return refused('hidden', seen.message);
       return {
         kind: 'locked',
         attempt: null,
         deadlineAt: null,
-        last: await findLeisureRow(transaction, actor.id, text),
-        write: (next) => putLeisureRow(transaction, actor.id, text, next),
+        last: await findStandaloneRow(transaction, actor.id, text),
+        write: (next) => putStandaloneRow(transaction, actor.id, text, next),
       };
     };
   },

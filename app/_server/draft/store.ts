@@ -7,7 +7,7 @@ import type { Actor } from '../session/actor.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import { encodeProse, sameBytes } from '#domain/attempt/stored-prose.ts';
 
-/** The place where one draft lives: an attempt, or a leisure text. */
+/** The place where one draft lives: an attempt, or a standalone text. */
 export interface DraftStore {
   /** Parses the body of a save. */
   schema: z.ZodType<z.output<typeof draftSaveSchema>>;
@@ -24,7 +24,7 @@ export type Lock = (transaction: Prisma.TransactionClient, savedAt: Date) => Pro
 /** A draft as read under its lock. Valid until the transaction ends. */
 export interface LockedDraft {
   kind: 'locked';
-  /** Null for a leisure draft. */
+  /** Null for a standalone draft. */
   attempt: string | null;
   /** Null if there is no clock. */
   deadlineAt: Date | null;

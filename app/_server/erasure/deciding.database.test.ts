@@ -68,8 +68,8 @@ test('a removed account needs no request, and of two operators only one erases i
 test('an erasure gives way to a writer who locks in the other order, and a late verdict brings nothing back', async () => {
   const person = await someActor();
   const { id, attempt } = await submitted(person, startedAt);
-  const records = createJobStore(database(), attempt);
-  await records.take({ kind: 'submission', id });
+  const store = createJobStore(database(), attempt);
+  await store.take({ kind: 'submission', id });
   const order = await orderFor(person);
   await withConnection(url(), async (writer) => {
     await writer.query(`begin; select from "Attempt" where id = '${attempt}' for update`);
@@ -79,7 +79,7 @@ test('an erasure gives way to a writer who locks in the other order, and a late 
     await writer.query(`insert into "JudgingShare" ("accountId", "begunAt") values ('${person.id}', now()); commit`);
     expect(await erasing).toEqual({ kind: 'erased' });
   });
-  expect(await records.finish({ kind: 'submission', id, verdict: internalErrorVerdict({ id: '', kata }) }, 5)).toBe(
+  expect(await store.finish({ kind: 'submission', id, verdict: internalErrorVerdict({ id: '', kata }) }, 5)).toBe(
     false,
   );
   const { 'public."Erasure"': _, ...rest } = await allRows(url());

@@ -9,7 +9,7 @@ import { erasedName } from '#domain/erasure/erased-name.ts';
 import { selectPerson } from '#domain/erasure/person.ts';
 import { policiesFor, tableOf } from '#domain/erasure/policies.ts';
 import { previewErasure } from '#domain/erasure/preview.ts';
-import { ownRecords } from '../own-data/lists.ts';
+import { ownLists } from '../own-data/lists.ts';
 import { attemptDetail } from '../attempt/detail.ts';
 import { selectNewsRow } from '../attempt/news-row.ts';
 import { listChanges } from '../change/queries.ts';
@@ -56,7 +56,7 @@ async function classmatesViews({ classmate, colleague, cohortId, kept, operator 
     (await readAround(classmate.id))(kept.attemptId),
     await selectDiscussion(classmate, kept.submissionId),
     await listUnread(classmate.id),
-    await ownRecords['conversations']!(classmate.id),
+    await ownLists['conversations']!(classmate.id),
     await listPublications(operator),
     attempts.split('\n').filter((line) => line.includes('Classmate')),
   ];

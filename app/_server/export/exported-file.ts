@@ -1,4 +1,4 @@
-/** A download of a cohort's records or grades. */
+/** A download of a cohort's work or grades. */
 export interface ExportedFile {
   name: string;
   type: string;

@@ -1,4 +1,4 @@
-/** Exports a cohort's records as a file, for its managers. */
+/** Exports a cohort's work as a file, for its managers. */
 import { encodeText } from '#contract/text/codec.ts';
 import type { Actor } from '../session/actor.ts';
 import { selectOptionalCohort } from '../cohort/queries.ts';

@@ -1,5 +1,5 @@
 'use server';
-/** What instructors do before they hand in grades. The functions behind these check that they manage the cohort. */
+/** What instructors do before they submit grades. The functions behind these check that they manage the cohort. */
 import { z } from 'zod';
 import type { FormState } from '#contract/site/form-state.ts';
 import { currentActor, requireActor, type Actor } from '../session/session.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Actor } from '../session/actor.ts';
-import { ownRecords } from '../own-data/lists.ts';
+import { ownLists } from '../own-data/lists.ts';
 import { database } from '../database.ts';
 import { withServerDatabase } from '../testing/database.ts';
 import { excuseSchema, setExcuse } from './excuse.ts';
@@ -30,7 +30,7 @@ test('an excuse covers one learner in one cohort, from before the work until it 
   await explain(ada, '2020-12-06T11:00Z', term.instructor);
   expect(await latenessIn(term)).toEqual(['excused', 'overdue']);
   expect(await latenessIn(other)).toEqual(['late']);
-  expect(await ownRecords['excusedLateness']!(ada.id)).toMatchObject([{ cohort: { name: 'Autumn' }, kata: raft }]);
+  expect(await ownLists['excusedLateness']!(ada.id)).toMatchObject([{ cohort: { name: 'Autumn' }, kata: raft }]);
 
   await excuse('no');
   await excuse('no');

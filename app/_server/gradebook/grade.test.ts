@@ -19,10 +19,10 @@ const sitting = attempt(kata, 'timed');
 const work = [submission(sitting), argument(sitting)];
 const [explainedAt, dueMs] = [into(sitting, 40), into(sitting, 60).getTime()];
 
-function gradeFor(records: WorkItem[], points = 30, set = kata) {
+function gradeFor(work: WorkItem[], points = 30, set = kata) {
   const katas = [{ ...usualTerms, kata: set, points }];
   const course = { katas, languages: null, incidents: null, zone: 'UTC', dueOf: () => ({ dueMs, excused: false }) };
-  return gradesOf('ada', records, course, into(sitting, 600).getTime())[0];
+  return gradesOf('ada', work, course, into(sitting, 600).getTime())[0];
 }
 
 test('a grade says what keeps the points back', () => {

@@ -15,14 +15,9 @@ export interface Grade extends Due, Pick<Credit, 'kata' | 'points' | 'metMs'> {
   lateness: Lateness;
 }
 
-/** One grade per set kata, in the course's order. `records` must be as a cohort counts them. */
-export function gradesOf(
-  accountId: string,
-  records: readonly WorkItem[],
-  course: CohortCourse,
-  nowMs: number,
-): Grade[] {
-  return creditsOf(records, course).map((credit) => {
+/** One grade per set kata, in the course's order. `work` must be as a cohort counts them. */
+export function gradesOf(accountId: string, work: readonly WorkItem[], course: CohortCourse, nowMs: number): Grade[] {
+  return creditsOf(work, course).map((credit) => {
     const { kata, points, metMs } = credit;
     const [parts, due] = [duePartsOf(credit, course), course.dueOf(accountId, kata)];
     const lastMs = Math.max(...parts.map((part) => (part.kind === 'open' ? Infinity : part.atMs)));

@@ -15,16 +15,16 @@ export interface LearnerGrades {
 }
 
 /**
- * `records` must be as a cohort counts them. Returns null if the course asks for the completion standard and no more,
+ * `work` must be as a cohort counts them. Returns null if the course asks for the completion standard and no more,
  * because the learner's standing then says the same.
  */
 export async function selectLearnerGrades(
   place: LearnerPlace,
-  records: readonly WorkItem[],
+  work: readonly WorkItem[],
 ): Promise<LearnerGrades | null> {
   const course = await readCourse(place.cohort.id);
   if (isStandard(course)) return null;
-  const grades = gradesOf(place.id, records, course, now().getTime()).map((grade, index) => ({
+  const grades = gradesOf(place.id, work, course, now().getTime()).map((grade, index) => ({
     ...grade,
     outOf: hasPoints(course) ? course.katas[index]!.points : null,
   }));

@@ -37,7 +37,7 @@ export async function selectGradebook(
   const atMs = now().getTime();
   const rows = students.map((one) =>
     'accountId' in one
-      ? { ...one, grades: gradesOf(one.accountId, facts.get(one.accountId)!.records, course, atMs) }
+      ? { ...one, grades: gradesOf(one.accountId, facts.get(one.accountId)!.work, course, atMs) }
       : one,
   );
   return { kind: 'found', cohortName: cohort.name, gradebook: { katas: course.katas, zone: course.zone, atMs, rows } };

@@ -18,7 +18,7 @@ export type AttemptRow = AttemptSummary & {
   hintsOpened: number;
   submissions: number;
   /** Whether one of them is the last draft, submitted at the deadline. */
-  draftHandedIn: boolean;
+  draftSubmitted: boolean;
   /**
    * The argument submitted with the attempt, if the kata has one. An unfinished one was submitted at the deadline and
    * is not reviewed.
@@ -89,7 +89,7 @@ export async function listAttempts(
       language: isProse(row.kata) ? null : languageSchema.nullable().parse(language),
       hintsOpened,
       submissions,
-      draftHandedIn: byDeadline ?? false,
+      draftSubmitted: byDeadline ?? false,
       argument: argumentComplete === null ? null : argumentComplete ? 'complete' : 'unfinished',
       outcome: passed ? 'passed' : lastOutcome(outcome),
       passed: passed && { ...passed, usedMs: usedMs(row, passed.at), inTime: inTime(row, passed.at) },

@@ -8,11 +8,11 @@ import { answerInstructorNotes } from '../announcement/instructor-notes.ts';
 import { attemptEvents, attemptNow } from '../attempt/events.ts';
 import { cohortEvents } from '../board/events.ts';
 import { discussionEvents } from '../conversation/discussion.ts';
-import { answerDraftText, answerLeisureDraft, answerDraftSave } from '../draft/requests.ts';
+import { answerDraftText, answerStandaloneDraft, answerDraftSave } from '../draft/requests.ts';
 import { jobEvents } from '../submission/events.ts';
 import { answerInspection } from '../inspection/request.ts';
 import { answerHealth, answerMetrics } from '../installation/monitor-requests.ts';
-import { answerHandIn, answerSubmissionList } from '../submission/requests.ts';
+import { answerSubmit, answerSubmissionList } from '../submission/requests.ts';
 import { withSession } from './with-session.ts';
 
 /** A route gets only the parameters that its address names. */
@@ -30,10 +30,10 @@ export const hotRoutes: Readonly<Record<string, HotRoute>> = {
   'PUT /api/drafts/[attempt]': signed(answerDraftSave),
   'GET /api/drafts/[attempt]': signed((session, { attempt }, request) => answerDraftText(session, attempt, request)),
   'PUT /api/drafts/leisure/[kind]/[of]': signed(answerDraftSave),
-  'GET /api/drafts/leisure/[kind]/[of]': signed(answerLeisureDraft),
+  'GET /api/drafts/leisure/[kind]/[of]': signed(answerStandaloneDraft),
 
-  'POST /api/submissions': signed((session, _params, request) => answerHandIn(session, 'submission', request)),
-  'POST /api/runs': signed((session, _params, request) => answerHandIn(session, 'run', request)),
+  'POST /api/submissions': signed((session, _params, request) => answerSubmit(session, 'submission', request)),
+  'POST /api/runs': signed((session, _params, request) => answerSubmit(session, 'run', request)),
   'POST /api/inspections': signed((session, _params, request) => answerInspection(session, request)),
   'GET /api/katas/[slug]/submissions': signed((session, { slug }) => answerSubmissionList(session, slug)),
   'GET /api/submissions/[id]/notes': signed((session, { id }) => answerInstructorNotes(session, id)),

@@ -7,11 +7,11 @@ import { archiveCohort } from '../cohort/cohorts.ts';
 import { joinCohort, leaveCohort } from '../cohort/members.ts';
 import { database } from '../database.ts';
 import { isStored, quotedIn, verbatimOf } from '../publication/queries.ts';
-import { handInRevision } from '../writing/submit.ts';
+import { receiveRevision } from '../writing/submit.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';
 import { recordReview, recordSelfAssessment } from '../review/record-review.ts';
 import { listWaiting } from '../review/waiting.ts';
-import { selectRecords, selectStanding } from '../standing/work.ts';
+import { selectLearnerWork, selectStanding } from '../standing/work.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { choose } from './choose.ts';
 import { listWithoutPoints, selectOptionalShown } from './for-learner.ts';
@@ -21,7 +21,7 @@ import {
   analysisOf,
   drafted,
   fields,
-  handedIn,
+  received,
   kata,
   quotation,
   reviewed,
@@ -40,7 +40,7 @@ async function setUp(over: object = {}) {
 
 it('an analysis is returned, revised and accepted, and only then does its writer see the key', async () => {
   const { learner, instructor, slug } = await setUp();
-  const first = await handedIn(learner, await drafted(learner, slug));
+  const first = await received(learner, await drafted(learner, slug));
   expect(await listWaiting(instructor)).toMatchObject([{ id: first }]);
   const desk = (await selectOptionalWriting(instructor, first))!;
   expect(desk.rubric?.instructorsKey).toBe(fields.key);
@@ -48,7 +48,7 @@ it('an analysis is returned, revised and accepted, and only then does its writer
   expect(await quotedIn(instructor, desk)).toEqual({ state: 'held', report: `/katas/${kata}/${slug}` });
   await reviewed(instructor, first, 'returned');
   expect((await selectOptionalWriting(learner, first))?.rubric).toBeNull();
-  const again = await handInRevision(learner, { writing: first, prose: analysisOf(slug), revision: 0 });
+  const again = await receiveRevision(learner, { writing: first, prose: analysisOf(slug), revision: 0 });
   if (again.kind !== 'accepted') throw new Error(again.kind);
   await reviewed(instructor, again.id, 'accepted');
   expect((await selectOptionalWriting(learner, again.id))?.rubric?.instructorsKey).toBe(fields.key);
@@ -64,7 +64,7 @@ it('a quotation is checked against the text, and not checked if there is only a 
   expect(await verbatimOf(learner, slug, 'everybody watched the queue')).toBe('not-found');
   const linked = await added({ cohort, instructor }, { text: '' });
   expect([await isStored(learner, slug), await isStored(learner, linked.slug)]).toEqual([true, false]);
-  const writing = await selectOptionalWriting(instructor, await handedIn(learner, await drafted(learner, linked.slug)));
+  const writing = await selectOptionalWriting(instructor, await received(learner, await drafted(learner, linked.slug)));
   expect(await quotedIn(instructor, writing!)).toEqual({ state: 'not-checked', report: fields.url });
 });
 
@@ -74,13 +74,13 @@ it('a withdrawn incident takes no new attempts, but an open one finishes and mee
   const attempt = await drafted(learner, slug);
   await setWithdrawn(instructor, id, true);
   expect(await selectOptionalShown(learner, slug)).toMatchObject({ report: { text: fields.text } });
-  await reviewed(instructor, await handedIn(learner, attempt), 'accepted');
+  await reviewed(instructor, await received(learner, attempt), 'accepted');
   expect(await start(learner, { kata, mode: 'timed', incident: slug })).toMatchObject({
     message: expect.stringContaining('withdrawn'),
   });
-  await reviewed(instructor, await handedIn(learner, await drafted(learner, github!)), 'accepted');
+  await reviewed(instructor, await received(learner, await drafted(learner, github!)), 'accepted');
   const work = async () =>
-    creditsOf((await selectRecords(learner)).records, await readCourse(cohort)).find((one) => one.kata === kata)?.work;
+    creditsOf((await selectLearnerWork(learner)).work, await readCourse(cohort)).find((one) => one.kata === kata)?.work;
   await choose(instructor, { cohort, tick: [], untick: others.slice(1) });
   expect(await work()).toMatchObject({ kind: 'met' });
   await choose(instructor, { cohort, tick: [], untick: [slug] });
@@ -91,7 +91,7 @@ it('a withdrawn incident takes no new attempts, but an open one finishes and mee
 
 it('the cohort still reviews what a learner submitted before leaving', async () => {
   const { learner, cohort, instructor, slug } = await setUp();
-  const writing = await handedIn(learner, await drafted(learner, slug));
+  const writing = await received(learner, await drafted(learner, slug));
   await leaveCohort(learner, cohort);
   expect(await selectOptionalWriting(learner, writing)).toMatchObject({ may: { selfAssess: false }, rubric: null });
   expect(await reviewed(instructor, writing, 'accepted')).toMatchObject({ kind: 'recorded' });
@@ -106,12 +106,12 @@ it.each(['leaves the cohort', 'sees the cohort archived'])(
     const attempt = await drafted(learner, slug);
     await (what === 'leaves the cohort' ? leaveCohort(learner, cohort) : archiveCohort(instructor, cohort, true));
     expect(await selectOptionalShown(learner, slug)).toEqual({ kind: 'out-of-reach' });
-    const writing = await handedIn(learner, attempt);
+    const writing = await received(learner, attempt);
     const page = (await selectOptionalWriting(learner, writing))!;
     expect(page).toMatchObject({ may: { selfAssess: true }, text: { analysis: { quotation } } });
     expect(page.rubric).not.toHaveProperty('instructorsKey');
     expect(await quotedIn(learner, page)).toEqual({ state: 'not-checked', report: null });
-    expect((await selectRecords(learner)).records).toMatchObject([{ review: { kind: 'waiting', for: 'writer' } }]);
+    expect((await selectLearnerWork(learner)).work).toMatchObject([{ review: { kind: 'waiting', for: 'writer' } }]);
     await recordSelfAssessment(learner, { writing, marks: allMet });
     expect((await selectStanding(learner)).requirements[3]).toMatchObject({ have: 1 });
     expect(await start(learner, { kata, mode: 'timed', incident: slug })).toMatchObject({ kind: 'refused' });
@@ -126,7 +126,7 @@ it.each(['leaves and rejoins', 'sees the cohort archived and restored'])(
     const leaves = what === 'leaves and rejoins';
     const attempt = await drafted(learner, slug);
     await (leaves ? leaveCohort(learner, cohort) : archiveCohort(instructor, cohort, true));
-    const writing = await handedIn(learner, attempt);
+    const writing = await received(learner, attempt);
     await recordSelfAssessment(learner, { writing, marks: allMet });
     await (leaves ? joinCohort(learner, joinCode) : archiveCohort(instructor, cohort, false));
     expect((await selectOptionalWriting(learner, writing))?.rubric).not.toHaveProperty('instructorsKey');
@@ -140,7 +140,7 @@ it.each(['leaves and rejoins', 'sees the cohort archived and restored'])(
 
 it('an instructor who tries their own incident assesses it against the key', async () => {
   const { instructor, slug } = await setUp();
-  const writing = await handedIn(instructor, await drafted(instructor, slug));
+  const writing = await received(instructor, await drafted(instructor, slug));
   expect((await selectOptionalWriting(instructor, writing))?.rubric?.instructorsKey).toBe(fields.key);
 });
 

@@ -7,7 +7,7 @@ import { choose } from './choose.ts';
 import { saveOwn } from './save-own.ts';
 import { selectOptionalCohortIncidents } from './select-choice.ts';
 import { selectOptionalEdited } from './select-own.ts';
-import { added, drafted, fields, handedIn, someCohort } from './testing/own-incident.ts';
+import { added, drafted, fields, received, someCohort } from './testing/own-incident.ts';
 import { setWithdrawn } from './withdraw.ts';
 
 withServerDatabase();
@@ -110,8 +110,8 @@ it('the page counts the learners whose points an untick would take away', async 
   const [one, other] = [await someActor(), await someActor()];
   const { cohort, instructor } = await someCohort(one, other);
   const foreign = await added(await someCohort(one));
-  for (const slug of [first, first, foreign.slug]) await handedIn(one, await drafted(one, slug));
-  await handedIn(other, await drafted(other, first));
+  for (const slug of [first, first, foreign.slug]) await received(one, await drafted(one, slug));
+  await received(other, await drafted(other, first));
   const page = await selectOptionalCohortIncidents(instructor, cohort);
   expect(page?.choices.filter(({ analysedBy }) => analysedBy > 0)).toMatchObject([{ slug: first, analysedBy: 2 }]);
   expect(page?.analysesFromElsewhere).toBe(1);

@@ -25,7 +25,7 @@ import { isStored, verbatimOf } from '../publication/queries.ts';
 import { makeRecord } from '../record/make-record.ts';
 import { selectSharedRecord } from '../record/queries.ts';
 import { listEarlierVersions } from '../writing/earlier.ts';
-import { handInRevision } from '../writing/submit.ts';
+import { receiveRevision } from '../writing/submit.ts';
 import { listWritings, selectOptionalWriting } from '../writing/queries.ts';
 import { listWaiting, tallyWaiting } from '../review/waiting.ts';
 import { completeAlone } from '../standing/testing/self-assessed.ts';
@@ -39,7 +39,7 @@ import {
   analysisOf,
   drafted,
   fields,
-  handedIn,
+  received,
   kata,
   marker,
   quotation,
@@ -57,9 +57,9 @@ async function setUp() {
   const [owning, other] = [await someCohort(learner), await someCohort(learner)];
   const { id, slug } = await added(owning);
   const attempt = await drafted(learner, slug);
-  const first = await handedIn(learner, attempt);
+  const first = await received(learner, attempt);
   await reviewed(owning.instructor, first, 'returned');
-  const again = await handInRevision(learner, { writing: first, prose: analysisOf(slug), revision: 0 });
+  const again = await receiveRevision(learner, { writing: first, prose: analysisOf(slug), revision: 0 });
   if (again.kind !== 'accepted') throw new Error(again.kind);
   const practice = await started(learner, 'practice', now(), { kata, incident: 'github-2018-10-21' });
   return { learner, owning, other, id, slug, attempt, practice: practice.id, first, writing: again.id };
@@ -173,7 +173,7 @@ it('a record of completion counts the analysis, but neither stores nor shows any
   await database().review.deleteMany({ where: { writing: { accountId: learner.id, incident: 'github-2018-10-21' } } });
   const owning = await someCohort(learner);
   const { slug } = await added(owning);
-  await reviewed(owning.instructor, await handedIn(learner, await drafted(learner, slug)), 'accepted');
+  await reviewed(owning.instructor, await received(learner, await drafted(learner, slug)), 'accepted');
   const made = await makeRecord(learner);
   if (made.kind === 'refused') throw new Error(made.message);
   const stored = await database().completionRecord.findUnique({ where: { token: made.token } });

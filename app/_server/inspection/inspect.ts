@@ -6,7 +6,7 @@ import { signedOut } from '../refusal.ts';
 import { collectAnswer, leaveLine, queueInspection, type Asked } from './rows.ts';
 import { withoutContract } from './without-contract.ts';
 
-export interface Patience {
+export interface Timeouts {
   /** How long a source waits for a worker. By then the learner has typed on, so a longer line would serve nobody. */
   lineMs: number;
   /** How long a worker may then take. */
@@ -22,7 +22,7 @@ export interface Outcome {
 const postponed = (reason: Postponement): Outcome => ({ reply: { kind: 'postponed', reason } });
 export const notYet = (retryInMs: number): Outcome => ({ ...postponed('busy'), retryInMs });
 
-export async function inspect(asked: Asked, { lineMs, workMs }: Patience): Promise<Outcome> {
+export async function inspect(asked: Asked, { lineMs, workMs }: Timeouts): Promise<Outcome> {
   const bell = bellFor(asked.id);
   try {
     const { signedIn, served, hidden, written, restMs } = await queueInspection(asked, lineMs);

@@ -9,11 +9,11 @@ import type { Session } from '../session/session-token.ts';
 import { limits } from '../limit/limits.ts';
 import { missing, refused, signedOut } from '../refusal.ts';
 import { isSameOrigin } from '../request/same-origin.ts';
-import { inspect, notYet, type Outcome, type Patience } from './inspect.ts';
+import { inspect, notYet, type Outcome, type Timeouts } from './inspect.ts';
 
 const askedSchema = z.object({ kata: z.string().max(100), language: languageSchema, source: z.string() });
 
-const usualPatience: Patience = { lineMs: 4000, workMs: 20_000 };
+const usualTimeouts: Timeouts = { lineMs: 4000, workMs: 20_000 };
 
 const tooLarge = refused(`Your code is over the ${sourceLimitBytes / 1024} KiB limit.`);
 
@@ -37,21 +37,21 @@ const refusal = (message: string): Outcome => ({ reply: refused(message) });
 export async function answerInspection(
   session: Session | null,
   request: Request,
-  patience = usualPatience,
+  timeouts = usualTimeouts,
 ): Promise<Response> {
   if (!isSameOrigin(request)) return respond(refusal('Code can only be sent from this site.'), 403);
   if (!request.headers.get('content-type')?.startsWith('application/json'))
     return respond(refusal('Code must be sent as JSON.'), 415);
   if (session === null) return respond({ reply: signedOut });
   try {
-    return respond(await outcomeOf(session, request, patience));
+    return respond(await outcomeOf(session, request, timeouts));
   } catch (error) {
     console.error(`judging: a source was not inspected: ${error instanceof Error ? error.message : String(error)}`);
     return respond({ reply: { kind: 'postponed', reason: 'failed' } });
   }
 }
 
-async function outcomeOf(session: Session, request: Request, patience: Patience): Promise<Outcome> {
+async function outcomeOf(session: Session, request: Request, timeouts: Timeouts): Promise<Outcome> {
   const taken = await limits.inspections.take(session.accountId);
   if (taken.kind === 'exceeded') return notYet(taken.retryInMs);
   const asked = askedSchema.safeParse(await request.json().catch(() => undefined)).data;
@@ -63,5 +63,5 @@ async function outcomeOf(session: Session, request: Request, patience: Patience)
   // Only a language with a toolchain needs a worker for this.
   if (!optional) return refusal(`The editor checks ${name} in your browser.`);
   if (byteLength(asked.source) > sourceLimitBytes) return { reply: tooLarge };
-  return inspect({ ...asked, id: randomUUID(), session }, patience);
+  return inspect({ ...asked, id: randomUUID(), session }, timeouts);
 }

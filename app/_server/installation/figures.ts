@@ -13,7 +13,7 @@ import { readMailFigures, type MailFigures } from '../mail/queries.ts';
 import { isDatabaseBuiltIn, choicePlace, siteUpSeconds } from '../settings.ts';
 import { readBackup, type Backup } from './backup.ts';
 import { databaseBytes, readDisk, type Disk } from './disk.ts';
-import { messageOf, patienceMs, selectHealth } from './health.ts';
+import { messageOf, timeoutMs, selectHealth } from './health.ts';
 import { readMigrationGap, type MigrationGap } from './migrations.ts';
 import { installationStatus, type Wall } from './queries.ts';
 import { readQueue, readRecentJobs, type Queue, type RecentJobs } from './queue-figures.ts';
@@ -51,7 +51,7 @@ export interface Figures {
 /** Returns null, and logs why, if the database does not answer within 3 s. */
 export async function readFigures(): Promise<Figures | null> {
   try {
-    return await withIdleTimeout(gather(), patienceMs, `the database did not answer within ${patienceMs / 1000} s`);
+    return await withIdleTimeout(gather(), timeoutMs, `the database did not answer within ${timeoutMs / 1000} s`);
   } catch (error) {
     console.error(`figures: ${messageOf(error)}`);
     return null;

@@ -1,4 +1,4 @@
-/** The first steps for a new installation's operator, computed from its records and settings. */
+/** The first steps for a new installation's operator, computed from its data and settings. */
 import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { isOpenToNetwork, publicUrl } from '../settings.ts';

@@ -14,16 +14,12 @@ const probeMs = 10_000;
 let probed: { at: number; writable: Promise<boolean> } | null = null;
 
 /** Less than the 5 s that load balancers commonly wait for a health check. */
-export const patienceMs = 3000;
+export const timeoutMs = 3000;
 
 /** Never throws. Returns `unavailable`, and logs why, if the database fails or takes more than 3 s. */
 export async function selectHealth(): Promise<Health> {
   try {
-    return await withIdleTimeout(
-      askDatabase(),
-      patienceMs,
-      `the database did not answer within ${patienceMs / 1000} s`,
-    );
+    return await withIdleTimeout(askDatabase(), timeoutMs, `the database did not answer within ${timeoutMs / 1000} s`);
   } catch (error) {
     probed = null;
     console.error(`health: ${messageOf(error)}`);

@@ -1,4 +1,4 @@
-/** The page for one learner: who may open it, and whether its figures match the records. */
+/** The page for one learner: who may open it, and whether its figures match the work. */
 import { randomUUID } from 'node:crypto';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';

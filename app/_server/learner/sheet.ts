@@ -15,7 +15,7 @@ import { selectLearnerGrades, type LearnerGrades } from '../gradebook/learner-gr
 import { selectRosterEntry } from '../gradebook/students.ts';
 import { selectIncidentTitles } from '../incident/titles.ts';
 import { selectScores } from '../level/wins.ts';
-import { selectRecords } from '../standing/work.ts';
+import { selectLearnerWork } from '../standing/work.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '../submission/rule-titles.ts';
 import type { LearnerPlace } from '../cohort/learner-place.ts';
 import { readAround, readResults, type Around } from './around.ts';
@@ -62,20 +62,20 @@ export interface LearnerSheet {
 export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Promise<LearnerSheet> {
   const { id, shares, reads } = place;
   const hidings = await listHidings(actor);
-  const [{ attempts, records: own }, around, results, entry, titles] = await Promise.all([
-    selectRecords(place, hidings),
+  const [{ attempts, work: own }, around, results, entry, titles] = await Promise.all([
+    selectLearnerWork(place, hidings),
     readAround(id),
     readResults(id),
     selectRosterEntry(place.cohort.id, id),
     selectIncidentTitles(actor, place.cohort.id),
   ]);
-  const records = forCohort(own);
+  const work = forCohort(own);
   const isSeen = (kata: string, attempt = ''): boolean => maySeeOldWork(hidings, { kata, attempt }).kind === 'allowed';
-  const seen = records.filter(({ kata, attempt }) => isSeen(kata, attempt?.id));
-  const submissions = seen.flatMap((record): SheetSubmission[] =>
-    record.kind === 'submission' ? [{ ...record, rules: [], ...results.get(record.id) }] : [],
+  const seen = work.filter(({ kata, attempt }) => isSeen(kata, attempt?.id));
+  const submissions = seen.flatMap((item): SheetSubmission[] =>
+    item.kind === 'submission' ? [{ ...item, rules: [], ...results.get(item.id) }] : [],
   );
-  const writings = seen.flatMap((record) => (record.kind === 'submission' || !reads ? [] : record));
+  const writings = seen.flatMap((item) => (item.kind === 'submission' || !reads ? [] : item));
   const sheet = attempts
     .filter((attempt) => isSeen(attempt.kata, attempt.id))
     .map((attempt): SheetAttempt => ({
@@ -88,12 +88,12 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
   const rest = { entry, titles, writings: writings.toReversed(), hidden: hidings.map(({ kata }) => kata) };
   if (!shares) return { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf), work: null };
   const [course, stuck, allScores] = await Promise.all([
-    selectLearnerGrades(place, records),
+    selectLearnerGrades(place, work),
     selectStuck(place, submissions),
     selectScores(place),
   ]);
   const scores = allScores.filter(({ kata }) => isSeen(kata));
-  return { ...rest, attempts: sheet, work: { standing: standingOf(records), course, scores, ...stuck } };
+  return { ...rest, attempts: sheet, work: { standing: standingOf(work), course, scores, ...stuck } };
 }
 
 /** Reduces an attempt to what every learner shares: that it is open, and until when. */

@@ -10,7 +10,7 @@ import { limits } from '../limit/limits.ts';
 import { cohortOf, learnerIn } from '../review/testing/classroom.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { findLevel } from './queries.ts';
-import { answerPosition, answerPuzzle, answerWin } from './requests.ts';
+import { answerPosition, answerLevel, answerWin } from './requests.ts';
 import { claim, post, startClock, withPass } from './testing/player.ts';
 
 withServerDatabase();
@@ -29,7 +29,7 @@ async function expectRefusal(answer: Promise<Response>, status: number, words: s
 }
 
 async function expectAllRefuse(actor: Actor | null, status: number, words: string, address = first): Promise<void> {
-  await expectRefusal(answerPuzzle(actor, address), status, words);
+  await expectRefusal(answerLevel(actor, address), status, words);
   for (const answer of [answerPosition, answerWin])
     await expectRefusal(answer(actor, address, post({ moves })), status, words);
   if (actor) expect(await winsOf(actor)).toEqual([]);
@@ -51,14 +51,14 @@ describe('a level', () => {
     const { id } = await startClock(actor, kata, mode);
     await expectAllRefuse(actor, 403, 'during your attempt');
     await database().attempt.update({ where: { id }, data: { endedAt: new Date(), end: 'abandoned' } });
-    expect((await answerPuzzle(actor, first)).status).toBe(200);
+    expect((await answerLevel(actor, first)).status).toBe(200);
   });
 
   it('opens for an instructor, unless they also learn', async () => {
     const instructor = await someActor();
     const assistant = await learnerIn(await cohortOf(instructor));
     await cohortOf(assistant);
-    expect((await answerPuzzle(instructor, first)).status).toBe(200);
+    expect((await answerLevel(instructor, first)).status).toBe(200);
     expect(await findLevel(instructor, kata, '1')).toMatchObject({ teaches: true, next: { number: 2 } });
     await expectAllRefuse(assistant, 403, 'pass');
   });
@@ -71,7 +71,7 @@ describe('a level', () => {
   });
 
   it('comes without its id and lesson, and stays out of caches', async () => {
-    const response = await answerPuzzle(await player(), first);
+    const response = await answerLevel(await player(), first);
     expect(response.headers.get('cache-control')).toBe('no-store');
     expect(playableLevelSchema.strict().parse(await response.json()).hints).toEqual(level.hints);
   });

@@ -21,7 +21,7 @@ export type LevelAddress = Record<'kata' | 'level', string>;
 type Opened = AskedLevel & { accountId: string };
 
 /** Answers with the level's `PlayableLevel`. */
-export const answerPuzzle = (actor: Actor | null, address: LevelAddress): Promise<Response> =>
+export const answerLevel = (actor: Actor | null, address: LevelAddress): Promise<Response> =>
   ifOpen(actor, address, ({ set, level }) => json(200, puzzleOf(set, level)));
 
 /** Plays the moves for a browser whose worker fails, and answers with a `Steered`. It records nothing. */

@@ -4,7 +4,7 @@ import { distinctionForWins } from '#content/standing/level-scores.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { withClock } from '#domain/clock.ts';
 import type { Actor } from '../session/actor.ts';
-import { ownRecords } from '../own-data/lists.ts';
+import { ownLists } from '../own-data/lists.ts';
 import { selectOptionalPlace } from '../cohort/learner-place.ts';
 import { readActivity } from '../standing/learner-rows.ts';
 import { selectLearnerSheet } from '../learner/sheet.ts';
@@ -64,7 +64,7 @@ it('a win is in its owner’s download, and counts as activity', async () => {
   const [actor, wonAt] = [await someActor(), new Date(Date.UTC(2027, 0, 1))];
   await withClock(wonAt, () => win(actor));
   const kept = { kata, level, moves: shortest, moveCount: par, wonAt, firstWonAt: wonAt };
-  expect(await ownRecords['wins']!(actor.id)).toEqual([kept]);
+  expect(await ownLists['wins']!(actor.id)).toEqual([kept]);
   expect(await readActivity([actor.id])).toMatchObject([{ activeMs: wonAt.getTime() }]);
 });
 

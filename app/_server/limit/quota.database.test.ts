@@ -5,8 +5,8 @@ import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { saveDraft } from '../draft/save.ts';
 import type { SaveOutcome } from '../draft/store.ts';
-import { handInExplanation } from '../writing/submit.ts';
-import { handIn } from '../submission/submit.ts';
+import { receiveExplanation } from '../writing/submit.ts';
+import { submitJob } from '../submission/submit.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { after, deadlineAt, kata, started, startedAt } from '../testing/attempt.ts';
 import { end } from '../attempt/end.ts';
@@ -63,7 +63,7 @@ describe('once the quota of a day is used up', () => {
     const at = after(startedAt, minute);
     await save(actor, id, at, 'export class Process {}', 0);
     for (const kind of ['submission', 'run'] as const)
-      expect(await withClock(at, () => handIn(kind, actor, solution))).toEqual({
+      expect(await withClock(at, () => submitJob(kind, actor, solution))).toEqual({
         kind: 'refused',
         message:
           'You’ve exceeded your account’s limit of 256 MiB of saved work per day. Your work is kept here. Try again in 24 hours. If time runs out, your last draft will still be submitted.',
@@ -76,12 +76,12 @@ describe('once the quota of a day is used up', () => {
     const [actor, other] = [await prolific(), await someActor()];
     const write = (who: Actor, sentence: string, base: number) =>
       withClock(after(startedAt, minute), () =>
-        saveDraft(who, { leisure: { kind: 'explanation', kata } }, { tab: randomUUID(), base, prose: { sentence } }),
+        saveDraft(who, { standalone: { kind: 'explanation', kata } }, { tab: randomUUID(), base, prose: { sentence } }),
       );
     expect(await write(actor, 'one', 0)).toMatchObject({ kind: 'saved' });
     expect(await write(actor, 'two', 1)).toMatchObject({ because: 'over-quota' });
     const sentence = 'Each process counts its own events, and messages carry the counts along.';
-    const explain = () => handInExplanation(actor, { kata, sentence, revision: 1 });
+    const explain = () => receiveExplanation(actor, { kata, sentence, revision: 1 });
     expect(await withClock(after(startedAt, minute), explain)).toMatchObject({
       kind: 'refused',
       message: expect.stringContaining('Your work is kept here.'),
@@ -97,7 +97,7 @@ describe('once the quota of a day is used up', () => {
     expect(await selectQuota(database(), actor.id, late)).toEqual({ kind: 'used-up', renewsInMs: 1 });
     for (let base = 0; base < 5; base += 1)
       expect(await save(actor, id, next, `${base}`, base)).toMatchObject({ kind: 'saved' });
-    expect(await withClock(next, () => handIn('submission', actor, solution))).toMatchObject({ kind: 'accepted' });
+    expect(await withClock(next, () => submitJob('submission', actor, solution))).toMatchObject({ kind: 'accepted' });
     const use = await database().quotaUse.findUniqueOrThrow({ where: { accountId: actor.id } });
     expect(use).toMatchObject({ dayFrom: next, bytes: 5n });
   });
@@ -112,9 +112,9 @@ it('a save counts in full even if it replaces the previous draft, and verdicts c
   await save(actor, id, at, 'a'.repeat(size), 0);
   await save(actor, id, at, 'b'.repeat(size), 1);
   expect(await isUsedUp()).toBe(false);
-  const handedIn = await withClock(at, () => handIn('submission', actor, solution));
+  const received = await withClock(at, () => submitJob('submission', actor, solution));
   const verdict = { noise: Buffer.from(crypto.getRandomValues(new Uint8Array(size))).toString('base64') };
-  if (handedIn.kind === 'accepted')
-    await database().submission.update({ where: { id: handedIn.id }, data: { verdict } });
+  if (received.kind === 'accepted')
+    await database().submission.update({ where: { id: received.id }, data: { verdict } });
   expect(await isUsedUp()).toBe(true);
 });

@@ -51,7 +51,7 @@ export async function selectQuota(transaction: Transaction, accountId: string, a
 }
 
 /** Why the account may not submit or run anything now; null if it may. Submissions at a deadline skip this check. */
-export async function handInRefusal(transaction: Transaction, accountId: string, at: Date): Promise<string | null> {
+export async function quotaRefusal(transaction: Transaction, accountId: string, at: Date): Promise<string | null> {
   const quota = await selectQuota(transaction, accountId, at);
   if (quota.kind === 'left') return null;
   return `${quotaExceeded} Your work is kept here. ${tryAgainIn(quota.renewsInMs)}. If time runs out, your last draft will still be submitted.`;

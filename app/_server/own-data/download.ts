@@ -4,7 +4,7 @@ import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { overLimit } from '../limit/over-limit.ts';
 import type { Actor } from '../session/actor.ts';
-import { ownRecords } from './lists.ts';
+import { ownLists } from './lists.ts';
 
 export type OwnData =
   | { kind: 'file'; body: ReadableStream<Uint8Array> }
@@ -35,14 +35,14 @@ export async function exportOwnData(actor: Actor): Promise<OwnData> {
   return { kind: 'file', body };
 }
 
-/** One record per line. */
+/** One row per line. */
 async function* piecesOf({ id }: Actor): AsyncGenerator<string, void> {
   const account = await database().account.findUniqueOrThrow({
     where: { id },
     select: { name: true, email: true, emailConfirmedAt: true, mailNotices: true, operator: true, createdAt: true },
   });
   yield `{\n"exportedAt": ${JSON.stringify(now())},\n"account": ${JSON.stringify(account)}`;
-  for (const [name, read] of Object.entries(ownRecords)) {
+  for (const [name, read] of Object.entries(ownLists)) {
     yield `,\n"${name}": [`;
     let separator = '\n';
     for await (const row of await read(id)) {

@@ -1,5 +1,5 @@
 /**
- * An account's records, list by list, as its owner downloads them. Fields are named one by one, so that a new column is
+ * An account's data, list by list, as its owner downloads them. Fields are named one by one, so that a new column is
  * never exported by accident.
  */
 import { decodeText } from '#contract/text/codec.ts';
@@ -11,7 +11,7 @@ import { database } from '../database.ts';
 type Rows = Promise<readonly object[]> | AsyncIterable<object>;
 
 /** Each list is read when its function is called. */
-export const ownRecords: Readonly<Record<string, (accountId: string) => Rows>> = {
+export const ownLists: Readonly<Record<string, (accountId: string) => Rows>> = {
   sessions: (accountId) =>
     database().session.findMany({
       where: { accountId },

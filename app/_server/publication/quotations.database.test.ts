@@ -8,7 +8,7 @@ import { database } from '../database.ts';
 import { quotedIn } from './queries.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { after, deadlineAt, saved, started, startedAt } from '../testing/attempt.ts';
-import { handInRevision } from '../writing/submit.ts';
+import { receiveRevision } from '../writing/submit.ts';
 import { selectOptionalWriting } from '../writing/queries.ts';
 import { recordSelfAssessment } from '../review/record-review.ts';
 
@@ -29,7 +29,7 @@ async function written(actor: Actor): Promise<string> {
   return id;
 }
 
-async function handedIn(actor: Actor): Promise<string> {
+async function received(actor: Actor): Promise<string> {
   const attempt = await written(actor);
   const ended = await withClock(soon, () => end(actor, { attempt, as: 'handed-in' }));
   if (ended.kind !== 'ended' || ended.writing === null) throw new Error(JSON.stringify(ended));
@@ -42,7 +42,7 @@ const quoted = async (actor: Actor, id: string) =>
 it('an analysis is accepted even if the stored report lacks its quotation, and the reviewer is told', async () => {
   await store(filler);
   const actor = await someActor();
-  const id = await handedIn(actor);
+  const id = await received(actor);
   expect(await selectOptionalWriting(actor, id)).toMatchObject({
     state: { kind: 'waiting' },
     may: { selfAssess: true },
@@ -53,7 +53,7 @@ it('an analysis is accepted even if the stored report lacks its quotation, and t
 it('a quotation’s status follows the currently stored report', async () => {
   await store(filler);
   const actor = await someActor();
-  const id = await handedIn(actor);
+  const id = await received(actor);
   await store(`${filler} They were ${quotation} for most calls.`);
   expect(await quoted(actor, id)).toBe('held');
   await database().publisherText.deleteMany();
@@ -81,10 +81,10 @@ it('a deadline hands it in as finished, too', async () => {
 it('after a return it is handed in again with a quotation that is not found', async () => {
   await store(filler);
   const actor = await someActor();
-  const writing = await handedIn(actor);
+  const writing = await received(actor);
   const marks = Object.fromEntries([1, 2, 3, 4, 5, 6].map((line) => [`q${line}`, 'missing']));
   expect(await recordSelfAssessment(actor, { writing, marks })).toMatchObject({ outcome: 'returned' });
   const prose = { ...goodGithubAnalysis, quotation: 'a line that stands in no report at all' };
-  const again = await handInRevision(actor, { writing, prose });
+  const again = await receiveRevision(actor, { writing, prose });
   expect(again).toMatchObject({ kind: 'accepted', complete: true });
 });

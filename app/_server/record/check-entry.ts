@@ -10,23 +10,21 @@ export type EntryCheck =
   | 'differs'
   | 'not-found';
 
-/** `records` are all of the learner's records, and `hashes` are their texts' current hashes. */
-export function checkEntry(entry: RecordEntry, records: readonly WorkItem[], hashes: TextHashes): EntryCheck {
+/** `work` is all of the learner's work, and `hashes` are their texts' current hashes. */
+export function checkEntry(entry: RecordEntry, work: readonly WorkItem[], hashes: TextHashes): EntryCheck {
   switch (entry.kind) {
     case 'attempt': {
-      const code = checkSubmission(entry, records);
-      return entry.argument === null ? code : worse(code, checkWriting(entry.argument, records, hashes));
+      const code = checkSubmission(entry, work);
+      return entry.argument === null ? code : worse(code, checkWriting(entry.argument, work, hashes));
     }
     case 'analysis':
     case 'explanation':
-      return checkWriting(entry.writing, records, hashes);
+      return checkWriting(entry.writing, work, hashes);
   }
 }
 
-function checkSubmission(entry: Extract<RecordEntry, { kind: 'attempt' }>, records: readonly WorkItem[]): EntryCheck {
-  const found = records.find(
-    (record): record is SubmissionItem => record.kind === 'submission' && record.id === entry.submission,
-  );
+function checkSubmission(entry: Extract<RecordEntry, { kind: 'attempt' }>, work: readonly WorkItem[]): EntryCheck {
+  const found = work.find((item): item is SubmissionItem => item.kind === 'submission' && item.id === entry.submission);
   if (found === undefined) return 'not-found';
   const holds =
     found.outcome === 'passed' &&
@@ -41,10 +39,8 @@ function checkSubmission(entry: Extract<RecordEntry, { kind: 'attempt' }>, recor
   return holds ? 'holds' : 'differs';
 }
 
-function checkWriting(writing: RecordWriting, records: readonly WorkItem[], hashes: TextHashes): EntryCheck {
-  const found = records.find(
-    (record): record is WritingItem => record.kind !== 'submission' && record.id === writing.id,
-  );
+function checkWriting(writing: RecordWriting, work: readonly WorkItem[], hashes: TextHashes): EntryCheck {
+  const found = work.find((item): item is WritingItem => item.kind !== 'submission' && item.id === writing.id);
   if (found === undefined) return 'not-found';
   return isStillAccepted(writing, found) && hashes.get(writing.id) === writing.hash ? 'holds' : 'differs';
 }

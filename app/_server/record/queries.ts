@@ -2,7 +2,7 @@
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
-import { selectRecords } from '../standing/work.ts';
+import { selectLearnerWork } from '../standing/work.ts';
 import { checkEntry, type EntryCheck } from './check-entry.ts';
 import { snapshotSchema, type RecordEntry } from './snapshot.ts';
 import { selectTextHashes } from './text-hashes.ts';
@@ -48,13 +48,13 @@ export async function selectSharedRecord(token: string, address: string): Promis
   if (row.withdrawnAt !== null || row.account.removedAt !== null) return { kind: 'withdrawn' };
   const { requirements } = snapshotSchema.parse(row.evidence);
   const writings = requirements.flatMap(({ entries }) => entries.flatMap((entry) => writingOf(entry)?.id ?? []));
-  const [{ records }, hashes] = await Promise.all([
-    selectRecords({ id: row.accountId }),
+  const [{ work }, hashes] = await Promise.all([
+    selectLearnerWork({ id: row.accountId }),
     selectTextHashes(row.accountId, writings),
   ]);
   const checked = requirements.map((one) => ({
     ...one,
-    entries: one.entries.map((entry) => ({ entry, check: checkEntry(entry, records, hashes) })),
+    entries: one.entries.map((entry) => ({ entry, check: checkEntry(entry, work, hashes) })),
   }));
   const holds = checked.every(({ entries }) => entries.every(({ check }) => check === 'holds'));
   const { name, issuedAt } = row;

@@ -2,7 +2,7 @@
 /** The server actions for prose. Refusals are values, so that a redirect never loses a user's text. */
 import { currentActor } from '../session/session.ts';
 import { acceptExplanations, type PageAccepted } from './accept-explanations.ts';
-import { handInExplanation, handInRevision } from '../writing/submit.ts';
+import { receiveExplanation, receiveRevision } from '../writing/submit.ts';
 import type { Reviewed } from './record-judgement.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 import { dropRemark, keepRemark, type RemarksKept } from './saved-remarks.ts';
@@ -10,12 +10,12 @@ import type { WritingResult } from '#domain/writing/submit.ts';
 
 /** Submits a one-sentence explanation of a kata. */
 export async function submitExplanation(given: unknown): Promise<WritingResult> {
-  return handInExplanation(await currentActor(), given);
+  return receiveExplanation(await currentActor(), given);
 }
 
 /** Submits a new version of returned work. */
 export async function submitRevision(given: unknown): Promise<WritingResult> {
-  return handInRevision(await currentActor(), given);
+  return receiveRevision(await currentActor(), given);
 }
 
 /** Accepts or returns a learner's prose. */

@@ -8,12 +8,12 @@ import { removeAndEndSessions } from '../session/end-sessions.ts';
 import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';
 import { appointInstructor, joinCohort } from '../cohort/members.ts';
 import { database } from '../database.ts';
-import { answerLeisureDraft, answerDraftSave } from '../draft/requests.ts';
+import { answerStandaloneDraft, answerDraftSave } from '../draft/requests.ts';
 import { saveDraft } from '../draft/save.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
-import { handInExplanation } from '../writing/submit.ts';
+import { receiveExplanation } from '../writing/submit.ts';
 import { nextReview } from '../writing/judgement.ts';
-import { selectOptionalLeisureDraft } from '../writing/standalone-drafts.ts';
+import { selectOptionalStandaloneDraft } from '../writing/standalone-drafts.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 
 withServerDatabase();
@@ -25,7 +25,7 @@ const allMet = { 'one-vote': 'met', durable: 'met', majority: 'met' };
 const begun: Prose = { 'mark durable': 'partly', 'remark durable': 'Where is it kept?', reasons: 'Say how' };
 
 async function explained(actor: Actor, text = sentence): Promise<string> {
-  const outcome = await handInExplanation(actor, { kata, sentence: text });
+  const outcome = await receiveExplanation(actor, { kata, sentence: text });
   if (outcome.kind !== 'accepted') throw new Error(JSON.stringify(outcome));
   return outcome.id;
 }
@@ -52,9 +52,9 @@ async function teaching(): Promise<Teaching> {
 }
 
 const save = (actor: Actor, text: StandaloneText, prose: Prose, base = 0, tab: string = randomUUID()) =>
-  saveDraft(actor, { leisure: text }, { tab, base, prose });
+  saveDraft(actor, { standalone: text }, { tab, base, prose });
 const kept = async (actor: Actor, text: StandaloneText) =>
-  (await selectOptionalLeisureDraft(actor, text))?.prose ?? null;
+  (await selectOptionalStandaloneDraft(actor, text))?.prose ?? null;
 const reviewOf = (writing: string): StandaloneText => ({ kind: 'review', writing });
 const assessmentOf = (writing: string): StandaloneText => ({ kind: 'assessment', writing });
 const rows = (actor: Actor) => database().leisureDraft.count({ where: { accountId: actor.id } });
@@ -255,13 +255,13 @@ it('over HTTP a review has its address, which is nobody else’s', async () => {
       .status;
   };
   expect(await put(instructor, { kind, of })).toBe(200);
-  expect((await answerLeisureDraft(sessionFor(instructor), { kind, of })).status).toBe(200);
+  expect((await answerStandaloneDraft(sessionFor(instructor), { kind, of })).status).toBe(200);
   for (const [actor, status] of [
     [learner, 404],
     [null, 401],
   ] as const) {
     expect(await put(actor, { kind, of })).toBe(status);
-    expect((await answerLeisureDraft(sessionFor(actor), { kind, of })).status).toBe(status);
+    expect((await answerStandaloneDraft(sessionFor(actor), { kind, of })).status).toBe(status);
   }
   for (const address of [
     { kind, of: 'no-uuid' },

@@ -9,7 +9,7 @@ import { rubricOf } from '#domain/writing/rubric-of.ts';
 import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { refused, changedElsewhere, missing, type Refused } from '../refusal.ts';
-import { dropLeisureDraft, leisureRevision } from '../writing/standalone-drafts.ts';
+import { dropStandaloneDraft, standaloneRevision } from '../writing/standalone-drafts.ts';
 import type { Standpoint } from '../writing/policy.ts';
 import type { remarksSchema } from '../writing/queries.ts';
 import { standpointOf } from '../writing/standpoint.ts';
@@ -28,8 +28,8 @@ export type Conclusion =
 interface Procedure {
   selfAssessed: boolean;
   may: (writing: JudgedWriting, standpoint: Standpoint) => Decision;
-  /** Names the leisure draft that holds the actor's unsent marks. */
-  draft: (transaction: Transaction) => Promise<Parameters<typeof leisureRevision>[2]>;
+  /** Names the standalone draft that holds the actor's unsent marks. */
+  draft: (transaction: Transaction) => Promise<Parameters<typeof standaloneRevision>[2]>;
   conclude: (rubric: Rubric) => Conclusion;
   announce?: (transaction: Transaction, writing: JudgedWriting) => Promise<void>;
 }
@@ -46,14 +46,14 @@ export const recordJudgement = (
     const decision = may(writing, await standpointOf(actor, writing, transaction));
     if (decision.kind === 'denied') return refused(decision.message);
     const text = await draft(transaction);
-    if ((await leisureRevision(transaction, actor.id, text)) > revision) return changedElsewhere;
+    if ((await standaloneRevision(transaction, actor.id, text)) > revision) return changedElsewhere;
     const conclusion = conclude(writing.rubric);
     if (conclusion.kind === 'refused') return conclusion;
 
     const { outcome, remarks, reasons } = conclusion;
     const judgement = { selfAssessed, outcome, marks: knownMarks(marks, writing.rubric), remarks, reasons };
     await transaction.review.create({ data: { writingId: id, reviewerId: actor.id, ...judgement, createdAt: now() } });
-    await dropLeisureDraft(transaction, actor.id, text);
+    await dropStandaloneDraft(transaction, actor.id, text);
     await announce?.(transaction, writing);
     return { kind: 'recorded', outcome };
   });

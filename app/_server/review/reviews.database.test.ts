@@ -10,7 +10,7 @@ import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { start } from '../attempt/start.ts';
 import { listEarlierVersions } from '../writing/earlier.ts';
-import { handInExplanation, handInRevision } from '../writing/submit.ts';
+import { receiveExplanation, receiveRevision } from '../writing/submit.ts';
 import { listWritings, selectOptionalWriting } from '../writing/queries.ts';
 import { listWaiting } from './waiting.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
@@ -22,7 +22,7 @@ const again = 'Any two majorities share a node, and each node’s one vote per t
 const allMet = { 'one-vote': 'met', durable: 'met', majority: 'met' };
 
 async function explained(actor: Actor, text = sentence): Promise<string> {
-  const outcome = await handInExplanation(actor, { kata: 'raft-election', sentence: text });
+  const outcome = await receiveExplanation(actor, { kata: 'raft-election', sentence: text });
   if (outcome.kind !== 'accepted') throw new Error(JSON.stringify(outcome));
   return outcome.id;
 }
@@ -99,18 +99,18 @@ describe('an explanation by somebody in no cohort', () => {
   it('is refused while one waits, once one is accepted, and if it is no single sentence', async () => {
     const learner = await someActor();
     const id = await explained(learner);
-    const more = () => handInExplanation(learner, { kata: 'raft-election', sentence: again });
+    const more = () => receiveExplanation(learner, { kata: 'raft-election', sentence: again });
     expect(await more()).toMatchObject({ kind: 'refused', message: expect.stringContaining('still awaiting review') });
     await recordSelfAssessment(learner, { writing: id, marks: allMet });
     expect(await more()).toEqual({ kind: 'refused', message: 'This work has already been accepted.' });
     const other = { kata: 'logical-clocks', sentence: `${sentence} And then some.` };
-    expect(await handInExplanation(learner, other)).toEqual({
+    expect(await receiveExplanation(learner, other)).toEqual({
       kind: 'incomplete',
       lacks: ['Write exactly one sentence. You have 2.'],
     });
-    expect(await handInExplanation(learner, { kata: '../x', sentence })).toMatchObject({ kind: 'refused' });
-    expect(await handInExplanation(null, { kata: 'logical-clocks', sentence })).toMatchObject({ kind: 'refused' });
-    expect(await handInExplanation(learner, { kata: 'logical-clocks', sentence: 'x'.repeat(100_000) })).toEqual({
+    expect(await receiveExplanation(learner, { kata: '../x', sentence })).toMatchObject({ kind: 'refused' });
+    expect(await receiveExplanation(null, { kata: 'logical-clocks', sentence })).toMatchObject({ kind: 'refused' });
+    expect(await receiveExplanation(learner, { kata: 'logical-clocks', sentence: 'x'.repeat(100_000) })).toEqual({
       kind: 'refused',
       message: 'This is too long for one sentence.',
     });
@@ -119,8 +119,8 @@ describe('an explanation by somebody in no cohort', () => {
   it('is handed in once by two tabs at the same moment', async () => {
     const learner = await someActor();
     const outcomes = await Promise.all([
-      handInExplanation(learner, { kata: 'raft-election', sentence }),
-      handInExplanation(learner, { kata: 'raft-election', sentence: again }),
+      receiveExplanation(learner, { kata: 'raft-election', sentence }),
+      receiveExplanation(learner, { kata: 'raft-election', sentence: again }),
     ]);
     expect(outcomes.map(({ kind }) => kind).toSorted()).toEqual(['accepted', 'refused']);
   });
@@ -203,7 +203,7 @@ describe('a review', () => {
     expect((await selectOptionalWriting(instructor, id))?.rubric).not.toBeNull();
     await recordReview(instructor, review(id, { outcome: 'returned', reasons: 'Say what makes it last a crash.' }));
     expect((await selectOptionalWriting(learner, id))?.rubric).toBeNull();
-    const second = await handInRevision(learner, { writing: id, prose: { sentence: again } });
+    const second = await receiveRevision(learner, { writing: id, prose: { sentence: again } });
     if (second.kind !== 'accepted') throw new Error(JSON.stringify(second));
     expect(await listWaiting(instructor)).toMatchObject([{ id: second.id, again: true }]);
     expect(await listEarlierVersions(instructor, second)).toMatchObject([
@@ -319,6 +319,6 @@ describe('a cohort', () => {
 
 it('tells a signed-out writer to sign in, for an explanation and for a revision alike', async () => {
   const signedOut = { kind: 'refused', message: 'You’re signed out. Sign in from another tab, then try again here.' };
-  expect(await handInExplanation(null, { kata: 'logical-clocks', sentence: 'A sentence.' })).toEqual(signedOut);
-  expect(await handInRevision(null, { writing: randomUUID(), prose: {} })).toEqual(signedOut);
+  expect(await receiveExplanation(null, { kata: 'logical-clocks', sentence: 'A sentence.' })).toEqual(signedOut);
+  expect(await receiveRevision(null, { writing: randomUUID(), prose: {} })).toEqual(signedOut);
 });

@@ -9,7 +9,7 @@ import { discover, failureOf, redirectUri } from './provider.ts';
 export type SignOnStatus = { kind: 'off' | 'checking' | 'works' } | { kind: 'fails'; detail: string };
 
 const keptMs = 60_000;
-const patienceMs = 1000;
+const timeoutMs = 1000;
 
 let checkedAtMs = -Infinity;
 let latest: SignOnStatus = { kind: 'checking' };
@@ -20,7 +20,7 @@ export async function signOnStatus(): Promise<SignOnStatus> {
   if (settings === null) return { kind: 'off' };
   if (now().getTime() - checkedAtMs >= keptMs) {
     checkedAtMs = now().getTime();
-    await Promise.race([check(settings).then((status) => (latest = status)), wait(patienceMs, null, { ref: false })]);
+    await Promise.race([check(settings).then((status) => (latest = status)), wait(timeoutMs, null, { ref: false })]);
   }
   return latest;
 }

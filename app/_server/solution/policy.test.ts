@@ -6,8 +6,8 @@ import { accessToSolutions } from './policy.ts';
 
 const kata = 'raft-election';
 const open = { end: null, endedAt: null };
-const access = (records: SubmissionItem[], ...attempts: AttemptItem[]) =>
-  accessToSolutions(kata, { records, attempts: [...records.map((record) => record.attempt), ...attempts] });
+const access = (work: SubmissionItem[], ...attempts: AttemptItem[]) =>
+  accessToSolutions(kata, { work, attempts: [...work.map((item) => item.attempt), ...attempts] });
 
 test.each(['failed', 'crashed', 'exhausted', 'rejected', 'internal-error', 'queued', 'running'] as const)(
   'a submission that is %s opens no solution',
@@ -49,7 +49,7 @@ test('a pass of a part opens no solution, and leaves an earlier whole pass besid
 const teaching = { id: 'autumn', role: 'instructor', archived: false } as const;
 const learning = { id: 'masters', role: 'learner', archived: false } as const;
 const accessIn = (places: Place[], ...attempts: AttemptItem[]) =>
-  accessToSolutions(kata, { records: [], attempts }, places);
+  accessToSolutions(kata, { work: [], attempts }, places);
 
 test('an instructor needs no pass while their cohort is open', () => {
   expect(accessIn([teaching], attempt(kata, 'practice', open))).toEqual({ kind: 'shown', pass: null });

@@ -15,22 +15,22 @@ export const needsNoPass = (places: readonly Place[]): boolean => onlyTeaches(pl
 /**
  * Any pass of the whole kata unlocks the solutions, even in practice or overtime, unless its attempt was given up. A
  * timed or from-memory attempt hides them from everyone until its row says that it has ended, so a last-moment grant
- * of time finds nothing revealed. `records` are oldest first. Without `places`, only a pass counts.
+ * of time finds nothing revealed. `work` is oldest first. Without `places`, only a pass counts.
  */
 export function accessToSolutions(
   kata: string,
-  { attempts, records }: { attempts: readonly AttemptItem[]; records: readonly WorkItem[] },
+  { attempts, work }: { attempts: readonly AttemptItem[]; work: readonly WorkItem[] },
   places: readonly Place[] = [],
 ): SolutionAccess {
   const attempt = attempts.find((one) => one.kata === kata && one.mode !== 'practice' && one.end === null);
   if (attempt) return { kind: 'attempt-open', attempt };
-  const pass = passesOf(kata, records).findLast(({ part }) => part === null) ?? null;
+  const pass = passesOf(kata, work).findLast(({ part }) => part === null) ?? null;
   return pass || needsNoPass(places) ? { kind: 'shown', pass } : { kind: 'not-passed' };
 }
 
 /** The passes whose attempt was not given up. */
-export const passesOf = (kata: string, records: readonly WorkItem[]): SubmissionItem[] =>
-  records.filter(
-    (record): record is SubmissionItem =>
-      record.kind === 'submission' && record.kata === kata && record.outcome === 'passed' && !isGivenUp(record.attempt),
+export const passesOf = (kata: string, work: readonly WorkItem[]): SubmissionItem[] =>
+  work.filter(
+    (item): item is SubmissionItem =>
+      item.kind === 'submission' && item.kata === kata && item.outcome === 'passed' && !isGivenUp(item.attempt),
   );

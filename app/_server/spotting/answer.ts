@@ -1,4 +1,4 @@
-/** Records an answer to a vignette once, and only then reveals what the vignette shows. */
+/** Records an answer to a story once, and only then reveals what the story shows. */
 import { z } from 'zod';
 import { conceptId, type ConceptId } from '#content/concepts/concept-ids.ts';
 import { judgeSpotting } from '#content/spotting/judge-spotting.ts';
@@ -19,7 +19,7 @@ export interface SpottingResult {
   earlier: boolean;
   right: boolean;
   picked: ConceptId[];
-  /** The concepts that the vignette shows. */
+  /** The concepts that the story shows. */
   shown: ConceptId[];
   /** Why it shows them. */
   why: string;
@@ -34,6 +34,7 @@ export interface SpottingResult {
 export type Answered = SpottingResult | Refused;
 
 const answerSchema = z.object({
+  /** The story's id, named as its column is. */
   vignette: z.string().max(100),
   picked: z
     .array(conceptId)
@@ -42,15 +43,15 @@ const answerSchema = z.object({
 });
 
 /** Takes one answer each time a question is due. A repeat gets the first answer's result. `given` may be anything. */
-export const answerVignette = (learner: Actor | null, given: unknown): Promise<Answered> =>
+export const answerStory = (learner: Actor | null, given: unknown): Promise<Answered> =>
   answerJson(
     {
       schema: answerSchema,
       invalid: 'Invalid answer.',
       find: { subject: (_learner, { vignette }) => findStory(vignette), orSay: 'Story not found.' },
-      may: (_learner, { picked }, vignette) => mayPick(vignette, picked),
+      may: (_learner, { picked }, story) => mayPick(story, picked),
       limit: 'spottings',
-      act: (learner, { picked }, vignette) => recordAnswer(learner, vignette, picked),
+      act: (learner, { picked }, story) => recordAnswer(learner, story, picked),
     },
     learner,
     given,
@@ -62,42 +63,42 @@ function mayPick({ concepts }: SpottingStory, picked: readonly ConceptId[]): Dec
   return denied(`Select only ${concepts.length === 1 ? 'one concept' : 'two concepts'}.`);
 }
 
-function recordAnswer(learner: Actor, vignette: SpottingStory, picked: ConceptId[]): Promise<Answered> {
+function recordAnswer(learner: Actor, story: SpottingStory, picked: ConceptId[]): Promise<Answered> {
   return database().$transaction(async (transaction) => {
     // The lock serialises two tabs that answer at once, so the second finds the first one's answer.
     await transaction.$queryRaw`select id from "Account" where id = ${learner.id}::uuid for update`;
     const answers = await listAnswers(learner, transaction);
     const at = now();
-    if (!nextStories(answers, at.getTime()).some(({ id }) => id === vignette.id)) {
-      const before = answers.findLast((answer) => answer.vignette === vignette.id)!;
-      return resultOf(vignette, before.picked, answers, at.getTime(), true);
+    if (!nextStories(answers, at.getTime()).some(({ id }) => id === story.id)) {
+      const before = answers.findLast((answer) => answer.vignette === story.id)!;
+      return resultOf(story, before.picked, answers, at.getTime(), true);
     }
-    const { right } = judgeSpotting(vignette, picked);
-    const answer = { vignette: vignette.id, picked, right };
+    const { right } = judgeSpotting(story, picked);
+    const answer = { vignette: story.id, picked, right };
     await transaction.spotting.create({ data: { ...answer, accountId: learner.id, answeredAt: at } });
-    return resultOf(vignette, picked, [...answers, { ...answer, answeredAt: at.getTime() }], at.getTime(), false);
+    return resultOf(story, picked, [...answers, { ...answer, answeredAt: at.getTime() }], at.getTime(), false);
   });
 }
 
 function resultOf(
-  vignette: SpottingStory,
+  story: SpottingStory,
   given: readonly string[],
   answers: readonly SpottingAnswer[],
   at: number,
   earlier: boolean,
 ): SpottingResult {
-  const { right, wrong } = judgeSpotting(vignette, given);
+  const { right, wrong } = judgeSpotting(story, given);
   const isConcept = (id: string): id is ConceptId => conceptId.safeParse(id).success;
-  const own = answers.filter((answer) => answer.vignette === vignette.id);
+  const own = answers.filter((answer) => answer.vignette === story.id);
   return {
     kind: 'answered',
     earlier,
     right,
     picked: given.filter(isConcept),
     shown: [...vignette.concepts],
-    why: vignette.why,
+    why: story.why,
     wrong: wrong.flatMap(({ id, why }) => (isConcept(id) ? [{ id, why }] : [])),
-    tempting: vignette.tempting.filter(({ id }) => !given.includes(id)).map(({ id, why }) => ({ id, why })),
+    tempting: story.tempting.filter(({ id }) => !given.includes(id)).map(({ id, why }) => ({ id, why })),
     againAt: nextReturn(own, at) ?? null,
   };
 }

@@ -6,7 +6,7 @@ import { conceptIds } from '#content/concepts/concept-ids.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { answerVignette } from './answer.ts';
+import { answerStory } from './answer.ts';
 import { selectAccuracy, selectSpotting } from './queries.ts';
 
 withServerDatabase();
@@ -31,7 +31,7 @@ it('sends the story and how many to pick, and nothing of the answer', async () =
 it('reveals what the story shows after an answer, and asks another one', async () => {
   const actor = await someActor();
   const { id, right } = await firstQuestion(actor);
-  expect(await withClock(monday, () => answerVignette(actor, { vignette: id, picked: right }))).toMatchObject({
+  expect(await withClock(monday, () => answerStory(actor, { vignette: id, picked: right }))).toMatchObject({
     kind: 'answered',
     right: true,
     earlier: false,
@@ -47,7 +47,7 @@ it('reveals what the story shows after an answer, and asks another one', async (
 it('asks what was missed again after ten minutes, before anything new', async () => {
   const actor = await someActor();
   const { id, wrong } = await firstQuestion(actor);
-  const missed = await withClock(monday, () => answerVignette(actor, { vignette: id, picked: wrong }));
+  const missed = await withClock(monday, () => answerStory(actor, { vignette: id, picked: wrong }));
   expect(missed).toMatchObject({ right: false, againAt: later(10).getTime(), wrong: [{ id: wrong[0] }] });
   expect(await withClock(later(9), () => selectSpotting(actor))).toMatchObject({ again: false, due: 0 });
   expect(await withClock(later(10), () => selectSpotting(actor))).toMatchObject({
@@ -64,7 +64,7 @@ it('limits new stories per day, unless the learner asks for more', async () => {
     if (spotting.kind !== 'question') throw new Error(`after ${minute} there is nothing to do`);
     expect(spotting.unmet).toBe(newPerDay - minute);
     const picked = [...findStory(spotting.question.id)!.concepts];
-    await withClock(later(minute), () => answerVignette(actor, { vignette: spotting.question.id, picked }));
+    await withClock(later(minute), () => answerStory(actor, { vignette: spotting.question.id, picked }));
   }
   const unmet = introduction.length - newPerDay;
   expect(await withClock(later(60), () => selectSpotting(actor))).toMatchObject({
@@ -75,7 +75,7 @@ it('limits new stories per day, unless the learner asks for more', async () => {
   if (more.kind !== 'question') throw new Error('nothing more');
   expect(more).toMatchObject({ again: false, unmet });
   const picked = [...findStory(more.question.id)!.concepts];
-  const extra = await withClock(later(60), () => answerVignette(actor, { vignette: more.question.id, picked }));
+  const extra = await withClock(later(60), () => answerStory(actor, { vignette: more.question.id, picked }));
   expect(extra).toMatchObject({ kind: 'answered', earlier: false });
   expect(await withClock(later(24 * 60), () => selectSpotting(actor))).toMatchObject({ kind: 'done' });
   expect(await withClock(later(24 * 60 + 1), () => selectSpotting(actor))).toMatchObject({
@@ -89,7 +89,7 @@ it('records one of ten concurrent answers, and returns its result to all', async
   const { id, right, wrong } = await firstQuestion(actor);
   const all = await withClock(monday, () =>
     Promise.all(
-      Array.from({ length: 10 }, (_, at) => answerVignette(actor, { vignette: id, picked: at % 2 ? right : wrong })),
+      Array.from({ length: 10 }, (_, at) => answerStory(actor, { vignette: id, picked: at % 2 ? right : wrong })),
     ),
   );
   expect(await database().spotting.count({ where: { accountId: actor.id } })).toBe(1);
@@ -113,7 +113,7 @@ it('refuses an invalid answer, and neither reveals nor stores anything', async (
     { vignette: '\u0000\u202e', picked: ['quorums'] },
   ];
   for (const given of hostile) {
-    const answered = await answerVignette(actor, given);
+    const answered = await answerStory(actor, given);
     expect(Object.keys(answered)).toEqual(['kind', 'message']);
   }
   expect(await database().spotting.count({ where: { accountId: actor.id } })).toBe(0);

@@ -25,7 +25,7 @@ async function learnerWith(verdicts: object[]) {
 it('reuses an unchanged learner’s work, and sees a regrade, an attempt’s end and a deletion', async () => {
   const { accountId, facts } = await learnerWith([{ kind: 'failed', violations: [violation('one-leader')] }]);
   const [first, again] = [await facts(), await facts()];
-  expect(again.records).toBe(first.records);
+  expect(again.work).toBe(first.work);
   expect(again.katas).toBe(first.katas);
 
   const { id } = await database().submission.findFirstOrThrow({ where: { accountId } });
@@ -37,12 +37,12 @@ it('reuses an unchanged learner’s work, and sees a regrade, an attempt’s end
   });
   expect(await facts()).toMatchObject({
     katas: [{ tries: [{ outcome: 'passed' }] }],
-    records: [{ attempt: { end: null } }],
+    work: [{ attempt: { end: null } }],
   });
   await database().attempt.updateMany({ where: { accountId }, data: { end: 'abandoned', endedAt: later(5) } });
-  expect((await facts()).records).toMatchObject([{ attempt: { end: 'abandoned' } }]);
+  expect((await facts()).work).toMatchObject([{ attempt: { end: 'abandoned' } }]);
   await database().submission.deleteMany({ where: { accountId } });
-  expect(await facts()).toMatchObject({ katas: [], records: [] });
+  expect(await facts()).toMatchObject({ katas: [], work: [] });
 });
 
 it('sees a verdict arrive, and a text’s review', async () => {
@@ -58,10 +58,10 @@ it('sees a verdict arrive, and a text’s review', async () => {
   const { id: writingId } = await database().writing.create({
     data: { accountId, kata, kind: 'explanation', text: source, words: 9, complete: true, createdAt: now },
   });
-  expect((await facts()).records).toMatchObject([{ review: { kind: 'waiting' } }]);
+  expect((await facts()).work).toMatchObject([{ review: { kind: 'waiting' } }]);
   const marked = { selfAssessed: true, marks: {}, remarks: [], reasons: 'Too vague.', createdAt: now };
   await database().review.create({ data: { writingId, reviewerId: accountId, outcome: 'returned', ...marked } });
-  expect((await facts()).records).toMatchObject([{ review: { kind: 'returned' } }]);
+  expect((await facts()).work).toMatchObject([{ review: { kind: 'returned' } }]);
 });
 
 it('tells tries apart that differ only in their rules, their stages or the rules that held', async () => {

@@ -37,9 +37,9 @@ export async function listLearnerFacts(ids: readonly string[]): Promise<Map<stri
   );
 }
 
-const recordsOf = remembered((passes: readonly PassRow[], writings: readonly WritingRow[]) => [
-  ...passes.map(passRecord),
-  ...forCohort(writings.map(writingRecord)),
+const workOf = remembered((passes: readonly PassRow[], writings: readonly WritingRow[]) => [
+  ...passes.map(passItem),
+  ...forCohort(writings.map(writingItem)),
 ]);
 
 function factsOf(
@@ -55,7 +55,7 @@ function factsOf(
     ...writings.map(({ atMs }) => atMs),
   );
   return {
-    records: recordsOf(passes, writings),
+    work: workOf(passes, writings),
     katas,
     open: (unended ?? []).flatMap((row) => openAttempt(row, katas, at) ?? []),
     seenAt: seenMs === -Infinity ? null : new Date(seenMs),
@@ -71,16 +71,16 @@ function openAttempt(row: UnendedRow, katas: readonly Tried[], at: Date): OpenAt
   return { kata: row.kata, startedAt, deadlineAt, workedAt: last !== null && last >= startedAt ? last : null };
 }
 
-function attemptRecord(row: AttemptColumns): AttemptItem {
+function attemptItem(row: AttemptColumns): AttemptItem {
   const { attemptId: id, kata, incident, mode, number, end } = row;
   const [startedAt, deadlineAt, endedAt] = [new Date(row.startedMs), dateOf(row.deadlineMs), dateOf(row.endedMs)];
   return { id, kata, incident, mode, number, startedAt, deadlineAt, endedAt, end };
 }
 
 /** Fills in only what a requirement needs from a pass. The verdict's other fields are not read and stay empty. */
-function passRecord(row: PassRow): WorkItem {
+function passItem(row: PassRow): WorkItem {
   const { id, kata, language, pastedPercent, part } = row;
-  const [at, attempt] = [new Date(row.atMs), attemptRecord(row)];
+  const [at, attempt] = [new Date(row.atMs), attemptItem(row)];
   return {
     kind: 'submission',
     id,
@@ -100,9 +100,9 @@ function passRecord(row: PassRow): WorkItem {
   };
 }
 
-function writingRecord(row: WritingRow): WorkItem {
+function writingItem(row: WritingRow): WorkItem {
   const { kind, id, kata, incident, words } = row;
-  const [at, attempt] = [new Date(row.atMs), row.attemptId === null ? null : attemptRecord(row)];
+  const [at, attempt] = [new Date(row.atMs), row.attemptId === null ? null : attemptItem(row)];
   const used = attempt && usedMs(attempt, at);
   return { kind, id, kata, incident, words, at, attempt, usedMs: used, sentence: null, review: reviewOf(row) };
 }

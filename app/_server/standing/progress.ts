@@ -12,7 +12,7 @@ import { ownCoursesOf } from '../assignment/own-course.ts';
 import { now } from '#domain/clock.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { selectOwnKatas } from '../extra-time/queries.ts';
-import { selectRecords, type LearnerRecords } from './work.ts';
+import { selectLearnerWork, type LearnerWork } from './work.ts';
 
 /** The standing that a learner's cohorts count. It is the same in all of them. */
 export interface CohortStanding {
@@ -21,7 +21,7 @@ export interface CohortStanding {
 }
 
 export interface Progress {
-  read: LearnerRecords;
+  read: LearnerWork;
   /** The catalogue, with this learner's own limits and the languages on offer. */
   katas: readonly Kata[];
   standing: Standing;
@@ -34,16 +34,16 @@ export interface Progress {
 /** Reads the actor's own progress. `at` decides which dates are still ahead. */
 export async function selectProgress(actor: Actor, at: Date = now()): Promise<Progress> {
   const [read, katas, courses] = await Promise.all([
-    selectRecords(actor),
+    selectLearnerWork(actor),
     selectOwnKatas(actor).then((own) => own.map((kata) => asOffered(actor, kata))),
     listOwnMemberships(actor.id).then(ownCoursesOf),
   ]);
   const names = courses.map(({ cohort }) => cohort);
-  const counted = names.length > 0 ? forCohort(read.records) : read.records;
+  const counted = names.length > 0 ? forCohort(read.work) : read.work;
   const cohort = names.length > 0 ? { names, standing: standingOf(counted, katas) } : null;
   const course = courseProgressOf(courses, counted, at.getTime(), katas);
   const agenda = agendaOf(courses, course, counted, katas);
-  return { read, katas, standing: standingOf(read.records, katas), cohort, course, agenda };
+  return { read, katas, standing: standingOf(read.work, katas), cohort, course, agenda };
 }
 
 /** The step that the home page would suggest. */

@@ -11,7 +11,7 @@ import { end } from '../attempt/end.ts';
 import { start } from '../attempt/start.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { handIn } from '../submission/submit.ts';
+import { submitJob } from '../submission/submit.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { selectStanding } from './work.ts';
 
@@ -36,7 +36,7 @@ async function passIn(actor: Actor, mode: Mode, from: number, afterMs: number) {
   if (started.kind === 'refused') throw new Error(started.message);
   const attempt = started.attempt.id;
   const work = { kata, language: 'typescript', source: 'export class Process {}', attempt };
-  const handed = await withClock(new Date(from + afterMs), () => handIn('submission', actor, work));
+  const handed = await withClock(new Date(from + afterMs), () => submitJob('submission', actor, work));
   if (handed.kind === 'refused') throw new Error(handed.message);
   await database().submission.update({ where: { id: handed.id }, data: { state: 'done', verdict: passed } });
   await withClock(new Date(from + afterMs), () => end(actor, { attempt, as: 'handed-in' }));

@@ -10,7 +10,7 @@ import { encodeWriting } from '#domain/writing/texts.ts';
 import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { selectRecords, selectStanding } from './work.ts';
+import { selectLearnerWork, selectStanding } from './work.ts';
 
 withServerDatabase();
 
@@ -48,7 +48,7 @@ const common = (kata: string) => ({
   schedules: 1000,
 });
 
-async function handIn(
+async function addSubmission(
   actor: Actor,
   attempt: { id: string; kata: string },
   at: Date,
@@ -99,15 +99,15 @@ const review = (writingId: string, reviewer: Actor, outcome: 'accepted' | 'retur
 describe('a learner’s record list', () => {
   it('is empty for a learner who has done nothing', async () => {
     const actor = await someActor();
-    expect(await selectRecords(actor)).toEqual({ attempts: [], records: [] });
+    expect(await selectLearnerWork(actor)).toEqual({ attempts: [], work: [] });
     expect((await selectStanding(actor)).met).toBe(0);
   });
 
   it('is a submission with its attempt, the time it took and the few fields of its verdict', async () => {
     const actor = await someActor();
     const attempt = await makeAttempt(actor, { mode: 'from_memory' });
-    const id = await handIn(actor, attempt, later(12.5));
-    expect((await selectRecords(actor)).records).toEqual([
+    const id = await addSubmission(actor, attempt, later(12.5));
+    expect((await selectLearnerWork(actor)).work).toEqual([
       {
         kind: 'submission',
         id,
@@ -142,14 +142,14 @@ describe('a learner’s record list', () => {
     const actor = await someActor();
     const attempt = await makeAttempt(actor);
     const violations = [{ invariant: 'stamps-never-change' }, { invariant: 'later-one' }];
-    await handIn(actor, attempt, later(1), { ...common(attempt.kata), kind: 'failed', violations });
-    await handIn(actor, attempt, later(2), {
+    await addSubmission(actor, attempt, later(1), { ...common(attempt.kata), kind: 'failed', violations });
+    await addSubmission(actor, attempt, later(2), {
       ...common(attempt.kata),
       kind: 'crashed',
       error: 'TypeError: x\n  line 43, in receive',
     });
-    await handIn(actor, attempt, later(3), null);
-    expect((await selectRecords(actor)).records).toMatchObject([
+    await addSubmission(actor, attempt, later(3), null);
+    expect((await selectLearnerWork(actor)).work).toMatchObject([
       { outcome: 'failed', headline: ruleTitle, bonus: [] },
       { outcome: 'crashed', headline: 'TypeError: x' },
       { outcome: 'queued', headline: null, schedules: 0, suite: '', traceHash: '', bonus: [] },
@@ -161,7 +161,7 @@ describe('a learner’s record list', () => {
     const attempt = await makeAttempt(actor);
     const failed = { ...common(attempt.kata), kind: 'failed' };
     const violations = [{ invariant: 'cause' }, { invariant: 'harm', harm: true }];
-    await handIn(actor, attempt, later(1), {
+    await addSubmission(actor, attempt, later(1), {
       ...failed,
       violations,
       rules: [{ id: 'harm', title: 'Money moves once' }],
@@ -170,13 +170,13 @@ describe('a learner’s record list', () => {
       { id: 'handler', title: 'the handler', outcome: 'held' },
       { id: 'table', title: 'the table', outcome: 'not-started' },
     ];
-    await handIn(actor, attempt, later(2), {
+    await addSubmission(actor, attempt, later(2), {
       ...failed,
       violations: [{ invariant: 'not-started' }],
       unfinished: true,
       stages,
     });
-    const [harmful, unfinished] = (await selectRecords(actor)).records;
+    const [harmful, unfinished] = (await selectLearnerWork(actor)).work;
     expect(harmful).toMatchObject({ headline: 'Money moves once' });
     expect(harmful).not.toHaveProperty('unfinished');
     expect(unfinished).toMatchObject({ unfinished: 'right-so-far', headline: 'The table is not started.' });
@@ -184,22 +184,22 @@ describe('a learner’s record list', () => {
 
   it('holds nobody else’s work, even if several learners are read at once', async () => {
     const [one, other] = [await someActor(), await someActor()];
-    const id = await handIn(one, await makeAttempt(one), later(5));
+    const id = await addSubmission(one, await makeAttempt(one), later(5));
     await explain(other);
-    const [first, second] = await Promise.all([selectRecords(one), selectRecords(other)]);
-    expect(first.records.map((record) => record.id)).toEqual([id]);
-    expect(second.records.map(({ kind }) => kind)).toEqual(['explanation']);
+    const [first, second] = await Promise.all([selectLearnerWork(one), selectLearnerWork(other)]);
+    expect(first.work.map((item) => item.id)).toEqual([id]);
+    expect(second.work.map(({ kind }) => kind)).toEqual(['explanation']);
     expect(second.attempts).toEqual([]);
   });
 
   it('withholds what broke in a kata during a from-memory attempt at it', async () => {
     const actor = await someActor();
     const failed = { ...common('logical-clocks'), kind: 'failed', violations: [{ invariant: 'stamps-never-change' }] };
-    await handIn(actor, await makeAttempt(actor), later(5), failed);
+    await addSubmission(actor, await makeAttempt(actor), later(5), failed);
     const open = await makeAttempt(actor, { mode: 'from_memory', number: 2, endedAt: null, end: null });
-    await handIn(actor, open, later(6), failed);
+    await addSubmission(actor, open, later(6), failed);
     const headlines = async () =>
-      (await selectRecords(actor)).records.map((record) => record.kind === 'submission' && record.headline);
+      (await selectLearnerWork(actor)).work.map((item) => item.kind === 'submission' && item.headline);
     expect(await headlines()).toEqual([null, ruleTitle]);
     await database().attempt.update({ where: { id: open.id }, data: { endedAt: later(20), end: 'expired' } });
     expect(await headlines()).toEqual([ruleTitle, ruleTitle]);
@@ -209,18 +209,18 @@ describe('a learner’s record list', () => {
 describe('the standing that follows', () => {
   it('meets the first requirement with one timed pass and one from memory, and not a millisecond after the grace', async () => {
     const actor = await someActor();
-    await handIn(actor, await makeAttempt(actor), later(12));
+    await addSubmission(actor, await makeAttempt(actor), later(12));
     const second = await makeAttempt(actor, { mode: 'from_memory', number: 2 });
-    await handIn(actor, second, later(20, graceMs + 1));
+    await addSubmission(actor, second, later(20, graceMs + 1));
     expect((await selectStanding(actor)).requirements[0]).toMatchObject({ state: 'partly', have: 1, need: 2 });
-    await handIn(actor, second, later(20, graceMs));
+    await addSubmission(actor, second, later(20, graceMs));
     expect((await selectStanding(actor)).requirements[0]).toMatchObject({ state: 'met', have: 2, missing: null });
   });
 
   it('takes the whole time, and no more, for what came within the grace', async () => {
     const actor = await someActor();
-    await handIn(actor, await makeAttempt(actor), later(20, graceMs));
-    expect((await selectRecords(actor)).records).toMatchObject([{ usedMs: 20 * minuteMs }]);
+    await addSubmission(actor, await makeAttempt(actor), later(20, graceMs));
+    expect((await selectLearnerWork(actor)).work).toMatchObject([{ usedMs: 20 * minuteMs }]);
   });
 });
 
@@ -228,8 +228,7 @@ describe('prose', () => {
   it('waits for its writer, or in an open cohort for the instructor', async () => {
     const actor = await someActor();
     await explain(actor);
-    const waitsFor = async () =>
-      (await selectRecords(actor)).records.map((record) => 'review' in record && record.review);
+    const waitsFor = async () => (await selectLearnerWork(actor)).work.map((item) => 'review' in item && item.review);
     expect(await waitsFor()).toEqual([{ kind: 'waiting', for: 'writer' }]);
     const cohort = await database().cohort.create({ data: { name: 'Autumn', joinCode: actor.id.slice(0, 8) } });
     const membership = { cohortId: cohort.id, accountId: actor.id };
@@ -244,7 +243,7 @@ describe('prose', () => {
     const { id } = await explain(actor);
     await review(id, reader, 'accepted', later(90));
     await review(id, reader, 'returned', later(80));
-    const standing = standingOf((await selectRecords(actor)).records, allOpen);
+    const standing = standingOf((await selectLearnerWork(actor)).work, allOpen);
     expect(standing.requirements[4]).toMatchObject({
       state: 'partly',
       have: 1,
@@ -266,7 +265,7 @@ describe('prose', () => {
   it('belongs to its attempt: an argument meets the third requirement with a pass of the same one', async () => {
     const actor = await someActor();
     const attempt = await makeAttempt(actor, { kata: 'idempotent-payments', deadlineAt: later(30) });
-    await handIn(actor, attempt, later(25));
+    await addSubmission(actor, attempt, later(25));
     expect((await selectStanding(actor)).requirements[2]).toMatchObject({ state: 'partly' });
     const text = encodeWriting({ kind: 'argument', argument: 'word '.repeat(50) });
     const about = { kind: 'argument', kata: attempt.kata, attemptId: attempt.id, text, words: 50 } as const;
@@ -281,7 +280,7 @@ it('reads work that opened its attempt while the records were being read', async
   const query = client.$queryRaw.bind(client);
   let arrival: Promise<unknown> | undefined;
   const late = async (...statement: Parameters<typeof query>) => {
-    await (arrival ??= makeAttempt(actor).then((attempt) => handIn(actor, attempt, later(5))));
+    await (arrival ??= makeAttempt(actor).then((attempt) => addSubmission(actor, attempt, later(5))));
     return query(...statement);
   };
   vi.stubGlobal(
@@ -289,6 +288,6 @@ it('reads work that opened its attempt while the records were being read', async
     new Proxy(client, { get: (_, key) => (key === '$queryRaw' ? late : Reflect.get(client, key)) }),
   );
   onTestFinished(() => void vi.unstubAllGlobals());
-  const { records } = await selectRecords(actor);
-  expect(records).toMatchObject([{ kind: 'submission', usedMs: 5 * minuteMs }]);
+  const { work } = await selectLearnerWork(actor);
+  expect(work).toMatchObject([{ kind: 'submission', usedMs: 5 * minuteMs }]);
 });

@@ -10,24 +10,24 @@ import type { Hiding } from '../visibility/policy.ts';
 import { usedMs } from '#domain/attempt/state.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { isOfCohort } from '../cohort/sharing.ts';
-import { selfAcceptance, writingState, type ReviewRecord } from '../writing/state.ts';
+import { selfAcceptance, writingState, type ReviewSummary } from '../writing/state.ts';
 import { summaryOf, rulesForUntitled, type Gist } from '../submission/summary.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { Standing } from '#content/standing/standing.ts';
 import { attemptFields } from '../attempt/detail.ts';
 
-export interface LearnerRecords {
+export interface LearnerWork {
   /** Every attempt, oldest first, including those with nothing submitted. */
   attempts: readonly AttemptItem[];
   /** The submitted work, oldest first. */
-  records: readonly WorkItem[];
+  work: readonly WorkItem[];
 }
 
 /**
  * The caller must have checked the policy. `hidings` are the viewer's, if the viewer is not the learner. Hidden work
  * comes without its broken rule and its sentence.
  */
-export async function selectRecords({ id }: { id: string }, hidings?: readonly Hiding[]): Promise<LearnerRecords> {
+export async function selectLearnerWork({ id }: { id: string }, hidings?: readonly Hiding[]): Promise<LearnerWork> {
   const [submissions, writings] = await Promise.all([readSubmissions(id), readWritings(id)]);
   // Only now, because work may open its attempt at any moment.
   const attempts = await readAttempts(id);
@@ -37,18 +37,16 @@ export async function selectRecords({ id }: { id: string }, hidings?: readonly H
   const inCohort = (row: WritingRow): boolean =>
     memberships.some((one) => isOfCohort(one, row) && (!isOwnIncident(row.incident) || one.cohortId === row.setBy));
   const hiding = hidings ? new Map(hidings.map(({ kata, attempt }) => [kata, attempt])) : openFromMemory(attempts);
-  const records = [
-    ...submissions.map((row) => submissionRecord(row, byId.get(row.attemptId)!, hiding, today[row.kata])),
-    ...writings.map((row) =>
-      writingRecord(row, row.attemptId ? byId.get(row.attemptId)! : null, inCohort(row), hiding),
-    ),
+  const work = [
+    ...submissions.map((row) => submissionItem(row, byId.get(row.attemptId)!, hiding, today[row.kata])),
+    ...writings.map((row) => writingItem(row, row.attemptId ? byId.get(row.attemptId)! : null, inCohort(row), hiding)),
   ];
-  return { attempts, records: records.sort((a, b) => a.at.getTime() - b.at.getTime()) };
+  return { attempts, work: work.sort((a, b) => a.at.getTime() - b.at.getTime()) };
 }
 
 /** A standing is never stored, but computed each time. */
 export const selectStanding = async (learner: { id: string }): Promise<Standing> =>
-  standingOf((await selectRecords(learner)).records);
+  standingOf((await selectLearnerWork(learner)).work);
 
 /** The open from-memory attempts, by kata. While one is open, we withhold what broke in the kata's other attempts. */
 const openFromMemory = (attempts: readonly AttemptItem[]): ReadonlyMap<string, string> =>
@@ -83,7 +81,7 @@ const readSubmissions = (accountId: string): Promise<SubmissionRow[]> =>
     where s."accountId" = ${accountId}::uuid
     order by s."createdAt", s.id`;
 
-function submissionRecord(
+function submissionItem(
   { attemptId: _attemptId, unfinished, stages, rule, title, ...row }: SubmissionRow,
   attempt: AttemptItem,
   hiding: ReadonlyMap<string, string>,
@@ -108,7 +106,7 @@ type WritingRow = Omit<Writing, 'by' | 'text'> & {
   text: Uint8Array | null;
   /** The cohort whose own incident it analyses, and which alone reviews it. */
   setBy: string | null;
-  reviews: (Omit<ReviewRecord, 'at'> & { at: string })[];
+  reviews: (Omit<ReviewSummary, 'at'> & { at: string })[];
 };
 
 const readWritings = (accountId: string): Promise<WritingRow[]> =>
@@ -128,7 +126,7 @@ function sentenceOf(bytes: Uint8Array): string | null {
   return text.kind === 'explanation' ? text.sentence : null;
 }
 
-function writingRecord(
+function writingItem(
   row: WritingRow,
   attempt: AttemptItem | null,
   inCohort: boolean,
@@ -159,7 +157,7 @@ function reviewOf(row: WritingRow, inCohort: boolean): WritingItem['review'] {
   }
 }
 
-const assessed = ({ at, selfAssessed, by: name }: ReviewRecord): { at: Date; by: Reviewer } => ({
+const assessed = ({ at, selfAssessed, by: name }: ReviewSummary): { at: Date; by: Reviewer } => ({
   at,
   by: selfAssessed ? { kind: 'writer' } : { kind: 'instructor', name },
 });

@@ -8,7 +8,7 @@ import { takeTurn } from '#worker/jobs/take-turn.ts';
 import type { Actor } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
 import { database } from '../database.ts';
-import { handIn } from './submit.ts';
+import { submitJob } from './submit.ts';
 import { after, kata, started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { listening, statesOf } from '../testing/streams.ts';
@@ -104,6 +104,6 @@ it('an instructor watches a submission only while it is shared, and never a run'
   expect(await states.next()).toBe('end');
 
   await database().membership.updateMany({ where: { accountId: actor.id }, data: { sharesSince: startedAt } });
-  const run = await handIn('run', actor, { kata, language: 'typescript', source: '' });
+  const run = await submitJob('run', actor, { kata, language: 'typescript', source: '' });
   expect((await ask(instructor, run.kind === 'accepted' ? run.id : '', 'run')).status).toBe(404);
 });

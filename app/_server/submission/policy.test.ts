@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';
-import { mayHandIn, mayTakeOver } from './policy.ts';
+import { maySubmit, mayTakeOver } from './policy.ts';
 
 const actor = { id: 'a', name: 'Ada', email: 'a@example.test', operator: false };
 
@@ -11,7 +11,7 @@ it('lets only the author take over, not even an operator', () => {
 
 it('accepts the languages of a released kata', () => {
   const [kata] = catalogue;
-  expect(mayHandIn({ ...kata!, status: 'open' }, 'typescript').kind).toBe('allowed');
-  expect(mayHandIn({ ...kata!, status: 'coming' }, 'typescript').kind).toBe('denied');
-  expect(mayHandIn({ ...kata!, languages: ['javascript'] }, 'typescript').kind).toBe('denied');
+  expect(maySubmit({ ...kata!, status: 'open' }, 'typescript').kind).toBe('allowed');
+  expect(maySubmit({ ...kata!, status: 'coming' }, 'typescript').kind).toBe('denied');
+  expect(maySubmit({ ...kata!, languages: ['javascript'] }, 'typescript').kind).toBe('denied');
 });

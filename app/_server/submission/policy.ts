@@ -9,7 +9,7 @@ export const mayTakeOver = (actor: Actor, { owner }: { owner: string }): Decisio
   owner === actor.id ? allowed : denied('Only the code’s author can take over.');
 
 /** Denies a kata that is not released yet, and a language that the kata does not offer. */
-export function mayHandIn(kata: Kata, language: Language): Decision {
+export function maySubmit(kata: Kata, language: Language): Decision {
   if (kata.status === 'coming') return denied(`“${kata.title}” isn’t available yet.`);
   return kata.languages.includes(language) ? allowed : denied(`“${kata.title}” doesn’t support this language.`);
 }

@@ -6,9 +6,9 @@ import { withClock } from '#domain/clock.ts';
 import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
-import { after, judgingJobs, kata, started, startedAt, submitted } from '../testing/attempt.ts';
+import { after, queuedJobs, kata, started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { handIn, handInFrom } from './submit.ts';
+import { submitJob, submitJobFrom } from './submit.ts';
 
 withServerDatabase();
 
@@ -27,7 +27,7 @@ async function judged(actor: Actor, verdict: Verdict = failed, at = startedAt): 
 }
 
 const replay = (actor: Actor, choice: ReplayChoice, over: object = {}) =>
-  withClock(later, () => handIn('run', actor, { ...code, replay: choice, ...over }));
+  withClock(later, () => submitJob('run', actor, { ...code, replay: choice, ...over }));
 const runsOf = ({ id: accountId }: Actor) => database().run.findMany({ where: { accountId } });
 
 describe('a replay', () => {
@@ -37,14 +37,14 @@ describe('a replay', () => {
     const { sessionVersion: version } = await database().account.findUniqueOrThrow({ where: { id: actor.id } });
     const session = { id: submission, accountId: actor.id, version, endsAt: later };
     const forged = { submission, rule: 'one', seed: 1, schedule: [{ kind: 'send' }] };
-    expect(await handInFrom(session, 'run', { ...code, replay: forged }, later)).toMatchObject({ kind: 'accepted' });
+    expect(await submitJobFrom(session, 'run', { ...code, replay: forged }, later)).toMatchObject({ kind: 'accepted' });
     const [run] = await runsOf(actor);
     expect(run?.report).toEqual({
       seed: 7,
       part: 'process',
       replay: { seed: 99, schedule: counterexample.schedule, invariant: 'one' },
     });
-    expect(await judgingJobs(run!.id)).toHaveLength(1);
+    expect(await queuedJobs(run!.id)).toHaveLength(1);
     expect(await database().submission.count({ where: { accountId: actor.id } })).toBe(1);
     expect(await limits.runs.take(actor.id)).toMatchObject({ left: 58 });
   });

@@ -9,10 +9,10 @@ import type { Actor } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
-import { after, deadlineAt, judgingJobs, kata, started, startedAt, submitted } from '../testing/attempt.ts';
+import { after, deadlineAt, queuedJobs, kata, started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { listSubmissions } from './queries.ts';
-import { answerHandIn, answerSubmissionList } from './requests.ts';
+import { answerSubmit, answerSubmissionList } from './requests.ts';
 
 withServerDatabase();
 
@@ -27,7 +27,7 @@ async function sessionOf({ id: accountId }: Actor): Promise<Session> {
 async function post(session: Session | null, kind: Job['kind'], body: unknown = solution, headers = {}) {
   const sent = { method: 'POST', body: typeof body === 'string' ? body : JSON.stringify(body) };
   const request = new Request('http://127.0.0.1/', { ...sent, headers: { ...fromOurPage, ...headers } });
-  const response = await answerHandIn(session, kind, request);
+  const response = await answerSubmit(session, kind, request);
   return { status: response.status, ...submitAnswerSchema.parse(await response.json()) };
 }
 
@@ -41,7 +41,7 @@ describe.each(['submission', 'run'] as const)('posting a %s', (kind) => {
     const { id: attempt } = await started(actor, 'timed');
     const answer = await post(await sessionOf(actor), kind, { ...solution, attempt });
     expect(answer).toMatchObject({ status: 202, kind: 'accepted', attempt });
-    expect(await judgingJobs(answer.kind === 'accepted' ? answer.id : randomUUID())).toHaveLength(1);
+    expect(await queuedJobs(answer.kind === 'accepted' ? answer.id : randomUUID())).toHaveLength(1);
   });
 
   it.each([

@@ -8,7 +8,7 @@ import type { Session } from '../session/session-token.ts';
 import { plain, json } from '../request/answers.ts';
 import { missing, refused, signedOut, signInFirst } from '../refusal.ts';
 import { isSameOrigin } from '../request/same-origin.ts';
-import { handInFrom } from './submit.ts';
+import { submitJobFrom } from './submit.ts';
 import { listSubmissions } from './queries.ts';
 
 function statusOf(answer: SubmitAnswer): number {
@@ -20,7 +20,7 @@ function statusOf(answer: SubmitAnswer): number {
  * Answers POST /api/submissions and /api/runs. Never rejects: every answer is a `SubmitAnswer`, and our own failures are
  * 503.
  */
-export async function answerHandIn(session: Session | null, kind: Job['kind'], request: Request): Promise<Response> {
+export async function answerSubmit(session: Session | null, kind: Job['kind'], request: Request): Promise<Response> {
   // Read before the first await: the deadline applies to the moment the request arrived.
   const arrivedAt = now();
   if (!isSameOrigin(request)) return json(403, refused('Code can only be sent from this site.'));
@@ -29,7 +29,7 @@ export async function answerHandIn(session: Session | null, kind: Job['kind'], r
   if (session === null) return json(401, signedOut);
   try {
     const given: unknown = await request.json().catch(() => undefined);
-    const answer = await handInFrom(session, kind, given, arrivedAt);
+    const answer = await submitJobFrom(session, kind, given, arrivedAt);
     return json(statusOf(answer), answer);
   } catch (error) {
     console.error(`judging: a ${kind} was not accepted: ${error instanceof Error ? error.message : String(error)}`);

@@ -8,7 +8,7 @@ import { sendJob } from '#domain/queue.ts';
 import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { handIn } from './submit.ts';
+import { submitJob } from './submit.ts';
 import { listSubmissions, selectOptionalSubmission } from './queries.ts';
 import { submissionState } from './state.ts';
 
@@ -26,7 +26,7 @@ const jobsOf = (id: string): Promise<QueuedJob[]> =>
   database().$queryRaw`select id, data, state::text from pgboss.job where id = ${id}::uuid and name = 'judging'`;
 
 async function submit(actor: Actor, source = solution.source): Promise<string> {
-  const outcome = await handIn('submission', actor, { ...solution, source });
+  const outcome = await submitJob('submission', actor, { ...solution, source });
   if (outcome.kind === 'refused') throw new Error(outcome.message);
   return outcome.id;
 }
@@ -42,7 +42,7 @@ describe('handing in', () => {
   });
 
   it('writes a run and its job', async () => {
-    const outcome = await handIn('run', await someActor(), solution);
+    const outcome = await submitJob('run', await someActor(), solution);
     const id = outcome.kind === 'accepted' ? outcome.id : '';
     expect(await database().run.count({ where: { id } })).toBe(1);
     expect(await jobsOf(id)).toMatchObject([{ data: { kind: 'run', id } }]);
@@ -68,7 +68,7 @@ describe('handing in', () => {
     const actor = await someActor();
     await database().$executeRaw`alter table pgboss.job_common add constraint refuse_all check (name = '') not valid`;
     try {
-      await expect(handIn('submission', actor, solution)).rejects.toThrow();
+      await expect(submitJob('submission', actor, solution)).rejects.toThrow();
     } finally {
       await database().$executeRaw`alter table pgboss.job_common drop constraint refuse_all`;
     }
@@ -92,8 +92,8 @@ describe('handing in', () => {
   it.each(['submission', 'run'] as const)('takes 64 KiB as a %s, and refuses more at once', async (kind) => {
     const actor = await someActor();
     const ofBytes = (bytes: number) => ({ ...solution, source: 'é'.repeat(bytes / 2) });
-    expect(await handIn(kind, actor, ofBytes(65_536))).toMatchObject({ kind: 'accepted' });
-    expect(await handIn(kind, actor, ofBytes(65_538))).toEqual({
+    expect(await submitJob(kind, actor, ofBytes(65_536))).toMatchObject({ kind: 'accepted' });
+    expect(await submitJob(kind, actor, ofBytes(65_538))).toEqual({
       kind: 'refused',
       message: 'Your code is over the 64 KiB limit and wasn’t submitted. It’s still in the editor.',
     });
@@ -105,18 +105,18 @@ describe('handing in', () => {
     ['nothing', undefined, 'Invalid submission.'],
     ['a source that is not text', { ...solution, source: { toString: 'x' } }, 'Invalid submission.'],
   ])('refuses %s', async (_what, given, message) => {
-    expect(await handIn('submission', await someActor(), given)).toEqual({ kind: 'refused', message });
+    expect(await submitJob('submission', await someActor(), given)).toEqual({ kind: 'refused', message });
   });
 
   it('refuses someone who is signed out, in words', async () => {
-    const outcome = await handIn('submission', null, solution);
+    const outcome = await submitJob('submission', null, solution);
     expect(outcome).toMatchObject({ kind: 'refused', message: expect.stringContaining('signed out') });
   });
 
   it('refuses the thirty-first within a minute', async () => {
     const actor = await someActor();
     for (let index = 0; index < 30; index += 1) await submit(actor);
-    const outcome = await handIn('submission', actor, solution);
+    const outcome = await submitJob('submission', actor, solution);
     expect(outcome).toMatchObject({
       kind: 'refused',
       message: expect.stringMatching(/^Too many submissions\. Try again in /),
@@ -140,7 +140,7 @@ describe('a submission', () => {
     await database().$executeRaw`delete from pgboss.job where name = 'judging'`;
     const [flooding, actor] = [await someActor(), await someActor()];
     const ids = [await submit(flooding)];
-    for (let run = 0; run < 3; run += 1) await handIn('run', flooding, solution);
+    for (let run = 0; run < 3; run += 1) await submitJob('run', flooding, solution);
     ids.push(await submit(flooding), await submit(actor));
     const stateOf = async (id: string): Promise<unknown> =>
       submissionState(await database().submission.findUniqueOrThrow({ where: { id } }));

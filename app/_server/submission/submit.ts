@@ -16,18 +16,18 @@ import { isOffered, notOfferedWords } from '../account/offered-languages.ts';
 import type { Session } from '../session/session-token.ts';
 import { measureArrival } from '#domain/attempt/measure-arrival.ts';
 import { attemptForWork } from '../attempt/open.ts';
-import { handInRefusal } from '../limit/quota.ts';
+import { quotaRefusal } from '../limit/quota.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../request/json-action.ts';
 import { countingTry } from '../limit/limiter.ts';
 import { runsLimit } from '../limit/limits.ts';
 import { refused, missing } from '../refusal.ts';
-import { mayHandIn } from './policy.ts';
+import { maySubmit } from './policy.ts';
 import { selectOptionalReplayOrder } from './replay-order.ts';
 import { openAttemptFor, writeJob, type NewJob, type Work } from './write-job.ts';
 
-export const handInSchema = z.object({
+export const jobRequestSchema = z.object({
   kata: z.string().max(100),
   language: languageSchema,
   source: z.string(),
@@ -37,17 +37,17 @@ export const handInSchema = z.object({
    */
   attempt: z.uuid().optional(),
   unsavedMs: unsavedMsSchema,
-  /** Makes a run play this counterexample instead of the visible scenario. A submission ignores it. */
+  /** Makes a run play this counterexample instead of the visible schedule. A submission ignores it. */
   replay: replayChoiceSchema.optional(),
 });
-export type HandIn = z.input<typeof handInSchema>;
-type Solution = z.output<typeof handInSchema>;
+export type JobRequest = z.input<typeof jobRequestSchema>;
+type Solution = z.output<typeof jobRequestSchema>;
 
 /**
  * Queues `given`, which may be anything, as the actor's submission or run. The deadline applies to `createdAt`, the
  * moment the request arrived.
  */
-export function handIn(
+export function submitJob(
   kind: Job['kind'],
   actor: Actor | null,
   given: unknown,
@@ -55,10 +55,10 @@ export function handIn(
 ): Promise<SubmitAnswer> {
   return answerJson(
     {
-      schema: handInSchema,
+      schema: jobRequestSchema,
       invalid: 'Invalid submission.',
       find: { subject: (_actor, { kata }) => findKata(kata), orSay: missing.kata },
-      may: (_actor, input, kata) => mayHandInSource(kata, input),
+      may: (_actor, input, kata) => maySubmitSource(kata, input),
       limit: kind === 'submission' ? 'submissions' : 'runs',
       act: (actor, input, kata) => createJob(actor, input, { kind, kata, createdAt }),
     },
@@ -67,27 +67,27 @@ export function handIn(
   );
 }
 
-/** `handIn` for the owner of a session, which may have ended. */
-export async function handInFrom(
+/** `submitJob` for the owner of a session, which may have ended. */
+export async function submitJobFrom(
   session: Session,
   kind: Job['kind'],
   given: unknown,
   createdAt: Date,
 ): Promise<SubmitAnswer> {
   const accepted = kind === 'run' ? await quickRun(session, given, createdAt) : null;
-  return accepted ?? handIn(kind, await actorOf(session), given, createdAt);
+  return accepted ?? submitJob(kind, await actorOf(session), given, createdAt);
 }
 
 /**
  * The usual run, in one statement that also checks the session and the limit. It refuses nothing: after null,
- * `handIn` decides.
+ * `submitJob` decides.
  */
 async function quickRun(session: Session, given: unknown, createdAt: Date): Promise<SubmitAnswer | null> {
   const { accountId } = session;
-  const input = handInSchema.safeParse(given).data;
+  const input = jobRequestSchema.safeParse(given).data;
   if (input === undefined || input.replay) return null;
   const kata = findKata(input.kata);
-  if (kata === undefined || mayHandInSource(kata, input).kind === 'denied') return null;
+  if (kata === undefined || maySubmitSource(kata, input).kind === 'denied') return null;
   const { language, source } = input;
   const run = { kind: 'run', accountId, kata: kata.slug, language, source, createdAt } as const;
   const counting = countingTry(runsLimit, accountId, Prisma.sql`attempt`);
@@ -97,8 +97,8 @@ async function quickRun(session: Session, given: unknown, createdAt: Date): Prom
   return writeJob(database(), run, openAttemptFor(run, input.attempt, may), counting);
 }
 
-function mayHandInSource(kata: Kata, { language, source }: Solution): Decision {
-  const decision = mayHandIn(kata, language);
+function maySubmitSource(kata: Kata, { language, source }: Solution): Decision {
+  const decision = maySubmit(kata, language);
   if (decision.kind === 'denied') return decision;
   if (encodeText(source).byteLength <= sourceLimitBytes) return allowed;
   // The judge would only reject it, and we would store it for ever.
@@ -136,7 +136,7 @@ async function createJob(
     if (accepted !== null) return accepted;
   }
 
-  const refusal = await handInRefusal(database(), actor.id, createdAt);
+  const refusal = await quotaRefusal(database(), actor.id, createdAt);
   if (refusal !== null) return refused(refusal);
   const write = async (transaction: Prisma.TransactionClient): Promise<SubmitAnswer> => {
     const opened = await attemptForWork(transaction, actor.id, kata, createdAt);

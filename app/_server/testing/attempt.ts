@@ -6,7 +6,7 @@ import { start } from '../attempt/start.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { saveDraft } from '../draft/save.ts';
-import { handIn } from '../submission/submit.ts';
+import { submitJob } from '../submission/submit.ts';
 
 export const kata = 'logical-clocks';
 export const limitMs = 20 * 60_000;
@@ -25,7 +25,7 @@ export async function started(actor: Actor, mode: string, at = startedAt, over: 
 /** Submits a solution for `actor`. Throws if that is refused. */
 export async function submitted(actor: Actor, at: Date, over: object = {}): Promise<{ id: string; attempt: string }> {
   const solution = { kata, language: 'typescript', source: 'export class Process {}', ...over };
-  const outcome = await withClock(at, () => handIn('submission', actor, solution));
+  const outcome = await withClock(at, () => submitJob('submission', actor, solution));
   if (outcome.kind === 'refused') throw new Error(outcome.message);
   return outcome;
 }
@@ -44,5 +44,5 @@ export const deadlineJobs = (attempt: string): Promise<{ startAfter: Date }[]> =
   database().$queryRaw`
     select start_after as "startAfter" from pgboss.job where name = 'deadlines' and data->>'attempt' = ${attempt}`;
 /** The queue entries for the submission or run with this id. */
-export const judgingJobs = (id: string): Promise<unknown[]> =>
+export const queuedJobs = (id: string): Promise<unknown[]> =>
   database().$queryRaw`select id from pgboss.job where name = 'judging' and id = ${id}::uuid`;

@@ -3,9 +3,9 @@ import type { Draft, StandaloneText } from '#contract/attempt/draft.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { maySeeKataTexts } from '../visibility/policy.ts';
-import { selectOptionalLeisureDraft } from './standalone-drafts.ts';
+import { selectOptionalStandaloneDraft } from './standalone-drafts.ts';
 import { explanationOf, nextText } from './next-version.ts';
-import { mayHandInAgain } from './policy.ts';
+import { mayResubmit } from './policy.ts';
 import { listWritings, selectOptionalWriting, type WritingDetail } from './queries.ts';
 
 export type ExplanationPage = {
@@ -24,8 +24,8 @@ export async function selectExplanationPage(actor: Actor, kata: string): Promise
   const rows = await listWritings(actor, { kind: 'explanation', kata });
   const read = await Promise.all(rows.slice(0, shown).map(({ id }) => selectOptionalWriting(actor, id)));
   const writings = read.filter((writing) => writing !== null);
-  const decision = mayHandInAgain(rows[0]?.state ?? null);
+  const decision = mayResubmit(rows[0]?.state ?? null);
   if (decision.kind === 'denied') return { writings, now: { kind: 'closed', message: decision.message } };
   const text = nextText(explanationOf(actor.id, kata), rows[0] ?? null);
-  return { writings, now: { kind: 'open', text, draft: await selectOptionalLeisureDraft(actor, text) } };
+  return { writings, now: { kind: 'open', text, draft: await selectOptionalStandaloneDraft(actor, text) } };
 }

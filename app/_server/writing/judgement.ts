@@ -2,7 +2,7 @@
 import { standaloneName, type StandaloneText } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../session/actor.ts';
-import { selectLatest, type LeisureState, type ProseText } from './next-version.ts';
+import { selectLatest, type StandaloneState, type ProseText } from './next-version.ts';
 import { mayReview, maySelfAssess } from './policy.ts';
 import { detailsOf, withReviews } from './queries.ts';
 import { standpointOf } from './standpoint.ts';
@@ -38,7 +38,7 @@ export async function selectJudgementState(
   transaction: Transaction,
   actor: Actor,
   text: Judgement,
-): Promise<LeisureState> {
+): Promise<StandaloneState> {
   const row = await transaction.writing.findFirst({
     where:
       text.kind === 'review-again'

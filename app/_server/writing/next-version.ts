@@ -49,7 +49,7 @@ export async function selectLatest(transaction: Transaction, about: About): Prom
 export const nextText = (about: About, latest: LatestVersion | null): ProseText =>
   latest === null ? { kind: 'explanation', kata: about.kata } : { kind: 'again', writing: latest.id };
 
-export type LeisureState =
+export type StandaloneState =
   /** A from-memory attempt of `kata` hides the text. Null if nothing can hide it. */
   | { kind: 'open'; kata: string | null }
   /** The text was submitted, or the thing that it answers no longer needs an answer. */
@@ -64,7 +64,7 @@ export async function selectProseState(
   transaction: Transaction,
   accountId: string,
   text: ProseText,
-): Promise<LeisureState> {
+): Promise<StandaloneState> {
   const about = await selectAbout(transaction, accountId, text);
   if (about === null) return { kind: 'unknown' };
   const latest = await selectLatest(transaction, about);

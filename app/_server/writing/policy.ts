@@ -80,7 +80,7 @@ export function maySeeKey(
 }
 
 /** Submitting again requires a return. The attempt itself handles the first submission. */
-export function mayHandInAgain(state: WritingState | null): Decision {
+export function mayResubmit(state: WritingState | null): Decision {
   switch (state?.kind) {
     case 'waiting':
       return denied('Your previous version is still awaiting review.');

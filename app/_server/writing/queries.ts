@@ -17,7 +17,7 @@ import { readsWork } from '../visibility/own-incident.ts';
 import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import { standpointOf } from './standpoint.ts';
-import { selfAcceptance, writingState, type ReviewRecord, type WritingState } from './state.ts';
+import { selfAcceptance, writingState, type ReviewSummary, type WritingState } from './state.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { isUuid } from '../uuid.ts';
 
@@ -43,13 +43,13 @@ export type WritingRow = {
   state: WritingState;
 };
 
-export type ReviewDetail = ReviewRecord & { marks: Marks; remarks: Remarks };
+export type ReviewDetail = ReviewSummary & { marks: Marks; remarks: Remarks };
 
 export type WritingDetail = WritingRow & {
   own: boolean;
   writer: string;
   text: WritingText;
-  /** The attempt's used time and its limit, in ms; null for a leisure text. */
+  /** The attempt's used time and its limit, in ms; null for a standalone text. */
   used: { ms: number; limitMs: number | null; mode: string } | null;
   reviews: ReviewDetail[];
   /** Null while the actor may not see it. */

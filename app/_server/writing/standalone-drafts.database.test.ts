@@ -1,16 +1,16 @@
-/** The rules that apply only to leisure drafts. draft/save.database.test.ts covers what all drafts share. */
+/** The rules that apply only to standalone drafts. draft/save.database.test.ts covers what all drafts share. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { draftSchema, standaloneName, type StandaloneText, type Prose } from '#contract/attempt/draft.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
-import { answerLeisureDraft, answerDraftSave } from '../draft/requests.ts';
+import { answerStandaloneDraft, answerDraftSave } from '../draft/requests.ts';
 import { saveDraft } from '../draft/save.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { selectExplanationPage } from './explanation-page.ts';
-import { handInExplanation, handInRevision } from './submit.ts';
-import { selectOptionalLeisureDraft } from './standalone-drafts.ts';
+import { receiveExplanation, receiveRevision } from './submit.ts';
+import { selectOptionalStandaloneDraft } from './standalone-drafts.ts';
 import { recordSelfAssessment } from '../review/record-review.ts';
 
 withServerDatabase();
@@ -21,13 +21,13 @@ const sentence = 'A leader needs a majority, majorities share a node, and no nod
 const again = 'Any two majorities share a node, and each node’s one vote per term is on disk before it is sent.';
 
 const save = (actor: Actor, text: StandaloneText, given: string | Prose, base = 0, tab: string = randomUUID()) =>
-  saveDraft(actor, { leisure: text }, { tab, base, prose: typeof given === 'string' ? { sentence: given } : given });
+  saveDraft(actor, { standalone: text }, { tab, base, prose: typeof given === 'string' ? { sentence: given } : given });
 const kept = async (actor: Actor, text: StandaloneText) =>
-  (await selectOptionalLeisureDraft(actor, text))?.prose ?? null;
+  (await selectOptionalStandaloneDraft(actor, text))?.prose ?? null;
 
 /** Submits an explanation and has it returned. Returns the text that answers the return. */
 async function returned(actor: Actor): Promise<StandaloneText> {
-  const outcome = await handInExplanation(actor, { kata, sentence });
+  const outcome = await receiveExplanation(actor, { kata, sentence });
   if (outcome.kind !== 'accepted') throw new Error(JSON.stringify(outcome));
   const marks = { 'one-vote': 'met', durable: 'missing', majority: 'met' };
   expect(await recordSelfAssessment(actor, { writing: outcome.id, marks })).toMatchObject({ outcome: 'returned' });
@@ -47,7 +47,7 @@ describe('a text that is written at leisure', () => {
       savedAt: expect.any(Number),
     });
     expect(await save(actor, first, 'A leader needs', 1, tab)).toMatchObject({ kind: 'saved', revision: 2 });
-    expect(await selectOptionalLeisureDraft(actor, first)).toEqual({
+    expect(await selectOptionalStandaloneDraft(actor, first)).toEqual({
       revision: 2,
       tab,
       language: null,
@@ -67,7 +67,7 @@ describe('a text that is written at leisure', () => {
     expect(await save(actor, first, 'é'.repeat(150_000), 1)).toMatchObject({ kind: 'refused', because: 'too-large' });
     expect(await kept(actor, first)).toEqual(hostile);
     // Submitting refuses an overlong sentence, and the draft survives.
-    expect(await handInExplanation(actor, { kata, ...hostile, revision: 1 })).toEqual({
+    expect(await receiveExplanation(actor, { kata, ...hostile, revision: 1 })).toEqual({
       kind: 'refused',
       message: 'This is too long for one sentence.',
     });
@@ -100,7 +100,7 @@ describe('handing it in', () => {
   it('takes the draft away, and no tab that is late brings it back', async () => {
     const actor = await someActor();
     await save(actor, first, sentence);
-    expect(await handInExplanation(actor, { kata, sentence, revision: 1 })).toMatchObject({ kind: 'accepted' });
+    expect(await receiveExplanation(actor, { kata, sentence, revision: 1 })).toMatchObject({ kind: 'accepted' });
     expect(await kept(actor, first)).toBeNull();
     expect(await save(actor, first, 'late', 1)).toEqual({ kind: 'ended', end: null, endedAt: null, current: null });
     expect(await database().leisureDraft.count({ where: { accountId: actor.id } })).toBe(0);
@@ -113,20 +113,20 @@ describe('handing it in', () => {
     await save(actor, text, `${again} And more, on another machine`, 1);
     const stale = { prose: { sentence: again }, revision: 1 };
     const { writing } = text as Extract<StandaloneText, { kind: 'again' }>;
-    expect(await handInRevision(actor, { writing, ...stale })).toEqual({
+    expect(await receiveRevision(actor, { writing, ...stale })).toEqual({
       kind: 'refused',
       message: 'This draft was changed elsewhere. Check the newer version, then submit again.',
     });
     expect(await kept(actor, text)).toEqual({ sentence: `${again} And more, on another machine` });
-    expect(await handInRevision(actor, { writing, ...stale, revision: 2 })).toMatchObject({ kind: 'accepted' });
+    expect(await receiveRevision(actor, { writing, ...stale, revision: 2 })).toMatchObject({ kind: 'accepted' });
     expect(await kept(actor, text)).toBeNull();
     expect(await save(actor, text, 'late', 2)).toMatchObject({ kind: 'ended' });
   });
 
   it('allows no further draft while the submitted version awaits review', async () => {
     const actor = await someActor();
-    const handedIn = await handInExplanation(actor, { kata, sentence });
-    const waiting = { kind: 'again', writing: handedIn.kind === 'accepted' ? handedIn.id : '' } as const;
+    const received = await receiveExplanation(actor, { kata, sentence });
+    const waiting = { kind: 'again', writing: received.kind === 'accepted' ? received.id : '' } as const;
     expect(await save(actor, waiting, 'too early')).toMatchObject({ kind: 'ended' });
     expect(await save(actor, first, 'a second first')).toMatchObject({ kind: 'ended' });
   });
@@ -134,7 +134,7 @@ describe('handing it in', () => {
   it('that does not hold keeps the draft', async () => {
     const actor = await someActor();
     await save(actor, first, 'Two. Sentences.');
-    expect(await handInExplanation(actor, { kata, sentence: 'Two. Sentences.', revision: 1 })).toMatchObject({
+    expect(await receiveExplanation(actor, { kata, sentence: 'Two. Sentences.', revision: 1 })).toMatchObject({
       kind: 'incomplete',
     });
     expect(await kept(actor, first)).toEqual({ sentence: 'Two. Sentences.' });
@@ -176,7 +176,7 @@ it('the page of an explanation opens with the draft of the text that comes next,
   expect((await selectExplanationPage(actor, kata)).now).toEqual({ kind: 'open', text, draft: null });
   await save(actor, text, again);
   expect((await selectExplanationPage(actor, kata)).now).toMatchObject({ draft: { prose: { sentence: again } } });
-  await handInExplanation(actor, { kata, sentence: again, revision: 1 });
+  await receiveExplanation(actor, { kata, sentence: again, revision: 1 });
   expect((await selectExplanationPage(actor, kata)).now).toMatchObject({
     kind: 'closed',
     message: expect.stringContaining('waiting'),
@@ -185,10 +185,10 @@ it('the page of an explanation opens with the draft of the text that comes next,
 
 it('a leisure draft is separate from an attempt’s draft', async () => {
   const actor = await someActor();
-  await save(actor, first, 'at leisure');
+  await save(actor, first, 'outside an attempt');
   const begun = { kata, tab: randomUUID(), base: 0, language: 'typescript', source: 'code' };
   expect(await saveDraft(actor, { kata }, begun)).toMatchObject({ kind: 'saved', revision: 1 });
-  expect(await kept(actor, first)).toEqual({ sentence: 'at leisure' });
+  expect(await kept(actor, first)).toEqual({ sentence: 'outside an attempt' });
 });
 
 describe('over HTTP', () => {
@@ -202,7 +202,7 @@ describe('over HTTP', () => {
   };
   const get = (actor: Actor | null, text: StandaloneText) => {
     const [kind, of] = standaloneName(text).split('/') as [string, string];
-    return answerLeisureDraft(sessionFor(actor), { kind, of });
+    return answerStandaloneDraft(sessionFor(actor), { kind, of });
   };
   const draft = (text: string) => ({ tab: randomUUID(), base: 0, prose: { sentence: text } });
 
@@ -223,7 +223,7 @@ describe('over HTTP', () => {
     expect((await get(await someActor(), first)).status).toBe(404);
     expect((await get(null, first)).status).toBe(401);
     // An editor on an older page learns that the text was submitted before anyone types in it.
-    await handInExplanation(actor, { kata, sentence, revision: 1 });
+    await receiveExplanation(actor, { kata, sentence, revision: 1 });
     expect((await get(actor, first)).status).toBe(410);
   });
 });

@@ -1,4 +1,4 @@
-/** Reads, writes and deletes leisure drafts. Each text has one row, which goes once the text is submitted. */
+/** Reads, writes and deletes standalone drafts. Each text has one row, which goes once the text is submitted. */
 import { z } from 'zod';
 import { standaloneName, type Draft, type StandaloneText } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
@@ -9,18 +9,18 @@ import { maySeeKataTexts, type Hiding } from '../visibility/policy.ts';
 import { database } from '../database.ts';
 import { allowed, type Decision } from '#domain/decision.ts';
 import { selectJudgementState, nextReview } from './judgement.ts';
-import { selectProseState, type LeisureState } from './next-version.ts';
+import { selectProseState, type StandaloneState } from './next-version.ts';
 
 type Transaction = Prisma.TransactionClient;
 
 const keyOf = (accountId: string, text: StandaloneText) => ({ accountId, text: standaloneName(text) });
 
 /** Whether this actor may still write `text`, whichever kind it is. */
-export function selectLeisureState(
+export function selectStandaloneState(
   transaction: Transaction,
   actor: Actor,
   text: StandaloneText,
-): Promise<LeisureState> {
+): Promise<StandaloneState> {
   switch (text.kind) {
     case 'explanation':
     case 'again':
@@ -32,14 +32,14 @@ export function selectLeisureState(
   }
 }
 
-/** A from-memory attempt hides the leisure texts about its kata. */
-export const maySeeLeisure = (
+/** A from-memory attempt hides the standalone texts about its kata. */
+export const maySeeStandalone = (
   hidings: readonly Hiding[],
-  { kata }: Extract<LeisureState, { kind: 'open' }>,
+  { kata }: Extract<StandaloneState, { kind: 'open' }>,
 ): Decision => (kata === null ? allowed : maySeeKataTexts(hidings, kata));
 
 /** The stored draft, without any policy check; null if there is none. It has neither language nor source. */
-export async function findLeisureRow(
+export async function findStandaloneRow(
   transaction: Transaction,
   accountId: string,
   text: StandaloneText,
@@ -48,21 +48,21 @@ export async function findLeisureRow(
   return row && { ...row, language: null, source: new Uint8Array() };
 }
 
-/** Replaces the stored draft: a leisure text keeps no history. Throws if `draft` has no prose. */
-export async function putLeisureRow(
+/** Replaces the stored draft: a standalone text keeps no history. Throws if `draft` has no prose. */
+export async function putStandaloneRow(
   transaction: Transaction,
   accountId: string,
   text: StandaloneText,
   draft: StoredDraft,
 ): Promise<void> {
   const { revision, tab, prose, savedAt } = draft;
-  if (prose === null) throw new TypeError('A leisure draft must hold prose.');
+  if (prose === null) throw new TypeError('A standalone draft must hold prose.');
   const key = keyOf(accountId, text);
   const row = { ...key, revision, tab, prose, savedAt };
   await transaction.leisureDraft.upsert({ where: { accountId_text: key }, create: row, update: row });
 }
 
-export type LeisureDraftNow =
+export type StandaloneDraftNow =
   | { kind: 'saved'; draft: Draft }
   /** The text was submitted, or the thing that it answers no longer needs an answer. */
   | { kind: 'ended' }
@@ -70,18 +70,18 @@ export type LeisureDraftNow =
   | { kind: 'nothing' };
 
 /** This actor's current draft of a text, for an editor whose page may be out of date. */
-export async function selectLeisureDraft(actor: Actor, text: StandaloneText): Promise<LeisureDraftNow> {
-  const state = await selectLeisureState(database(), actor, text);
+export async function selectStandaloneDraft(actor: Actor, text: StandaloneText): Promise<StandaloneDraftNow> {
+  const state = await selectStandaloneState(database(), actor, text);
   if (state.kind === 'ended') return { kind: 'ended' };
-  if (state.kind === 'unknown' || maySeeLeisure(await listHidings(actor), state).kind === 'denied')
+  if (state.kind === 'unknown' || maySeeStandalone(await listHidings(actor), state).kind === 'denied')
     return { kind: 'nothing' };
-  const row = await findLeisureRow(database(), actor.id, text);
+  const row = await findStandaloneRow(database(), actor.id, text);
   return row === null ? { kind: 'nothing' } : { kind: 'saved', draft: decodeDraft(row) };
 }
 
 /** This actor's draft of a text; null if there is none that they may see now. */
-export async function selectOptionalLeisureDraft(actor: Actor, text: StandaloneText): Promise<Draft | null> {
-  const found = await selectLeisureDraft(actor, text);
+export async function selectOptionalStandaloneDraft(actor: Actor, text: StandaloneText): Promise<Draft | null> {
+  const found = await selectStandaloneDraft(actor, text);
   return found.kind === 'saved' ? found.draft : null;
 }
 
@@ -89,7 +89,7 @@ export async function selectOptionalLeisureDraft(actor: Actor, text: StandaloneT
 export const revisionField = z.number().int().min(0).default(0);
 
 /** The highest revision of a text's draft; 0 if there is none. */
-export async function leisureRevision(
+export async function standaloneRevision(
   transaction: Transaction,
   accountId: string,
   text: StandaloneText,
@@ -102,7 +102,7 @@ export async function leisureRevision(
 }
 
 /** Call it in the transaction that submits the text: from then on, the writing or review holds it. */
-export async function dropLeisureDraft(
+export async function dropStandaloneDraft(
   transaction: Transaction,
   accountId: string,
   text: StandaloneText,
@@ -113,5 +113,5 @@ export async function dropLeisureDraft(
 /** The review that the actor would send next, and its draft. An actor who may not review gets no draft. */
 export async function selectUnsentReview(actor: Actor, writing: string) {
   const text = await nextReview(database(), actor.id, writing);
-  return { text, draft: await selectOptionalLeisureDraft(actor, text) };
+  return { text, draft: await selectOptionalStandaloneDraft(actor, text) };
 }

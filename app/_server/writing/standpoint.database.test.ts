@@ -5,9 +5,9 @@ import { withClock } from '#domain/clock.ts';
 import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';
 import { joinCohort, leaveCohort } from '../cohort/members.ts';
 import { database } from '../database.ts';
-import { selectRecords } from '../standing/work.ts';
+import { selectLearnerWork } from '../standing/work.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { handInExplanation } from './submit.ts';
+import { receiveExplanation } from './submit.ts';
 import { selectOptionalWriting } from './queries.ts';
 import { listWaiting } from '../review/waiting.ts';
 import { recordReview, recordSelfAssessment } from '../review/record-review.ts';
@@ -24,7 +24,7 @@ const reviewOf = (writing: string) => ({
 
 const explained = async (actor: Actor): Promise<string> => {
   const sentence = 'A leader needs a majority, majorities share a node, and no node votes twice in a term.';
-  const outcome = await handInExplanation(actor, { kata: 'raft-election', sentence });
+  const outcome = await receiveExplanation(actor, { kata: 'raft-election', sentence });
   if (outcome.kind !== 'accepted') throw new Error(JSON.stringify(outcome));
   return outcome.id;
 };
@@ -62,8 +62,8 @@ describe('a writing submitted in a cohort', () => {
     const id = await at(2, () => explained(learner));
     await at(3, leave);
     expect(await listWaiting(instructor)).toMatchObject([{ id }]);
-    const standing = await selectRecords(learner);
-    expect(standing?.records).toMatchObject([{ id, review: { kind: 'waiting', for: 'instructor' } }]);
+    const standing = await selectLearnerWork(learner);
+    expect(standing?.work).toMatchObject([{ id, review: { kind: 'waiting', for: 'instructor' } }]);
     expect(await recordReview(instructor, reviewOf(id))).toEqual({ kind: 'recorded', outcome: 'accepted' });
     expect(await keyOf(learner, id)).not.toBeNull();
   });

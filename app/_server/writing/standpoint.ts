@@ -39,7 +39,7 @@ async function listCohortsOf(writing: Judged, from: Source): Promise<{ cohortId:
 }
 
 /**
- * An explanation is written at leisure, and its key helps no attempt. As in hiding.ts, an attempt is open until its row
+ * An explanation is written outside an attempt, and its key helps no attempt. As in hiding.ts, an attempt is open until its row
  * says otherwise.
  */
 const isAttemptOpen = async ({ kind, accountId, kata, incident }: Judged, from: Source): Promise<boolean> =>

@@ -1,6 +1,6 @@
 /** The review state of a writing. Pure. */
 
-export type ReviewRecord = {
+export type ReviewSummary = {
   id: string;
   outcome: 'accepted' | 'returned';
   selfAssessed: boolean;
@@ -14,13 +14,13 @@ export type WritingState =
   /** The deadline submitted it before its structure was valid. It is kept, but not reviewed. */
   | { kind: 'incomplete' }
   | { kind: 'waiting' }
-  | { kind: 'accepted'; review: ReviewRecord }
-  | { kind: 'returned'; review: ReviewRecord };
+  | { kind: 'accepted'; review: ReviewSummary }
+  | { kind: 'returned'; review: ReviewSummary };
 
 /** The latest review decides what happens to a text next. `reviews` may be in any order. */
-export function writingState(complete: boolean, reviews: readonly ReviewRecord[]): WritingState {
+export function writingState(complete: boolean, reviews: readonly ReviewSummary[]): WritingState {
   if (!complete) return { kind: 'incomplete' };
-  const review = reviews.reduce<ReviewRecord | null>(
+  const review = reviews.reduce<ReviewSummary | null>(
     (latest, each) => (latest === null || isLater(each, latest) ? each : latest),
     null,
   );
@@ -28,11 +28,11 @@ export function writingState(complete: boolean, reviews: readonly ReviewRecord[]
 }
 
 /** The writer's own acceptance, which an instructor's return cannot take from their standing. */
-export const selfAcceptance = (reviews: readonly ReviewRecord[]): ReviewRecord | undefined =>
+export const selfAcceptance = (reviews: readonly ReviewSummary[]): ReviewSummary | undefined =>
   reviews.find(({ selfAssessed, outcome }) => selfAssessed && outcome === 'accepted');
 
 /** Ids ascend in creation order, so they break ties within a millisecond. */
-const isLater = (one: ReviewRecord, other: ReviewRecord): boolean =>
+const isLater = (one: ReviewSummary, other: ReviewSummary): boolean =>
   one.at.getTime() === other.at.getTime() ? one.id > other.id : one.at > other.at;
 
 /** What has happened to a text since a page showed it. */
@@ -40,7 +40,7 @@ export type ChangeSince = { why: 'replaced' } | { why: 'reviewed'; by: string; o
 
 /** Null if it is still the newest version, and `seen` is still its latest review. `reviews` is oldest first. */
 export function changeSince(
-  { reviews, superseded }: { reviews: readonly ReviewRecord[]; superseded: boolean },
+  { reviews, superseded }: { reviews: readonly ReviewSummary[]; superseded: boolean },
   seen: string | null,
 ): ChangeSince | null {
   if (superseded) return { why: 'replaced' };

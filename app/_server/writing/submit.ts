@@ -3,20 +3,20 @@ import { z } from 'zod';
 import { findExplanationTask } from '#content/prose/explanations.ts';
 import { tell } from '#domain/queue.ts';
 import type { Actor } from '../session/actor.ts';
-import { handInRefusal } from '../limit/quota.ts';
+import { quotaRefusal } from '../limit/quota.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../request/json-action.ts';
 import { refused, changedElsewhere, missing } from '../refusal.ts';
-import { dropLeisureDraft, leisureRevision, revisionField } from './standalone-drafts.ts';
+import { dropStandaloneDraft, standaloneRevision, revisionField } from './standalone-drafts.ts';
 import { explanationOf, nextText, selectLatest, type About } from './next-version.ts';
-import { mayHandInAgain } from './policy.ts';
+import { mayResubmit } from './policy.ts';
 import { submitWriting, type WritingResult } from '#domain/writing/submit.ts';
 
 const explanationSchema = z.object({ kata: z.string().max(100), sentence: z.string(), revision: revisionField });
 
 /** Submits the actor's explanation of a kata, either the first or a new one after a return. `given` may be anything. */
-export const handInExplanation = (actor: Actor | null, given: unknown): Promise<WritingResult> =>
+export const receiveExplanation = (actor: Actor | null, given: unknown): Promise<WritingResult> =>
   answerJson(
     {
       schema: explanationSchema,
@@ -24,7 +24,7 @@ export const handInExplanation = (actor: Actor | null, given: unknown): Promise<
       find: { subject: (_actor, { kata }) => findExplanationTask(kata), orSay: missing.kata },
       limit: 'writings',
       act: (actor, { kata, sentence, revision }) =>
-        handInLater(actor, explanationOf(actor.id, kata), { sentence }, revision, 'first-or-after-return'),
+        submitStandalone(actor, explanationOf(actor.id, kata), { sentence }, revision, 'first-or-after-return'),
     },
     actor,
     given,
@@ -33,14 +33,14 @@ export const handInExplanation = (actor: Actor | null, given: unknown): Promise<
 const againSchema = z.object({ writing: z.uuid(), prose: z.unknown(), revision: revisionField });
 
 /** Submits a new version of returned work. It keeps the original's kind, subject and attempt. */
-export const handInRevision = (actor: Actor | null, given: unknown): Promise<WritingResult> =>
+export const receiveRevision = (actor: Actor | null, given: unknown): Promise<WritingResult> =>
   answerJson(
     {
       schema: againSchema,
       invalid: missing.writing,
       find: { subject: (actor, { writing }) => selectOptionalAbout(actor, writing), orSay: missing.writing },
       limit: 'writings',
-      act: (actor, { prose, revision }, about) => handInLater(actor, about, prose, revision, 'after-return'),
+      act: (actor, { prose, revision }, about) => submitStandalone(actor, about, prose, revision, 'after-return'),
     },
     actor,
     given,
@@ -52,14 +52,14 @@ const selectOptionalAbout = (actor: Actor, id: string): Promise<About | null> =>
     select: { accountId: true, kind: true, kata: true, incident: true, attemptId: true },
   });
 
-async function handInLater(
+async function submitStandalone(
   actor: Actor,
   about: About,
   prose: unknown,
   revision: number,
   when: 'first-or-after-return' | 'after-return',
 ): Promise<WritingResult> {
-  const refusal = await handInRefusal(database(), actor.id, now());
+  const refusal = await quotaRefusal(database(), actor.id, now());
   if (refusal !== null) return refused(refusal);
   return database().$transaction(async (transaction) => {
     // The lock serialises two tabs that submit at once, so the second finds the first one's text awaiting review.
@@ -72,14 +72,14 @@ async function handInLater(
       latest?.state.kind !== 'accepted'
     )
       return refused('You can only resubmit work that was returned.');
-    const decision = mayHandInAgain(latest?.state ?? null);
+    const decision = mayResubmit(latest?.state ?? null);
     if (decision.kind === 'denied') return refused(decision.message);
     const text = nextText(about, latest);
-    if ((await leisureRevision(transaction, actor.id, text)) > revision) return changedElsewhere;
-    const handedIn = await submitWriting(transaction, { ...about, by: 'learner', prose, at: now() });
-    if (handedIn.kind !== 'accepted') return handedIn;
-    await dropLeisureDraft(transaction, actor.id, text);
-    await tell(transaction, { kind: 'writing', id: handedIn.id });
-    return handedIn;
+    if ((await standaloneRevision(transaction, actor.id, text)) > revision) return changedElsewhere;
+    const received = await submitWriting(transaction, { ...about, by: 'learner', prose, at: now() });
+    if (received.kind !== 'accepted') return received;
+    await dropStandaloneDraft(transaction, actor.id, text);
+    await tell(transaction, { kind: 'writing', id: received.id });
+    return received;
   });
 }

@@ -6,7 +6,7 @@ import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { isWithheld } from '#server/visibility/own-incident.ts';
 import { quotedIn } from '#server/publication/queries.ts';
 import { submitSelfAssessment } from '#server/review/actions.ts';
-import { selectOptionalLeisureDraft } from '#server/writing/standalone-drafts.ts';
+import { selectOptionalStandaloneDraft } from '#server/writing/standalone-drafts.ts';
 import { selectOptionalWriting, type WritingDetail } from '#server/writing/queries.ts';
 import { selectNextStep } from '#server/standing/progress.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
@@ -41,7 +41,7 @@ export default async function WritingPage({ params }: WritingPageProps) {
   if (writing === null) notFound();
   if (!writing.own) redirect(`/reviews/${writing.id}`);
   const quoted = await quotedIn(actor, writing);
-  const draft = await selectOptionalLeisureDraft(actor, { kind: 'assessment', writing: writing.id });
+  const draft = await selectOptionalStandaloneDraft(actor, { kind: 'assessment', writing: writing.id });
   const step = isSettled(writing) ? await selectNextStep(actor) : null;
   return (
     <div className="app">

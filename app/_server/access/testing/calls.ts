@@ -55,7 +55,7 @@ const allMet = { 'one-vote': 'met', durable: 'met', majority: 'met' };
 const remarks = [{ line: 'one-vote', text: 'Well put.' }];
 const acceptance = { outcome: 'accepted', marks: allMet, remarks, reasons: '', seen: null, revision: 0 };
 const emptyPlan = JSON.stringify({ zone: 'UTC', katas: {} });
-const [vignette] = stories;
+const [story] = stories;
 
 /** One valid call per action. */
 export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise<unknown>> = {
@@ -138,7 +138,7 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   'review/removeRemark': () => review.removeRemark({ id: randomUUID() }),
   'review/submitSelfAssessment': ({ waiting }) =>
     review.submitSelfAssessment({ writing: waiting, marks: allMet, revision: 0 }),
-  'spotting/submitSpotting': () => spotting.submitSpotting({ vignette: vignette!.id, picked: vignette!.concepts }),
+  'spotting/submitSpotting': () => spotting.submitSpotting({ vignette: story!.id, picked: story!.concepts }),
   'publication/checkQuotation': () => publication.checkQuotation({ incident, quotation: 'A line of the report.' }),
   async 'publication/undoPublication'() {
     const { id: step } = await database().publisherTextUndo.create({ data: { incident } });

@@ -50,7 +50,7 @@ export async function drafted(learner: Actor, incident: string): Promise<string>
 }
 
 /** Returns the writing's id. Throws if nothing was submitted. */
-export async function handedIn(learner: Actor, attempt: string): Promise<string> {
+export async function received(learner: Actor, attempt: string): Promise<string> {
   const ended = await end(learner, { attempt, as: 'handed-in' });
   if (ended.kind !== 'ended' || ended.writing === null) throw new Error(JSON.stringify(ended));
   return ended.writing;

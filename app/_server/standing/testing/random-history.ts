@@ -49,16 +49,16 @@ export async function someAttempt(accountId: string, kata: string, number: numbe
     end: random.pick(['handed_in', 'expired', 'abandoned']),
   };
   const { id: attemptId, incident } = await database().attempt.create({ data: attempt });
-  const handedIn = { accountId, kata, attemptId };
+  const received = { accountId, kata, attemptId };
   for (let each = random.below(5); each > 0 && !prose; each--) {
     const verdict = someVerdict() as Prisma.InputJsonObject | null;
     const state = verdict === null ? ('queued' as const) : ('done' as const);
-    const submission = { ...handedIn, createdAt: at(), language: 'typescript', source: bytes({}), state };
+    const submission = { ...received, createdAt: at(), language: 'typescript', source: bytes({}), state };
     await database().submission.create({ data: { ...submission, ...(verdict && { verdict }) } });
   }
   const kind = prose ? 'analysis' : 'argument';
   if (prose || kata === 'idempotent-payments')
-    await someWriting({ ...handedIn, kind, incident, words: random.between(40, 90), createdAt: at() }, reviewerId);
+    await someWriting({ ...received, kind, incident, words: random.between(40, 90), createdAt: at() }, reviewerId);
 }
 
 /** Creates a writing with up to two random reviews, the first of which may be its writer's own. */

@@ -4,7 +4,7 @@ import { notFound, redirect } from 'next/navigation';
 import { requireActor } from '#server/session/session.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { isStored } from '#server/publication/queries.ts';
-import { selectOptionalLeisureDraft } from '#server/writing/standalone-drafts.ts';
+import { selectOptionalStandaloneDraft } from '#server/writing/standalone-drafts.ts';
 import { selectOptionalWriting } from '#server/writing/queries.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
 import { writingName } from '#ui/prose/writing-names.ts';
@@ -30,7 +30,7 @@ export default async function RevisePage({ params }: RevisePageProps) {
   if (writing.state.kind !== 'returned') redirect(`/writings/${writing.id}`);
   if (writing.kind === 'explanation') redirect(`/explanations/${writing.kata}`);
   const [draft, stored, titles] = await Promise.all([
-    selectOptionalLeisureDraft(actor, { kind: 'again', writing: writing.id }),
+    selectOptionalStandaloneDraft(actor, { kind: 'again', writing: writing.id }),
     writing.incident !== null && isStored(actor, writing.incident),
     selectIncidentTitles(actor),
   ]);

@@ -1,8 +1,8 @@
 import { currentActor } from '#server/session/session.ts';
-import { answerPuzzle, type LevelAddress } from '#server/level/requests.ts';
+import { answerLevel, type LevelAddress } from '#server/level/requests.ts';
 
 export const dynamic = 'force-dynamic';
 
 export async function GET(_request: Request, { params }: { params: Promise<LevelAddress> }): Promise<Response> {
-  return answerPuzzle(await currentActor(), await params);
+  return answerLevel(await currentActor(), await params);
 }

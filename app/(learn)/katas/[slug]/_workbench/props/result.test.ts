@@ -21,7 +21,7 @@ const row = (id: string, changes: Partial<AttemptRow> = {}): AttemptRow => ({
   language: 'typescript',
   hintsOpened: 0,
   submissions: 1,
-  draftHandedIn: false,
+  draftSubmitted: false,
   argument: null,
   outcome: 'passed',
   passed: { submission: 's', at: at(12), usedMs: 12 * minute, inTime: true, part: null },
@@ -92,8 +92,8 @@ test('neither practice nor overtime makes a personal best', () => {
 });
 
 test('an end says what became of the work', () => {
-  const ended = (end: End, submissions: number, draftHandedIn = false) =>
-    endSentence(row('a', { state: { kind: 'ended', end, endedAt: at(20) }, submissions, draftHandedIn }));
+  const ended = (end: End, submissions: number, draftSubmitted = false) =>
+    endSentence(row('a', { state: { kind: 'ended', end, endedAt: at(20) }, submissions, draftSubmitted }));
   expect(ended('expired', 1, true)).toBe('Time ran out, and your last draft was submitted; 1 submission judged.');
   // Submitted manually and unchanged since, or submitted in overtime.
   expect(ended('expired', 1)).toBe('Time ran out; 1 submission judged.');
@@ -121,7 +121,7 @@ test('an argument submitted without code still counts as submitted work', () => 
   expect(ended({ end: 'expired', argument: 'complete', submissions: 1 })).toBe(
     'Time ran out, and your argument was submitted; 1 submission judged.',
   );
-  expect(ended({ end: 'expired', argument: 'unfinished', submissions: 1, draftHandedIn: true })).toBe(
+  expect(ended({ end: 'expired', argument: 'unfinished', submissions: 1, draftSubmitted: true })).toBe(
     'Time ran out, and your last draft was submitted; 1 submission judged. The argument was unfinished, so it’s saved but won’t be reviewed.',
   );
 });

@@ -104,8 +104,8 @@ export function endSentence(attempt: AttemptRow): string {
 
 const unfinishedWords = ' The argument was unfinished, so it’s saved but won’t be reviewed.';
 
-function expiredWords({ submissions, draftHandedIn, argument }: AttemptRow, tries: string): string {
-  if (draftHandedIn) return `, and your last draft was submitted; ${tries}`;
+function expiredWords({ submissions, draftSubmitted, argument }: AttemptRow, tries: string): string {
+  if (draftSubmitted) return `, and your last draft was submitted; ${tries}`;
   if (argument === null) return submissions === 0 ? `, and ${tries}` : `; ${tries}`;
   return `, and your argument was submitted${submissions === 0 ? ' without code' : `; ${tries}`}`;
 }
