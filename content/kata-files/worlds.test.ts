@@ -14,7 +14,7 @@ const worlds = entries('{index,parts/*}');
 
 const unwanted = [
   /^content\/(.*\/)?(suite|solutions|mutants|levels)\//,
-  /^grader\/(kit\/(suite|session|scenario|invariant)|check\/shrink)\.ts$/,
+  /^grader\/(kit\/(?!world\/).*|check\/shrink)\.ts$/,
   // These two solve the clocks kata.
   /^grader\/check\/(happens-before|vector-order)\.ts$/,
   /node_modules\/zod\//,

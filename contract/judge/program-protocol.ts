@@ -48,7 +48,7 @@ export interface Transport {
 /** The default export of a kata's `facade/index.ts`, made by `defineFacade`. */
 export interface Facade {
   /** `realm` supplies the console and the seeded randomness. `watchAll` asks for lines and output in every execution. */
-  guestOf(transport: Transport, realm: Program, watchAll: boolean): Program;
+  programOf(transport: Transport, realm: Program, watchAll: boolean): Program;
 }
 
 const foreignMark = 'foreign value: ';

@@ -55,7 +55,7 @@ function entryFor(path: string): string {
   if (!isSteering(path)) return `export { default } from './${path}';`;
   return `import world from './${join(path, '../../index.ts')}';
 import steer from './${path}';
-import { steered } from './grader/kit/steering.ts';
+import { steered } from './grader/kit/world/steering.ts';
 import { root } from './root.ts';
 export default { ...world, steering: (guest, game) => steered(steer, guest, game) };`;
 }

@@ -7,9 +7,9 @@ import { describe, expect, test } from 'vitest';
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const python = await loadPyodide({ env: { PYTHONHASHSEED: '0' } });
-for (const file of [...globSync(here('runtime/*.py')), ...globSync(here('testing/guard_*.py'))])
+for (const file of [...globSync(here('{runtime,guard}/*.py')), ...globSync(here('testing/guard_*.py'))])
   python.FS.writeFile(basename(file), readFileSync(file));
-python.runPython('from guard_bench import run, writable_shared_objects');
+python.runPython('from guard_harness import run, writable_shared_objects');
 
 /** The `repr` of the program's `result`, or its error. Several programs run as nodes, and the last one answers. */
 const run = (...nodes: string[]): string => (python.globals.get('run') as (...nodes: string[]) => string)(...nodes);

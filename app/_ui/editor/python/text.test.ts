@@ -11,7 +11,7 @@ test('a Python contract requires the names that it declares but does not offer',
 });
 
 test('the editor allows the standard modules that the judge allows', () => {
-  const guard = readFileSync('grader/sandbox/python/runtime/guard_imports.py', 'utf8');
+  const guard = readFileSync('grader/sandbox/python/guard/guard_imports.py', 'utf8');
   const judges = /^STANDARD = \([^]*?^\)/m.exec(guard)![0].match(/(?<=")[\w.]+(?=")/g)!;
   expect(standardModules).toEqual([...judges, 'random'].sort());
 });

@@ -1,5 +1,5 @@
 /** Everything that goes into an image. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import type { PythonKata } from '#contract/judge/judged-kata.ts';
@@ -18,8 +18,9 @@ export const pyodideFile = (name: string): string =>
 
 /** `modules` holds each module's source by its name. */
 export function readRuntime(): { boot: string; modules: Record<string, string> } {
-  const files = readdirSync(join(engineFolder, 'runtime')).filter((file) => file.endsWith('.py'));
-  const modules = files.sort().map((file) => [basename(file, '.py'), read(engineFolder, 'runtime', file)] as const);
+  const files = globSync('{runtime,guard}/*.py', { cwd: engineFolder });
+  const modules = files.map((file) => [basename(file, '.py'), read(engineFolder, file)] as const);
+  modules.sort(([one], [other]) => (one < other ? -1 : 1));
   return { boot: read(engineFolder, 'image', 'boot.py'), modules: Object.fromEntries(modules) };
 }
 
