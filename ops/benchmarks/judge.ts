@@ -44,19 +44,19 @@ const say = (line: string) => void process.stderr.write(`${line}\n`);
 const print = (figures: readonly Figure[]) =>
   console.log(values.json ? JSON.stringify(figures, null, 2) : table(figures));
 
-const guests = languages.filter(isGuest);
-const parts = ['languages', ...guests, 'variants'];
+const furtherLanguages = languages.filter(isGuest);
+const parts = ['languages', ...furtherLanguages, 'variants'];
 if (values.only !== undefined && !parts.includes(values.only)) {
   say(`There is no part "${values.only}". Use --only with one of these: ${parts.join(', ')}.`);
   process.exit(2);
 }
-const onlyGuest = guests.find((language) => language === values.only);
-const measuresGuests = values.only !== 'variants' && values.against === undefined;
-const wanted = onlyGuest ? [onlyGuest] : measuresGuests ? guests : [];
+const onlyLanguage = furtherLanguages.find((language) => language === values.only);
+const measuresFurther = values.only !== 'variants' && values.against === undefined;
+const wanted = onlyLanguage ? [onlyLanguage] : measuresFurther ? furtherLanguages : [];
 const whyNoGo = wanted.includes('go') ? await tryBuildGo(say) : undefined;
 if (whyNoGo !== undefined) say(`Cannot measure Go: ${whyNoGo}`);
 const measured = wanted.filter((language) => language !== 'go' || whyNoGo === undefined);
-if (onlyGuest && measured.length === 0) process.exit(2);
+if (onlyLanguage && measured.length === 0) process.exit(2);
 const katas = (await measuredKatas(measured)).filter(({ slug }) => values.kata === undefined || slug === values.kata);
 if (katas.length === 0) {
   say(`No open kata is named "${values.kata}".`);
@@ -64,7 +64,7 @@ if (katas.length === 0) {
 }
 const judge = createJudge({ katas: suiteFiles(), children, log: say });
 if (values.shortest) {
-  await searchShortest(judge, katas, onlyGuest !== undefined || values.only === 'languages', say);
+  await searchShortest(judge, katas, onlyLanguage !== undefined || values.only === 'languages', say);
   await judge.close();
   process.exit(0);
 }
@@ -91,7 +91,8 @@ const ofKata = async (kata: MeasuredKata) => {
   if (kata.slug === 'logical-clocks') await take('throughput', measure.measureThroughput(judge, kata, children));
 };
 for (const kata of katas)
-  for (const guest of kata.guests) await take(`${kata.slug} in ${guest.language}`, measureLanguage(kata, guest, say));
+  for (const further of kata.furtherLanguages)
+    await take(`${kata.slug} in ${further.language}`, measureLanguage(kata, further, say));
 if ([undefined, 'languages'].includes(values.only) && katas.some(({ slug }) => slug === 'raft-election'))
   await take('grade --exec', measureExec(say));
 if (values.only === undefined || values.only === 'variants')
@@ -101,10 +102,10 @@ if (values.only === undefined) {
   for (const kata of katas) await ofKata(kata);
   await take('memory', measure.measureMemory());
 }
-if (values.only === undefined || onlyGuest)
+if (values.only === undefined || onlyLanguage)
   for (const kata of katas)
-    for (const guest of kata.guests)
-      await take(`${kata.slug}, mutants in ${guest.language}`, measure.measureGuestMutants(judge, kata, guest));
+    for (const further of kata.furtherLanguages)
+      await take(`${kata.slug}, mutants in ${further.language}`, measure.measureFurtherMutants(judge, kata, further));
 await judge.close();
 
 print(figures);

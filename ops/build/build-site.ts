@@ -1,4 +1,6 @@
-/** Builds the site: the editor's files with esbuild, and the rest with Next. ops/build/products.ts sets its environment. */
+/**
+ * Builds the site: the editor's files with esbuild, and the rest with Next. ops/build/products.ts sets its environment.
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';

@@ -1,7 +1,7 @@
 /**
- * Bundles Monaco, the languages' scripts and the workers with esbuild. They need nothing of Next, which would spend more
- * CPU time on them than on the rest of the site. No file imports another, so a page can fetch each ahead, and retry it,
- * by itself.
+ * Bundles Monaco, the languages' scripts and the workers with esbuild. They need nothing of Next, which would spend
+ * more CPU time on them than on the rest of the site. No file imports another, so a page can fetch each ahead, and
+ * retry it, by itself.
  */
 import { basename, join } from 'node:path';
 import { build, context, stop, type BuildOptions, type OutputFile } from 'esbuild';
@@ -10,7 +10,9 @@ import { root } from './root.ts';
 
 const source = (name: string): string => join(root, 'app/_ui/editor', name);
 
-/** Next serves `nextFolder`'s static files at /_next/static, where app/_ui/editor/files/editor-files.ts expects these. */
+/**
+ * Next serves `nextFolder`'s static files at /_next/static, where app/_ui/editor/files/editor-files.ts expects these.
+ */
 const optionsFor = (nextFolder: string): BuildOptions => ({
   absWorkingDir: root,
   outdir: join(nextFolder, 'static/editor'),

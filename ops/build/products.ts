@@ -43,8 +43,8 @@ export const ruleWords: Product = {
 /**
  * Next derives the id of a server action from this salt, the file and the function's name. With one salt for all, every
  * build of the same sources has the same ids, and a form from one machine can be submitted to another. The salt is no
- * secret: a running site encrypts with its installation's own key (ops/server/settings.ts), and a build encrypts nothing. Next
- * requires 32 bytes in base64.
+ * secret: a running site encrypts with its installation's own key (ops/server/settings.ts), and a build encrypts
+ * nothing. Next requires 32 bytes in base64.
  */
 export const actionSalt = Buffer.from('the same for all, and no secret.').toString('base64');
 

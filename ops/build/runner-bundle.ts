@@ -57,5 +57,5 @@ function entryFor(path: string): string {
 import steer from './${path}';
 import { steered } from './grader/kit/world/steering.ts';
 import { root } from './root.ts';
-export default { ...world, steering: (guest, game) => steered(steer, guest, game) };`;
+export default { ...world, steering: (program, game) => steered(steer, program, game) };`;
 }

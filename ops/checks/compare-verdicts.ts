@@ -17,7 +17,7 @@ import { NoGo } from '../build/find-go.ts';
 import { tryFindGo } from '../build/try-go.ts';
 
 /** Makes both judges ready for the further languages that both can judge, and names the others. */
-async function commonGuests({ commit, judgesPython, buildGo }: EarlierJudge): Promise<Language[]> {
+async function commonLanguages({ commit, judgesPython, buildGo }: EarlierJudge): Promise<Language[]> {
   const python: Language[] = judgesPython ? ['python'] : [];
   if (!judgesPython) console.log(`Skipping Python, which ${commit} cannot judge.`);
   const go = buildGo && (await tryFindGo(console.log));
@@ -42,16 +42,16 @@ await runCommand(async () => {
   const earlier = await checkOut(positionals[0]!);
   if (!earlier) throw new OperatorError(`this repository has no commit "${positionals[0]}" that contains a judge.`);
 
-  const guests = await commonGuests(earlier);
+  const furtherLanguages = await commonLanguages(earlier);
   const options = { children: 1, log: console.error };
   const judges = { before: earlier.createJudge(options), now: createJudge({ ...options, katas: suiteFiles() }) };
   let differing = 0;
-  for (const kata of await measuredKatas(guests)) {
+  for (const kata of await measuredKatas(furtherLanguages)) {
     if (!earlier.judges(kata.slug)) {
       console.log(`Skipping ${kata.slug}, which ${earlier.commit} cannot judge.`);
       continue;
     }
-    const programs = [kata, ...kata.guests].flatMap(({ solutions, mutants }) => [...solutions, ...mutants]);
+    const programs = [kata, ...kata.furtherLanguages].flatMap(({ solutions, mutants }) => [...solutions, ...mutants]);
     const { same, reworded, different } = await compareKata(judges, kata, programs, seed, console.log);
     console.log(`${kata.slug}: ${same} the same, ${reworded} reworded, ${different} different`);
     differing += different;

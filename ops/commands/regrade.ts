@@ -2,7 +2,7 @@
  * Judges again the submissions that an older suite failed, and adds any passes, dated at submission. It never removes a
  * pass.
  *
- *     npm run regrade                            shows who would gain a pass, and why; changes nobody's record
+ *     npm run regrade                            shows who would gain a pass, and why; changes nobody's standing
  *     npm run regrade -- --apply                 shows the same, then adds the passes
  *     npm run regrade -- --kata raft-election --since 2026-11-01 --json
  *

@@ -166,7 +166,8 @@ export const proxyWarning = ({ publicUrl, trustProxy }: Pick<Settings, 'publicUr
 
 /**
  * The key with which Next encrypts what a server action captures from its page: 32 bytes in base64. Derived from
- * AUTH_SECRET, it is the same on all machines of an installation, wherever their site was built (ops/build/products.ts).
+ * AUTH_SECRET, it is the same on all machines of an installation, wherever their site was built
+ * (ops/build/products.ts).
  */
 const actionKey = (authSecret: string): string =>
   createHmac('sha256', authSecret).update('server actions').digest('base64');

@@ -16,11 +16,11 @@ export interface MeasuredKata {
   /** In JavaScript or TypeScript, like `mutants`, so they also run outside the sandbox. */
   solutions: Program[];
   mutants: Mutant[];
-  guests: Guest[];
+  furtherLanguages: FurtherLanguage[];
 }
 
 /** A kata's programs in a language that runs only in the sandbox. */
-export interface Guest {
+export interface FurtherLanguage {
   language: Language;
   solutions: Program[];
   mutants: Mutant[];
@@ -28,20 +28,20 @@ export interface Guest {
 
 const folder = join(root, 'content/katas');
 
-/** `languages` are the guests to include. */
+/** `languages` are the further ones to include. */
 export async function measuredKatas(languages: readonly Language[] = []): Promise<MeasuredKata[]> {
   return Promise.all(
     judgedKatas.map(async (kata) => {
       const { slug, schedules } = kata;
       const { default: suite } = (await import(join(folder, slug, 'suite/index.ts'))) as { default: Suite };
       const wanted = guestsOf(kata).filter((language) => languages.includes(language));
-      const guests = await Promise.all(wanted.map((language) => guestOf(slug, language)));
-      return { slug, schedules, suite, solutions: solutionsOf(slug), mutants: await mutantsOf(slug), guests };
+      const furtherLanguages = await Promise.all(wanted.map((language) => programsIn(slug, language)));
+      return { slug, schedules, suite, solutions: solutionsOf(slug), mutants: await mutantsOf(slug), furtherLanguages };
     }),
   );
 }
 
-async function guestOf(slug: string, language: Language): Promise<Guest> {
+async function programsIn(slug: string, language: Language): Promise<FurtherLanguage> {
   const engine = engineOf(language);
   return { language, solutions: solutionsOf(slug, engine), mutants: await mutantsOf(slug, engine) };
 }

@@ -1,6 +1,7 @@
 /**
  * What a verdict costs in another language, beside the same solution in JavaScript in a fresh isolate. The two take
- * turns, so that a busy machine slows both alike. No other judge may be working: the figures cover every sandbox process.
+ * turns, so that a busy machine slows both alike. No other judge may be working: the figures cover every sandbox
+ * process.
  */
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { engineOf, type Program } from '#content/testing/solutions.ts';
@@ -9,7 +10,7 @@ import { languageTraits } from '#contract/language/languages.ts';
 import { createJudge, billed, type Judge, type JudgeOptions } from '#grader/judge.ts';
 import { atMost, type Figure, figuresOf, median, type Row } from './figures.ts';
 import { grade } from './grade.ts';
-import type { Guest, MeasuredKata, Program } from './katas.ts';
+import type { FurtherLanguage, MeasuredKata, Program } from './katas.ts';
 import { withProcessorTime } from './processor-time.ts';
 import { createGoEngine } from '#grader/sandbox/go/engine.ts';
 import { defaultLimits } from '#grader/sandbox/limits.ts';
@@ -30,14 +31,15 @@ interface Timing {
 
 export async function measureLanguage(
   kata: MeasuredKata,
-  guest: Guest,
+  further: FurtherLanguage,
   log: (line: string) => void,
 ): Promise<Figure[]> {
-  const twins = await findTwins(kata.slug, engineOf(guest.language));
+  const twins = await findTwins(kata.slug, engineOf(further.language));
   if (!twins) return [];
   const katas = suiteFiles().filter(({ slug }) => slug === kata.slug);
   const options = { katas, children: 1, log, submissionsPerIsolate: 0 };
-  const rows = guest.language === 'go' ? measureGo(kata, guest, twins, options) : measurePython(kata, twins, options);
+  const rows =
+    further.language === 'go' ? measureGo(kata, further, twins, options) : measurePython(kata, twins, options);
   return figuresOf(kata.slug, await rows);
 }
 
@@ -51,12 +53,16 @@ async function measurePython(kata: MeasuredKata, { twin, original }: Twins, opti
     const rounds = [];
     for (const seed of seeds) {
       const javascript = await timed(bare, kata, original, seed);
-      const guest = await timed(bare, kata, twin, seed);
-      rounds.push({ javascript, guest, replayed: await timed(whole, kata, twin, seed) });
+      const further = await timed(bare, kata, twin, seed);
+      rounds.push({ javascript, further, replayed: await timed(whole, kata, twin, seed) });
     }
     return [
       ...compared(twin, 'without its replays', rounds, pythonTimesMax),
-      ['CPU time, Python’s replays', median(rounds.map(({ guest, replayed }) => replayed.cpuMs - guest.cpuMs)), 'ms'],
+      [
+        'CPU time, Python’s replays',
+        median(rounds.map(({ further, replayed }) => replayed.cpuMs - further.cpuMs)),
+        'ms',
+      ],
       ['CPU time, a process’s first Python verdict, without its replays', cold.cpuMs, 'ms'],
     ];
   } finally {
@@ -66,7 +72,7 @@ async function measurePython(kata: MeasuredKata, { twin, original }: Twins, opti
 
 async function measureGo(
   kata: MeasuredKata,
-  go: Guest,
+  go: FurtherLanguage,
   { twin, original }: Twins,
   options: JudgeOptions,
 ): Promise<Row[]> {
@@ -84,7 +90,7 @@ async function measureGo(
     for (const program of [original, twin]) await timed(judge, kata, program, 0);
     const rounds = [];
     for (const seed of seeds)
-      rounds.push({ javascript: await timed(judge, kata, original, seed), guest: await timedWithBuild(twin, seed) });
+      rounds.push({ javascript: await timed(judge, kata, original, seed), further: await timedWithBuild(twin, seed) });
     const each: Row[] = [];
     for (const solution of go.solutions) {
       const times = [];
@@ -122,19 +128,19 @@ async function timed(judge: Judge, kata: MeasuredKata, program: Program, seed: n
 function compared(
   twin: Program,
   how: string,
-  rounds: Record<'javascript' | 'guest', Timing>[],
+  rounds: Record<'javascript' | 'further', Timing>[],
   timesMax?: number,
 ): Row[] {
   const { name } = languageTraits[twin.language];
-  const ratio = median(rounds.map(({ javascript, guest }) => guest.cpuMs / javascript.cpuMs));
-  const differing = rounds.filter(({ javascript, guest }) => javascript.traceHash !== guest.traceHash).length;
+  const ratio = median(rounds.map(({ javascript, further }) => further.cpuMs / javascript.cpuMs));
+  const differing = rounds.filter(({ javascript, further }) => javascript.traceHash !== further.traceHash).length;
   return [
     [
       `CPU time, JavaScript beside ${name}, in a fresh isolate`,
       median(rounds.map(({ javascript }) => javascript.cpuMs)),
       'ms',
     ],
-    [`CPU time, ${name} ${how}`, median(rounds.map(({ guest }) => guest.cpuMs)), 'ms'],
+    [`CPU time, ${name} ${how}`, median(rounds.map(({ further }) => further.cpuMs)), 'ms'],
     [`${name} relative to JavaScript`, ratio, 'times', timesMax === undefined ? undefined : atMost(timesMax)],
     [`${name} trace hashes that differ`, differing, `of ${seeds.length}`, atMost(0)],
   ];

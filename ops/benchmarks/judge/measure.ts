@@ -8,7 +8,7 @@ import type { Judge } from '#grader/judge.ts';
 import { type Figure, median, worst, atLeast, atMost, figuresOf, type Row } from './figures.ts';
 import { firstViolation } from './first-violation.ts';
 import { grade, gradeInFreshProcess } from './grade.ts';
-import type { Guest, MeasuredKata, Program } from './katas.ts';
+import type { FurtherLanguage, MeasuredKata, Program } from './katas.ts';
 import { sandboxChildren } from './processor-time.ts';
 import { lengthOf, readShortestKnown, timesTheShortest } from './shortest-known.ts';
 
@@ -76,10 +76,17 @@ export async function measureMutants(judge: Judge, kata: MeasuredKata, each: boo
   ]);
 }
 
-/** Whether each of a guest's mutants is killed by its named rule. One seed each, because a verdict costs seconds. */
-export async function measureGuestMutants(judge: Judge, kata: MeasuredKata, guest: Guest): Promise<Figure[]> {
-  const { mutants } = guest;
-  const { name } = languageTraits[guest.language];
+/**
+ * Whether each of a further language's mutants is killed by its named rule. One seed each, because a verdict costs
+ * seconds.
+ */
+export async function measureFurtherMutants(
+  judge: Judge,
+  kata: MeasuredKata,
+  further: FurtherLanguage,
+): Promise<Figure[]> {
+  const { mutants } = further;
+  const { name } = languageTraits[further.language];
   const verdictMs: number[] = [];
   let killed = 0;
   for (const mutant of mutants) {

@@ -3,8 +3,8 @@ import { findKata, judgedKatas } from '#content/catalogue.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { readShortestKnown, timesTheShortest } from './shortest-known.ts';
 
-const violation = (invariant: string, events: number): Violation => ({
-  invariant,
+const violation = (rule: string, events: number): Violation => ({
+  invariant: rule,
   bonus: false,
   message: '',
   counterexample: {

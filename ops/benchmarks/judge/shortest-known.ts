@@ -19,7 +19,7 @@ import type { MeasuredKata, Program } from './katas.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { root } from '#ops/build/root.ts';
 
-/** Events, by kata, mutant and broken invariant. */
+/** Events, by kata, mutant and broken rule. */
 export type ShortestKnown = Record<string, Record<string, Record<string, number>>>;
 
 const fileOf = (kata: string): string => join(root, 'content/katas', kata, 'mutants/shortest-known.json');
@@ -43,13 +43,13 @@ export const timesTheShortest = (known: ShortestKnown, kata: string, mutant: str
 
 /**
  * Judges each mutant with several seeds and many times the usual effort, and records any new shortest counterexamples.
- * Guests run only in the sandbox, so their mutants get the usual effort. It keeps the records of the guests that `katas`
- * leave out, and with `onlyGuests` also JavaScript's.
+ * Further languages run only in the sandbox, so their mutants get the usual effort. It keeps the lengths for the
+ * languages that `katas` leave out, and with `onlyFurther` also JavaScript's.
  */
 export async function searchShortest(
   judge: Judge,
   katas: readonly MeasuredKata[],
-  onlyGuests: boolean,
+  onlyFurther: boolean,
   say: (line: string) => void,
 ): Promise<void> {
   const known = readShortestKnown();
@@ -57,7 +57,7 @@ export async function searchShortest(
     const before = known[kata.slug] ?? {};
     // Mutants that are gone are forgotten.
     const after: ShortestKnown[string] = {};
-    const wanted = [...(onlyGuests ? [] : kata.mutants), ...kata.guests.flatMap(({ mutants }) => mutants)];
+    const wanted = [...(onlyFurther ? [] : kata.mutants), ...kata.furtherLanguages.flatMap(({ mutants }) => mutants)];
     for (const mutant of await everyMutantOf(kata)) {
       const lengths = (after[mutant.file] = { ...before[mutant.file] });
       if (!wanted.includes(mutant)) continue;

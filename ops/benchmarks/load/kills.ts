@@ -21,7 +21,7 @@ const rolesOf: Record<Victim, [Role, ...Role[]]> = {
   worker: ['worker'],
   site: ['front', 'pages'],
 };
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
 /** Each victim gets a third of the time, and dies in the first half of it, which leaves time to see it recover. */
 export const killMoments = (from: number, to: number, random: Random): { victim: Victim; atSeconds: number }[] =>
@@ -42,7 +42,7 @@ export async function killInTurn(site: RunningSite, moments: ReturnType<typeof k
     const [killedAt, kill] = [performance.now(), { victim, atSeconds: seconds(began) }];
     for (const pid of killed) killOne(pid);
     let back = false;
-    while (!back && performance.now() - killedAt < patienceMs)
+    while (!back && performance.now() - killedAt < timeoutMs)
       back = await sleep(250).then(() => isBack(site, victim, killed));
     kills.push({ ...kill, backAfterSeconds: back ? seconds(killedAt) : null });
   }

@@ -36,8 +36,8 @@ export async function requireDurable(database: PrismaClient): Promise<void> {
 }
 
 /**
- * A row keeps one result and would hide a second judgement, and a later draft replaces an earlier one and would hide its
- * loss. So triggers record each write, in the transaction that makes it.
+ * A row keeps one result and would hide a second judgement, and a later draft replaces an earlier one and would hide
+ * its loss. So triggers record each write, in the transaction that makes it.
  */
 export async function recordWrites(database: PrismaClient): Promise<void> {
   const statements = [

@@ -24,7 +24,9 @@ import { judgeSpotting } from '#content/spotting/judge-spotting.ts';
 import { dailyStories } from '#content/spotting/next-stories.ts';
 import { findStory } from '#content/spotting/stories/stories.ts';
 
-/** Takes the step, then asks at the line that the last verdict blames. Without an `answer`, the question still waits. */
+/**
+ * Takes the step, then asks at the line that the last verdict blames. Without an `answer`, the question still waits.
+ */
 const asking =
   (step: Step, question: string, answer?: string): Step =>
   (learner, at) => {

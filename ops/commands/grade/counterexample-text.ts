@@ -11,7 +11,7 @@ import { storeEventText, storeMessageText, storeStateText } from './store-text.t
 /** Longer tables show only this many rows around the violation, and the cited ones. */
 const rowsMax = 30;
 const stateUnitsMax = 120;
-/** The judge's own record is the evidence, so it gets more room. */
+/** The judge's own trace is the evidence, so it gets more room. */
 const ledgerUnitsMax = 300;
 
 /** An event's number, from 1, as on the site. An event that is cited twice has one number. 0 if it is not cited. */
@@ -82,7 +82,10 @@ const sentLines = (trace: Trace, sent: readonly TraceMessage[]): string[] =>
     },
   );
 
-/** Its type, with the fields that decide what its receiver does: the term, and every yes or no. `refuses` is for diagrams. */
+/**
+ * Its type, with the fields that decide what its receiver does: the term, and every yes or no. `refuses` is for
+ * diagrams.
+ */
 function messageText(trace: Trace, { id, type, body }: TraceMessage): string {
   const fields = typeof body === 'object' && body !== null ? Object.entries(body) : [];
   const deciding = fields.filter(([key, value]) => key === 'term' || (typeof value === 'boolean' && key !== 'refuses'));
@@ -98,7 +101,9 @@ function stateText(trace: Trace, { state, ledger = {} }: TraceEvent): string {
     .join(', ');
 }
 
-/** In an election: what the event did, and then its lane's role or token. The deeds tell how the service's list changed. */
+/**
+ * In an election: what the event did, and then its lane's role or token. The deeds tell how the service's list changed.
+ */
 function deedsText(trace: Trace, state: TraceEvent['state'], deeds: unknown): string {
   const done = (Array.isArray(deeds) ? deeds : []).map((deed) =>
     [member(deed, 'kind'), member(deed, 'what')].join(' ').trim(),

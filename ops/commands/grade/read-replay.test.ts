@@ -11,8 +11,8 @@ const counterexample = (seed: number) => ({
   shrunkFrom: 1,
   trace,
 });
-const violation = (invariant: string, seed: number) => ({
-  invariant,
+const violation = (rule: string, seed: number) => ({
+  invariant: rule,
   bonus: false,
   message: '',
   counterexample: counterexample(seed),

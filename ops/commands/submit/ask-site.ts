@@ -11,7 +11,7 @@ export interface Site {
   warn(line: string): void;
 }
 
-const patienceMs = 90_000;
+const timeoutMs = 90_000;
 const retryMs = 2000;
 /** A restarting site holds a request for up to 20 seconds. */
 const answerWithinMs = 30_000;
@@ -26,13 +26,13 @@ type Reply = { kind: 'answered'; response: Response; body: unknown } | { kind: '
  */
 export async function askSite<Answer>(site: Site, path: string, schema: z.ZodType<Answer>, body?: object) {
   const { origin, clock } = site;
-  const endMs = clock.nowMs() + patienceMs;
+  const endMs = clock.nowMs() + timeoutMs;
   for (let tries = 1; ; tries++) {
     const reply = await send(site, path, body);
     if (reply.kind === 'answered') return answerIn(reply, schema, origin);
     const away = `${origin} is not answering (${reply.why}).`;
     if (clock.nowMs() >= endMs) throw new Error(`${away} Check your submissions on the site before you try again.`);
-    if (tries === 1) site.warn(`${away} Trying again for ${patienceMs / 1000} s …`);
+    if (tries === 1) site.warn(`${away} Trying again for ${timeoutMs / 1000} s …`);
     await clock.pause(retryMs);
   }
 }

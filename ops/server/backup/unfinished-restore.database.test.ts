@@ -10,7 +10,7 @@ import { readSettings } from '../settings.ts';
 import { restoreBuiltIn } from './restore-built-in.ts';
 import { root } from '#ops/build/root.ts';
 
-const patiently = { timeout: 100_000, interval: 5 };
+const longWait = { timeout: 100_000, interval: 5 };
 
 test('after a killed restore no command makes an empty site, and a second restore works', async () => {
   const dataDir = join(scratchFolder(), 'data');
@@ -20,7 +20,7 @@ test('after a killed restore no command makes an empty site, and a second restor
     stdio: 'ignore',
   });
   const killed = once(restore, 'exit');
-  await vi.waitUntil(() => existsSync(growing), patiently);
+  await vi.waitUntil(() => existsSync(growing), longWait);
   restore.kill('SIGKILL');
   await killed;
 

@@ -19,12 +19,12 @@ type Outcome = 'answered' | 'unsent' | 'lost';
 const retryMs = 100;
 
 /**
- * While no process listens, the request waits up to `patienceMs`, which is several restarts' worth. If its process
+ * While no process listens, the request waits up to `timeoutMs`, which is several restarts' worth. If its process
  * dies, a request that changes nothing gets one more try.
  */
-export async function passOn(pages: Pages, { request, body, response }: Exchange, patienceMs = 20_000): Promise<void> {
+export async function passOn(pages: Pages, { request, body, response }: Exchange, timeoutMs = 20_000): Promise<void> {
   const address = `${request.method} ${routeOf(request.url!).name}`;
-  const deadline = performance.now() + patienceMs;
+  const deadline = performance.now() + timeoutMs;
   let triesLeft = request.method === 'GET' || request.method === 'HEAD' ? 2 : 1;
   while (!response.destroyed) {
     const target = choose(pages.running(), address);

@@ -8,7 +8,7 @@ import { metricsMethod } from '../pages/page-socket.ts';
 type Metrics = MetricObjectWithValues<MetricValue<string>>[];
 
 /** A page process that is too busy to answer within this time counts with its previous figures. */
-const patienceMs = 1000;
+const timeoutMs = 1000;
 
 /** Adds up memory and CPU time, and combines the event loops' delays as prom-client does for a cluster. */
 export function siteMetrics(
@@ -38,7 +38,7 @@ const keepingStartTime = (metric: Metrics[number]): Metrics[number] =>
 
 const askProcess = ({ socketPath, agent }: PageProcess): Promise<Metrics> =>
   new Promise((resolve, reject) => {
-    request({ socketPath, agent, method: metricsMethod, signal: AbortSignal.timeout(patienceMs) }, (answer) =>
+    request({ socketPath, agent, method: metricsMethod, signal: AbortSignal.timeout(timeoutMs) }, (answer) =>
       resolve(json(answer) as Promise<Metrics>),
     )
       .on('error', reject)

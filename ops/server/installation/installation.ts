@@ -1,5 +1,5 @@
 /**
- * What `npm start`, `npm run dev` and the browser tests share: a database with its records, the site and a worker, up
+ * What `npm start`, `npm run dev` and the browser tests share: a database with its data, the site and a worker, up
  * and down in order.
  */
 import { availableParallelism, totalmem } from 'node:os';

@@ -1,4 +1,7 @@
-/** A temporary site with an empty database, for a benchmark or the manual's pictures. Nobody else can reach it, and it leaves nothing behind. */
+/**
+ * A temporary site with an empty database, for a benchmark or the manual's pictures. Nobody else can reach it, and it
+ * leaves nothing behind.
+ */
 import { encode } from 'next-auth/jwt';
 import { withScratchPostgres } from '#prisma/embedded/server.ts';
 import { choosePort } from '#prisma/free-port.ts';

@@ -1,6 +1,6 @@
 /**
- * A page process: Next, behind the site's front (ops/server/front/main.ts), which starts it. It trusts its requests' headers, so it
- * listens only on a socket that no other user of the machine can reach.
+ * A page process: Next, behind the site's front (ops/server/front/main.ts), which starts it. It trusts its requests'
+ * headers, so it listens only on a socket that no other user of the machine can reach.
  */
 import { createServer } from 'node:http';
 import next from 'next';
@@ -16,8 +16,8 @@ async function main(): Promise<void> {
   const registry = new Registry();
   collectDefaultMetrics({ register: registry });
   // The front limits slow clients, and alone closes idle connections, so that it never uses one that is closing.
-  const patient = { headersTimeout: 0, requestTimeout: 0, keepAliveTimeout: 0 };
-  const server = createServer({ ...patient, maxHeaderSize: headerBytesMax });
+  const noTimeouts = { headersTimeout: 0, requestTimeout: 0, keepAliveTimeout: 0 };
+  const server = createServer({ ...noTimeouts, maxHeaderSize: headerBytesMax });
   stopWhenTold(server);
 
   // After a form's redirect, Next fetches the next page from this address, which is the front's.

@@ -21,7 +21,7 @@ export interface Sent extends Fetch {
   method: string;
   body?: unknown;
   /** How long the connection may be silent. */
-  patienceMs?: number;
+  timeoutMs?: number;
 }
 
 export interface Browser {
@@ -39,7 +39,7 @@ export interface Browser {
 }
 
 /** Event streams send four heartbeats in that time. */
-const usualPatienceMs = 60_000;
+const usualTimeoutMs = 60_000;
 /** 409 answers a save that follows one whose answer was lost. */
 const expectedStatuses = [200, 201, 202, 304, 409];
 const decoders: Record<string, (bytes: Buffer) => Buffer> = {
@@ -61,13 +61,13 @@ export function openBrowser(url: string, cookie: string, onSend?: (sent: Sent) =
     new Promise<IncomingMessage>((resolve, reject) => {
       if (closing.signal.aborted) return reject(new Error('out of time'));
       onSend?.(sent);
-      const { method, path, headers, body, patienceMs = usualPatienceMs } = sent;
+      const { method, path, headers, body, timeoutMs = usualTimeoutMs } = sent;
       const outgoing = request(url + path, { method, agent, signal, headers: { ...usual, ...headers } }, (response) => {
         if (expectedStatuses.includes(response.statusCode!)) return resolve(response);
         response.resume();
         reject(new Error(`status ${response.statusCode}`));
       });
-      outgoing.setTimeout(patienceMs, () => outgoing.destroy(new Error('no answer')));
+      outgoing.setTimeout(timeoutMs, () => outgoing.destroy(new Error('no answer')));
       outgoing.on('error', reject).end(body === undefined ? undefined : JSON.stringify(body));
     });
 

@@ -19,7 +19,7 @@ const answerSchema = z.discriminatedUnion('kind', [
 ]);
 
 /** These two are the editor's, in app/_ui/draft. */
-const patienceMs = 10_000;
+const timeoutMs = 10_000;
 const retriesMs = [2_000, 4_000, 8_000, 15_000, 30_000];
 
 export function createSaver({ browser, ledger }: Visitor, attempt: string): Saver {
@@ -36,7 +36,7 @@ export function createSaver({ browser, ledger }: Visitor, attempt: string): Save
   async function save(sent: NonNullable<typeof unsaved>): Promise<number> {
     const [{ language, source }, sentAt] = [sent.work, performance.now()];
     const body = { tab, base, language, source, prose: null, unsavedMs: unsavedMs() };
-    const request = { method: 'PUT', path: `/api/drafts/${attempt}`, body, patienceMs };
+    const request = { method: 'PUT', path: `/api/drafts/${attempt}`, body, timeoutMs };
     const answer = answerSchema.parse(await timed(ledger, 'save', () => browser.json(request)));
     if (answer.kind === 'diverged') {
       // The answer to one of our own saves was lost, so the site is ahead. Any other conflict is the site's fault.

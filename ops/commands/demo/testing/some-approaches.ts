@@ -4,8 +4,8 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { approaches } from '../approaches.ts';
 import type { Approach, Program } from '../programs.ts';
 
-const violation = (invariant: string) => ({
-  invariant,
+const violation = (rule: string) => ({
+  invariant: rule,
   bonus: false,
   message: '',
   counterexample: { seed: 1, schedule: [], violatedAt: 0, causes: [], shrunkFrom: 0, trace: { nodes: 1, events: [] } },

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { describe, expect, test, vi } from 'vitest';
 import { applied } from '#content/testing/mutants.ts';
 import { type Program, solutionsOf } from '#content/testing/solutions.ts';
-import { type File, liveCommand, pathTo, patiently, processes } from '../testing/command.ts';
+import { type File, liveCommand, pathTo, longWait, processes } from '../testing/command.ts';
 import { realServers } from '../testing/real-servers.ts';
 import type { LiveResult } from './result.ts';
 
@@ -58,12 +58,12 @@ for (const kata of ['election-on-etcd', 'election-on-zookeeper'])
         async (signal, { expect }) => {
           const { command, exited, litter } = live(kata, solutions[0]!, pathTo(server));
           const children = () => processes().filter(({ parent }) => parent === command.pid);
-          await expect.poll(() => children().some(({ state }) => state.startsWith('T')), patiently).toBe(true);
+          await expect.poll(() => children().some(({ state }) => state.startsWith('T')), longWait).toBe(true);
           const groups = children().map(({ group }) => group);
           expect(litter()).toHaveLength(1);
           command.kill(signal);
           expect(await exited).toBe(signal === 'SIGINT' ? 130 : null);
-          await expect.poll(() => processes().filter(({ group }) => groups.includes(group)), patiently).toEqual([]);
+          await expect.poll(() => processes().filter(({ group }) => groups.includes(group)), longWait).toEqual([]);
           expect(litter()).toEqual([]);
         },
       );
@@ -116,7 +116,7 @@ for (const server of realServers('election-on-etcd').slice(0, 1))
       const { command, printed, ended } = run(
         starting('console.log("up"); for (;;) await env.sleep(50).then(() => env.etcd.get("jobs"));'),
       );
-      await expect.poll(() => printed.stderr, patiently).toContain('n1: up');
+      await expect.poll(() => printed.stderr, longWait).toContain('n1: up');
       const listed = execFileSync('ps', ['-A', '-o', 'pid=,ppid=,comm='], { encoding: 'utf8' });
       process.kill(Number(new RegExp(String.raw`(\d+) +${command.pid} +\S*etcd`).exec(listed)![1]), 'SIGKILL');
       const result = { kind: 'internal-error', message: expect.stringContaining('etcd ended (SIGKILL)') };

@@ -12,7 +12,7 @@ import type { Violation } from './result.ts';
  */
 const roundMs = 250;
 /** The longest that the contracts let an election take. */
-const patienceMs = leaseMs + 12_000;
+const timeoutMs = leaseMs + 12_000;
 /** A node that neither reports nor exceeds a limit for two minutes has been stopped from outside. */
 const glances = { most: 6_000, pauseMs: 20 };
 
@@ -65,13 +65,13 @@ export async function drill(stage: Stage): Promise<Halt | undefined> {
 /** Waits for a running node that leads, and lets it lead for a moment. */
 async function leader(stage: Stage, rule: Violation['rule'], since: string): Promise<NodeProcess> {
   const find = () => stage.nodes.find(({ state, leads }) => state === 'running' && leads);
-  for (let waitedMs = 0; waitedMs < patienceMs; waitedMs += roundMs) {
+  for (let waitedMs = 0; waitedMs < timeoutMs; waitedMs += roundMs) {
     const hadLeader = find() !== undefined;
     await wait(stage, hadLeader ? 3 * roundMs : roundMs);
     const found = find();
     if (hadLeader && found) return found;
   }
-  const message = `No node became leader and stayed so within ${patienceMs / 1_000} s of ${since}.`;
+  const message = `No node became leader and stayed so within ${timeoutMs / 1_000} s of ${since}.`;
   throw new Halted({ kind: 'leaderless', violation: { rule, message } });
 }
 

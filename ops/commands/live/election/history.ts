@@ -1,6 +1,6 @@
 /**
- * Who led when, from what the nodes reported. The contract does not count a paused node, nor its first 20 ms afterwards.
- * A busy machine pauses processes too, so a node counts only while its own beats show that it runs.
+ * Who led when, from what the nodes reported. The contract does not count a paused node, nor its first 20 ms
+ * afterwards. A busy machine pauses processes too, so a node counts only while its own beats show that it runs.
  */
 import { beatMs, type Report } from './node/messages.ts';
 

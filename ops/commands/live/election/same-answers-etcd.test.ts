@@ -10,7 +10,7 @@ import { realServers } from '../testing/real-servers.ts';
 
 const servers = realServers('election-on-etcd');
 const keys = ['jobs', 'jobs/', 'jobs/a', 'jobs/b', 'jobs/é', 'jobs0', 'jobs-2', 'jobs-2/x'];
-const patiently = { timeout: 60_000, interval: 10 };
+const longWait = { timeout: 60_000, interval: 10 };
 
 /** `leases` are the simulated ids of all leases so far, including those that have ended. */
 function randomCall(random: Random, { revision }: Store, leases: readonly string[]): Call {
@@ -99,7 +99,7 @@ describe.each(servers)('the etcd at $path', (installed) => {
     async function take({ state, notices = [] }: ReturnType<typeof etcdService.expire>): Promise<void> {
       store = state;
       for (const { line, notice } of notices) watches.get(line)!.simulated.push(...withRealIds(newsOf(notice)));
-      for (const { real, simulated } of watches.values()) await expect.poll(() => real, patiently).toEqual(simulated);
+      for (const { real, simulated } of watches.values()) await expect.poll(() => real, longWait).toEqual(simulated);
     }
 
     async function both(call: Call): Promise<void> {
@@ -135,7 +135,7 @@ describe.each(servers)('the etcd at $path', (installed) => {
       const lease = [...realIds.keys()].at(-1)!;
       const success = keys.slice(1, 4).map((key) => ({ type: 'put', key, value: '', lease }) as const);
       await both({ name: 'txn', compare: [], success });
-      await expect.poll(async () => (await etcd.get(keys[1]!)).kvs, { ...patiently, interval: 100 }).toEqual([]);
+      await expect.poll(async () => (await etcd.get(keys[1]!)).kvs, { ...longWait, interval: 100 }).toEqual([]);
       await take(etcdService.expire(store, (now += 4_000)));
       await both({ name: 'leaseKeepAlive', ID: lease });
     }

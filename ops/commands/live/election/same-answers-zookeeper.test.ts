@@ -10,7 +10,7 @@ import { realServers } from '../testing/real-servers.ts';
 import { openRelay } from '../testing/relay.ts';
 
 const servers = realServers('election-on-zookeeper');
-const patiently = { timeout: 60_000, interval: 10 };
+const longWait = { timeout: 60_000, interval: 10 };
 const modes = ['PERSISTENT', 'EPHEMERAL', 'PERSISTENT_SEQUENTIAL', 'EPHEMERAL_SEQUENTIAL'] as const;
 
 /** Leaves the root alone, because a real one has children of its own. */
@@ -88,7 +88,7 @@ describe.each(servers)('the ZooKeeper at $path', (installed) => {
     async function open(address = server.address, timeoutMs = 60_000): Promise<Pair> {
       const session = connectZooKeeper({ address, timeoutMs }, turns, () => {});
       onTestFinished(() => void session.close().catch(() => {}));
-      await expect.poll(() => session.sessionId, patiently).not.toBeNull();
+      await expect.poll(() => session.sessionId, longWait).not.toBeNull();
       const granted = simulate({ name: 'connect', session: null, timeoutMs }, ++lines) as { value: Granted };
       realIds.set(granted.value.session, session.sessionId);
       const heard: Pair['heard'] = { real: [], simulated: [] };
@@ -116,11 +116,11 @@ describe.each(servers)('the ZooKeeper at $path', (installed) => {
       await both(doomed, { name: 'create', path: '/jobs/n-', data: '', mode: 'EPHEMERAL_SEQUENTIAL' });
       await both(pairs[0]!, { name: 'exists', path: '/doomed', watch: true });
       relay.cut();
-      await expect.poll(() => pairs[0]!.session.exists('/doomed'), { ...patiently, interval: 100 }).toBeNull();
+      await expect.poll(() => pairs[0]!.session.exists('/doomed'), { ...longWait, interval: 100 }).toBeNull();
       take(service.expire(state, (now += 5_000)));
       relay.mend();
       const look = () => doomed.session.exists('/doomed').catch(({ code }: { code: string }) => code);
-      await expect.poll(look, patiently).toBe('SESSION_EXPIRED');
+      await expect.poll(look, longWait).toBe('SESSION_EXPIRED');
       await both(doomed, { name: 'exists', path: '/doomed', watch: false });
     }
 

@@ -3,7 +3,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { mutantOf } from '#content/testing/mutants.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
 import type { Result } from '../outcome.ts';
-import { type File, liveCommand, pathTo, patiently, processes } from '../testing/command.ts';
+import { type File, liveCommand, pathTo, longWait, processes } from '../testing/command.ts';
 import { realServers } from '../testing/real-servers.ts';
 import type { Findings } from './findings.ts';
 
@@ -59,19 +59,19 @@ describe.each(grounds)('$kata against $server.path', ({ kata, rules, server }) =
       return { status: response.status, body: (await response.json()) as unknown };
     }
 
-    await expect.poll(starts, patiently).toHaveLength(2);
+    await expect.poll(starts, longWait).toHaveLength(2);
     const first = await pay(0);
     expect(first.body).toMatchObject({ id: 'ch_1' });
     expect(await pay(1, ' '.repeat(1e6))).toMatchObject({ status: 413 });
     process.kill(Number(starts()[0]![1]), 'SIGKILL');
-    await expect.poll(starts, patiently).toHaveLength(3);
+    await expect.poll(starts, longWait).toHaveLength(3);
     expect([await pay(0), await pay(1)]).toEqual([first, first]);
     expect(printed.stderr.match(/charged .*/g)).toEqual(['charged 5 cents (eur) as ch_1 for key A']);
 
     const groups = processes().flatMap(({ parent, group }) => (parent === command.pid ? group : []));
     command.kill(signal);
     expect(await exited).toBe(signal === 'SIGINT' ? 0 : null);
-    await expect.poll(() => processes().filter(({ group }) => groups.includes(group)), patiently).toEqual([]);
+    await expect.poll(() => processes().filter(({ group }) => groups.includes(group)), longWait).toEqual([]);
     expect(litter()).toEqual([]);
     expect(JSON.parse(printed.stdout)).toMatchObject({ kind: 'passed' });
   });

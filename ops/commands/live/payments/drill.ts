@@ -12,7 +12,7 @@ import { ticketHeader } from './server/messages.ts';
 import type { RealStore } from './stores/real-store.ts';
 
 /** The prompts' limit for one request. */
-const patienceMs = 600_000;
+const timeoutMs = 600_000;
 
 interface Ground {
   fleet: Fleet;
@@ -43,7 +43,7 @@ async function skipTo({ fleet, clock }: Ground, skippedMs: number): Promise<void
 async function rest(ground: Ground, milliseconds: number): Promise<void> {
   const { clock } = ground;
   const fromMs = clock.skippedMs;
-  while (clock.nextMs() < fromMs + Math.min(milliseconds, patienceMs)) await skipTo(ground, clock.nextMs());
+  while (clock.nextMs() < fromMs + Math.min(milliseconds, timeoutMs)) await skipTo(ground, clock.nextMs());
   await skipTo(ground, fromMs + milliseconds);
 }
 
@@ -59,7 +59,7 @@ async function play(ground: Ground, step: Step): Promise<Played['requests']> {
   });
   await fleet.idle(() => sent.every(({ visit }) => visit()));
 
-  const deadlineMs = clock.skippedMs + patienceMs;
+  const deadlineMs = clock.skippedMs + timeoutMs;
   const isDoomed = ({ creates }: Visit) => step.charge === 'killed' && creates.length > 0;
   const goesOn = (visit: Visit) => !visit.status && !isDoomed(visit) && clock.nextMs() <= deadlineMs + visit.slowedMs;
   while (sent.some(({ visit }) => goesOn(visit()!))) await skipTo(ground, clock.nextMs());

@@ -21,7 +21,9 @@ export interface Step extends Payment {
   statuses: readonly number[];
   /** The judge's rule that any other status breaks. */
   rule: string;
-  /** `paid`: one request at least must succeed. `none`: none may call `create`. `killed`: its server dies in `create`. */
+  /**
+   * `paid`: one request at least must succeed. `none`: none may call `create`. `killed`: its server dies in `create`.
+   */
   charge?: 'paid' | 'none' | 'killed';
 }
 

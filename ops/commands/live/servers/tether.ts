@@ -29,7 +29,9 @@ export interface Tethered {
 }
 
 interface Options {
-  /** It gets no other variable but PATH: the user's own could make a server listen elsewhere, or a client use a proxy. */
+  /**
+   * It gets no other variable but PATH: the user's own could make a server listen elsewhere, or a client use a proxy.
+   */
   env?: Record<string, string>;
   /** Its working directory, which goes with it. */
   folder?: string;

@@ -46,4 +46,4 @@ export function processes(): { pid: number; parent: number; group: number; state
     .filter(({ state }) => !state.startsWith('Z'));
 }
 
-export const patiently = { timeout: 200_000, interval: 100 };
+export const longWait = { timeout: 200_000, interval: 100 };

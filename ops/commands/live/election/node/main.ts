@@ -1,4 +1,6 @@
-/** One node's process: it gives a solution the contract's `Environment` over a real server, and reports what it does. */
+/**
+ * One node's process: it gives a solution the contract's `Environment` over a real server, and reports what it does.
+ */
 import { once } from 'node:events';
 import { inspect } from 'node:util';
 import { host, thrown } from '#ops/commands/live/solution/inside.ts';

@@ -7,7 +7,9 @@ type Turn = () => void;
 
 export interface Turns {
   post(turn: Turn): void;
-  /** `urgent` is asked before each turn, and the turn that it returns goes first. Returns a function that undoes this. */
+  /**
+   * `urgent` is asked before each turn, and the turn that it returns goes first. Returns a function that undoes this.
+   */
   putFirst(urgent: () => Turn | undefined): () => void;
   /** Never calls back early, which Node's own timers may. */
   setTimer(milliseconds: number, callback: Turn): number;

@@ -14,13 +14,13 @@ test.runIf(installed)(
     onTestFinished(server.remove);
     const relay = await openRelay(server.address);
     const turns = createTurns((error) => expect.unreachable(String(error)));
-    const patiently = { timeout: 60_000 };
+    const longWait = { timeout: 60_000 };
     async function open(address: string, timeoutMs: number) {
       const told: string[] = [];
       const session = connectZooKeeper({ address, timeoutMs }, turns, (state) => told.push(state));
       onTestFinished(() => session.close().catch(() => {}));
       expect(session.sessionId).toBeNull();
-      await expect.poll(() => told, patiently).toEqual(['CONNECTED']);
+      await expect.poll(() => told, longWait).toEqual(['CONNECTED']);
       return { session, told };
     }
     const { session: other } = await open(server.address, 60_000);
@@ -32,14 +32,12 @@ test.runIf(installed)(
     relay.cut();
     await expect(lasting.session.exists('/')).rejects.toMatchObject({ code: 'CONNECTION_LOSS' });
     await other.delete('/watched');
-    await expect.poll(() => other.exists('/brief'), patiently).toBeNull();
+    await expect.poll(() => other.exists('/brief'), longWait).toBeNull();
     expect(brief.told.at(-1)).toBe('DISCONNECTED');
 
     relay.mend();
-    await expect
-      .poll(() => lasting.told, patiently)
-      .toEqual(['CONNECTED', 'DISCONNECTED', 'CONNECTED', 'NODE_DELETED']);
-    await expect.poll(() => brief.told.at(-1), patiently).toBe('EXPIRED');
+    await expect.poll(() => lasting.told, longWait).toEqual(['CONNECTED', 'DISCONNECTED', 'CONNECTED', 'NODE_DELETED']);
+    await expect.poll(() => brief.told.at(-1), longWait).toBe('EXPIRED');
     await expect(brief.session.exists('/')).rejects.toMatchObject({ code: 'SESSION_EXPIRED' });
   },
 );

@@ -112,7 +112,9 @@ const answer =
 
 const paths = createRequire(import.meta.url)('node-zookeeper-client/lib/Path.js') as { validate(path: string): void };
 
-/** The library refuses the path '/jobs/' even if the server is to add a number. So it checks it with one, for this call. */
+/**
+ * The library refuses the path '/jobs/' even if the server is to add a number. So it checks it with one, for this call.
+ */
 function asPrefix(create: () => void): void {
   const { validate } = paths;
   paths.validate = (path) => validate(`${path}0`);
