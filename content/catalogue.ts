@@ -1,6 +1,6 @@
 /** Every kata, in learning order. This is a list rather than a directory scan, because adding a kata is a decision. */
-import type { ConceptId } from './concepts/concept-ids.ts';
-import type { Kata } from './kata-definition/kata.ts';
+import type { ConceptId } from './concepts/concept.ts';
+import type { ExplanationTask, Kata, LineLimit } from './kata-definition/kata.ts';
 import { kata as electionOnEtcd } from './katas/election-on-etcd/kata.ts';
 import { kata as electionOnZooKeeper } from './katas/election-on-zookeeper/kata.ts';
 import { kata as idempotentPayments } from './katas/idempotent-payments/kata.ts';
@@ -36,3 +36,15 @@ export const firstKata: Kata = catalogue.find(({ status }) => status === 'open')
 /** The open katas that list this concept, in learning order. */
 export const katasDrilling = (id: ConceptId): Kata[] =>
   catalogue.filter((kata) => kata.status === 'open' && kata.concepts.includes(id));
+
+/** Undefined unless the kata is open and asks for an explanation. */
+export function findExplanationTask(slug: string): ExplanationTask | undefined {
+  const kata = findKata(slug);
+  return kata?.status === 'open' ? kata.explanation : undefined;
+}
+
+/** Null if the kata limits no function's length. */
+export const lineLimitOf = (kata: string): LineLimit | null => findKata(kata)?.lineLimit ?? null;
+
+/** The slugs of the katas that the completion standard and the Fluent distinction cover, in learning order. */
+export const requiredKatas: readonly string[] = catalogue.filter(({ required }) => required).map(({ slug }) => slug);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { leftToHandIn, type SavedWork } from './left-to-submit.ts';
+import { leftToSubmit, type SavedWork } from './left-to-submit.ts';
 
 const at = (seconds: number): Date => new Date(Date.UTC(2026, 2, 1) + seconds * 1000);
 const code = {};
@@ -17,8 +17,8 @@ const submission = { language: 'typescript' as const, source: 'handed in', creat
 
 describe('unsubmitted code', () => {
   it('the last draft is submitted', () => {
-    expect(leftToHandIn(code, work())).toEqual({ code: { language: 'typescript', source: 'draft' }, prose: null });
-    expect(leftToHandIn(code, work({ submission })).code).not.toBeNull();
+    expect(leftToSubmit(code, work())).toEqual({ code: { language: 'typescript', source: 'draft' }, prose: null });
+    expect(leftToSubmit(code, work({ submission })).code).not.toBeNull();
   });
 
   it.each([
@@ -29,12 +29,12 @@ describe('unsubmitted code', () => {
     ['something newer was handed in', { submission: { ...submission, createdAt: at(11) } }],
     ['the kata is prose', { draft: { ...draft, language: null } }],
   ])('nothing is submitted if %s', (_why, over) => {
-    expect(leftToHandIn(code, work(over)).code).toBeNull();
+    expect(leftToSubmit(code, work(over)).code).toBeNull();
   });
 
   it('the same text in another language is another submission', () => {
     const other = { ...submission, source: 'draft', language: 'javascript' as const };
-    expect(leftToHandIn(code, work({ submission: other })).code).not.toBeNull();
+    expect(leftToSubmit(code, work({ submission: other })).code).not.toBeNull();
   });
 });
 
@@ -43,10 +43,10 @@ describe('unsubmitted prose', () => {
   const written = work({ draft: { ...draft, prose } });
 
   it('an argument is submitted with the code, but prose that the kata does not ask for is not', () => {
-    expect(leftToHandIn(argument, written).prose).toEqual({ kind: 'argument', prose });
+    expect(leftToSubmit(argument, written).prose).toEqual({ kind: 'argument', prose });
     const more = work({ draft: { ...draft, prose: { ...prose, more: 'x' } } });
-    expect(leftToHandIn(argument, more).prose).toEqual({ kind: 'argument', prose });
-    expect(leftToHandIn(code, written).prose).toBeNull();
+    expect(leftToSubmit(argument, more).prose).toEqual({ kind: 'argument', prose });
+    expect(leftToSubmit(code, written).prose).toBeNull();
   });
 
   it.each([
@@ -55,15 +55,15 @@ describe('unsubmitted prose', () => {
     ['was handed in already', { writing: { prose, createdAt: at(5) } }],
     ['was handed in since', { writing: { prose: { argument: 'Newer' }, createdAt: at(11) } }],
   ])('prose is not submitted if it %s', (_why, over) => {
-    expect(leftToHandIn(argument, { ...written, ...over }).prose).toBeNull();
+    expect(leftToSubmit(argument, { ...written, ...over }).prose).toBeNull();
   });
 
   it('an analysis is submitted once it has a word, but not if it only has an incident', () => {
     const blank = { incident: 'some-outage', answers: ['', '', '', '', '', ''], quotation: '', concepts: [] };
     const draftOf = (more: object) => work({ draft: { ...draft, language: null, prose: { ...blank, ...more } } });
-    expect(leftToHandIn(analysis, draftOf({})).prose).toBeNull();
+    expect(leftToSubmit(analysis, draftOf({})).prose).toBeNull();
     const answers = ['', 'One word', '', '', '', ''];
-    expect(leftToHandIn(analysis, draftOf({ answers })).prose).toEqual({
+    expect(leftToSubmit(analysis, draftOf({ answers })).prose).toEqual({
       kind: 'analysis',
       prose: { ...blank, answers },
     });
@@ -73,6 +73,6 @@ describe('unsubmitted prose', () => {
     const one = { incident: 'i', quotation: 'q', concepts: ['quorums'] };
     const other = { concepts: ['quorums'], quotation: 'q', incident: 'i' };
     const writing = { prose: other, createdAt: at(5) };
-    expect(leftToHandIn(analysis, work({ draft: { ...draft, prose: one }, writing })).prose).toBeNull();
+    expect(leftToSubmit(analysis, work({ draft: { ...draft, prose: one }, writing })).prose).toBeNull();
   });
 });

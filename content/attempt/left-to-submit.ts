@@ -17,17 +17,17 @@ export interface SavedWork {
   untouched: Partial<Record<Language, string>>;
 }
 
-export interface LeftToHandIn {
+export interface LeftToSubmit {
   code: { language: Language; source: string } | null;
   prose: { kind: 'argument' | 'analysis'; prose: Prose } | null;
 }
 
 /** Skips work that was already submitted, an untouched starter, and a draft that a later submission has superseded. */
-export function leftToHandIn(kata: Pick<Kata, 'prose'>, work: SavedWork): LeftToHandIn {
+export function leftToSubmit(kata: Pick<Kata, 'prose'>, work: SavedWork): LeftToSubmit {
   return { code: codeLeft(work), prose: proseLeft(kata, work) };
 }
 
-function codeLeft({ draft, submission, untouched }: SavedWork): LeftToHandIn['code'] {
+function codeLeft({ draft, submission, untouched }: SavedWork): LeftToSubmit['code'] {
   if (draft === null || draft.language === null) return null;
   const { language, source } = draft;
   if (source.trim() === '' || source === untouched[language]) return null;
@@ -38,7 +38,7 @@ function codeLeft({ draft, submission, untouched }: SavedWork): LeftToHandIn['co
   return { language, source };
 }
 
-function proseLeft({ prose: kind }: Pick<Kata, 'prose'>, { draft, writing }: SavedWork): LeftToHandIn['prose'] {
+function proseLeft({ prose: kind }: Pick<Kata, 'prose'>, { draft, writing }: SavedWork): LeftToSubmit['prose'] {
   if (kind === undefined || draft === null || draft.prose === null) return null;
   const { prose } = draft;
   const fields = kind === 'argument' ? { argument: prose['argument'] ?? '' } : prose;

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { keyOf } from '../katas/outage-postmortem/keys/keys.ts';
-import { conceptId, conceptIds, isConceptId } from './concept-ids.ts';
+import { conceptId, conceptIds, isConceptId } from './concept.ts';
 import { conceptOf, concepts } from './concepts.ts';
 import { katasDrilling } from '../catalogue.ts';
 import { eightFallacies } from './eight-fallacies.ts';
@@ -73,15 +73,7 @@ describe.each(concepts)('$name', ({ id, name, definition, atWorkWhere, goesWrong
 });
 
 test('every concept has a file, and every file is listed', () => {
-  const own = [
-    'accuracy.ts',
-    'concept.ts',
-    'concept-ids.ts',
-    'concepts.ts',
-    'eight-fallacies.ts',
-    'missed.ts',
-    'named-in.ts',
-  ];
+  const own = ['concept.ts', 'concepts.ts', 'eight-fallacies.ts', 'named-in.ts', 'spotting-results.ts'];
   const files = readdirSync(import.meta.dirname).filter((file) => !own.includes(file) && !file.endsWith('.test.ts'));
   expect(files.sort()).toEqual(conceptIds.map((id) => `${id}.ts`).sort());
 });

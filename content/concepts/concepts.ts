@@ -1,7 +1,6 @@
 /** The glossary, in order. Like the catalogue of katas, it is an explicit list. */
 import { blastRadius } from './blast-radius.ts';
-import type { Concept } from './concept.ts';
-import type { ConceptId } from './concept-ids.ts';
+import type { Concept, ConceptId } from './concept.ts';
 import { consensus } from './consensus.ts';
 import { failureDetectors } from './failure-detectors.ts';
 import { failureModels } from './failure-models.ts';

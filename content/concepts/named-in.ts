@@ -3,7 +3,7 @@
  * submitting, while a false hit only reaches a reviewer, who reads the text anyway.
  */
 import { visible } from '../prose/prose.ts';
-import { conceptIds, type ConceptId } from './concept-ids.ts';
+import { conceptIds, type ConceptId } from './concept.ts';
 
 /**
  * A string matches as whole words, in any case, singular or plural, with spaces or hyphens, and with -ise or -ize. A

@@ -18,7 +18,7 @@ type Records = readonly WorkItem[];
 /** These functions take `Infinity` to mean "not yet", so that `Math.min` and `Math.max` combine moments. */
 const never = Infinity;
 
-const handedIn = (atMs: number, kind: Exclude<SubmitAnswer['kind'], 'open'> = 'met'): SubmitAnswer =>
+const submitted = (atMs: number, kind: Exclude<SubmitAnswer['kind'], 'open'> = 'met'): SubmitAnswer =>
   atMs < never ? { kind, atMs } : { kind: 'open' };
 
 /** How far the reviews have got with texts of which `need` must be accepted. */
@@ -36,19 +36,19 @@ export function workOf(records: Records, kata: string, demand: KataRequirement['
   const wholeMs = Math.min(...passes.filter(isWhole).map(passedMs));
   switch (demand) {
     case 'pass':
-      return handedIn(wholeMs);
+      return submitted(wholeMs);
     case 'two-passes-one-from-memory': {
       const rememberedMs = Math.min(...passes.filter(({ attempt }) => attempt.mode === 'from-memory').map(passedMs));
-      return handedIn(Math.max(wholeMs, rememberedMs, second(passes.map(passedMs))));
+      return submitted(Math.max(wholeMs, rememberedMs, second(passes.map(passedMs))));
     }
     case 'pass-with-argument':
-      return handedIn(Math.min(...passes.map((pass) => Math.max(passedMs(pass), arguedMs(records, pass)))));
+      return submitted(Math.min(...passes.map((pass) => Math.max(passedMs(pass), arguedMs(records, pass)))));
   }
 }
 
 export function sentenceOf(records: Records, kata: string): SubmitAnswer {
   const versions = textsOf(records, 'explanation').filter((text) => text.kata === kata);
-  return handedIn(firstMs(versions), reviewed(explanationsOf(versions, [kata]), 1));
+  return submitted(firstMs(versions), reviewed(explanationsOf(versions, [kata]), 1));
 }
 
 function twoAnalyses(records: Records, kata: string): SubmitAnswer {
@@ -62,7 +62,7 @@ function twoAnalyses(records: Records, kata: string): SubmitAnswer {
       texts.filter((text) => text.attempt?.id === attempt.id && text.incident === incident),
     );
   const perIncident = [...Map.groupBy(inTime, ({ incident }) => incident).values()];
-  return handedIn(second(perIncident.map(firstMs)), reviewed(evidence, 2));
+  return submitted(second(perIncident.map(firstMs)), reviewed(evidence, 2));
 }
 
 const arguedMs = (records: Records, { attempt }: AttemptEvidence): number =>

@@ -3,7 +3,7 @@
  * solutions, mutants and rubrics live beside it, and it never imports them.
  */
 import type { Language } from '#contract/language/languages.ts';
-import type { ConceptId } from '../concepts/concept-ids.ts';
+import type { ConceptId } from '../concepts/concept.ts';
 import type { BonusDistinction, KataRequirement } from './requirement.ts';
 
 export interface Kata {

@@ -6,7 +6,7 @@ import { levelCounts } from './counts.ts';
 import { playLevel } from './play.ts';
 import { levelSets } from '../level-sets.ts';
 import { playerOf, positionIn } from './testing/games.ts';
-import { lessonOf, puzzleOf } from './texts.ts';
+import { lessonOf, playableLevelOf } from './texts.ts';
 
 test('the public counts match the levels', () => {
   const counts = levelSets.map(({ kata, levels }) => [kata, new Set(levels.map(({ id }) => id)).size]);
@@ -21,7 +21,7 @@ test.each([
 ])('the lesson of %s marks “%s”', (name, marked) => {
   const set = levelSets.find(({ levels }) => levels.some(({ id }) => id === name))!;
   const level = set.levels.find(({ id }) => id === name)!;
-  const lines = puzzleOf(set, level).source.split('\n');
+  const lines = playableLevelOf(set, level).source.split('\n');
   expect(lessonOf(set, level).faulty.map((line) => lines[line - 1]!.trim())).toEqual([marked]);
 });
 
@@ -63,7 +63,7 @@ describe.each(levelSets)('$name', (set) => {
     });
 
     test('the excerpt holds the bug, and the fix quotes the program', () => {
-      const { source, excerpt } = playableLevelSchema.parse(puzzleOf(set, level));
+      const { source, excerpt } = playableLevelSchema.parse(playableLevelOf(set, level));
       const { faulty, fix } = lessonOf(set, level);
       const lines = source.split('\n');
       for (const { right } of level.edits) expect(set.program.split(right)).toHaveLength(2);

@@ -6,7 +6,7 @@ import type { Level, LevelSet } from './level.ts';
 export const wrongProgram = ({ program }: LevelSet, { edits }: Level): string =>
   edits.reduce((source, { right, wrong }) => source.replace(right, () => wrong), program);
 
-export function puzzleOf(set: LevelSet, level: Level): PlayableLevel {
+export function playableLevelOf(set: LevelSet, level: Level): PlayableLevel {
   const { goal, setup, excerpt, hints } = level;
   const source = wrongProgram(set, level);
   const from = source.split('\n').findIndex((line) => line.includes(excerpt.from)) + 1;

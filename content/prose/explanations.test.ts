@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
-import { catalogue } from '../catalogue.ts';
+import { catalogue, findExplanationTask, requiredKatas } from '../catalogue.ts';
 import { checkArgument } from './argument.ts';
-import { checkSentence, findExplanationTask } from './explanations.ts';
-import { requiredKatas } from '../standing/required-katas.ts';
+import { checkSentence } from './explanations.ts';
 
 it('every required kata asks for an explanation', () => {
   for (const slug of requiredKatas) expect(findExplanationTask(slug), slug).toBeDefined();

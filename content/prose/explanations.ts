@@ -1,13 +1,5 @@
 /** One-sentence explanations. The task is public; its rubric is in the kata's rubric-key.ts. */
-import { findKata } from '../catalogue.ts';
-import type { ExplanationTask } from '../kata-definition/kata.ts';
 import { countSentences, countWords } from './prose.ts';
-
-/** Undefined unless the kata is open and asks for an explanation. */
-export function findExplanationTask(slug: string): ExplanationTask | undefined {
-  const kata = findKata(slug);
-  return kata?.status === 'open' ? kata.explanation : undefined;
-}
 
 /** Long enough to say it, short enough to remember. */
 export const explanationWords = { least: 6, most: 60 };

@@ -1,9 +1,5 @@
 import type { Language } from '#contract/language/languages.ts';
-import { findKata } from '../catalogue.ts';
 import type { LineLimit } from '../kata-definition/kata.ts';
-
-/** Null if the kata limits no function's length. */
-export const lineLimitOf = (kata: string): LineLimit | null => findKata(kata)?.lineLimit ?? null;
 
 const spellings: Partial<Record<Language, (name: string) => string>> = {
   python: (name) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),

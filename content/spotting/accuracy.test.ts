@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { conceptIds } from '../concepts/concept-ids.ts';
+import { conceptIds } from '../concepts/concept.ts';
 import { accuracyByConcept, type PickedAnswer } from './accuracy.ts';
 import { findStory } from './stories/stories.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { conceptIds } from '../concepts/concept-ids.ts';
+import { conceptIds } from '../concepts/concept.ts';
 import { introduction, introductionOf } from './introduction.ts';
 import { findStory, stories } from './stories/stories.ts';
 

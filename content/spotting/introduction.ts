@@ -3,7 +3,7 @@
  * stories with the same concept, and reaches every concept early.
  */
 import { encodeText } from '#contract/text/codec.ts';
-import type { ConceptId } from '../concepts/concept-ids.ts';
+import type { ConceptId } from '../concepts/concept.ts';
 import type { SpottingStory } from './stories/story.ts';
 import { stories } from './stories/stories.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { conceptIds } from '../concepts/concept-ids.ts';
+import { conceptIds } from '../concepts/concept.ts';
 import { judgeSpotting } from './judge-spotting.ts';
 import type { SpottingStory } from './stories/story.ts';
 import { stories } from './stories/stories.ts';

@@ -1,5 +1,5 @@
 /** Judges one answer of the spotting drill. */
-import { isConceptId, type ConceptId } from '../concepts/concept-ids.ts';
+import { isConceptId, type ConceptId } from '../concepts/concept.ts';
 import { conceptOf } from '../concepts/concepts.ts';
 import type { SpottingStory } from './stories/story.ts';
 

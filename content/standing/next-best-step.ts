@@ -1,6 +1,6 @@
 /** Chooses the step that advances a standing most. Pure. */
 import type { Mode } from '#contract/attempt/attempt.ts';
-import { findExplanationTask } from '../prose/explanations.ts';
+import { findExplanationTask } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { countInWords } from './count-in-words.ts';
 import { isGivenUp } from './evidence.ts';

@@ -1,10 +1,9 @@
 /** The completion standard, assembled from the required katas, and a learner's standing against it. Pure. */
-import { catalogue } from '../catalogue.ts';
+import { catalogue, requiredKatas } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { progressTowards } from './demands.ts';
 import { distinctionsOf } from './distinctions.ts';
 import { nextBestStep } from './next-best-step.ts';
-import { requiredKatas } from './required-katas.ts';
 import type { Requirement } from '../kata-definition/requirement.ts';
 import type { WorkItem } from './work.ts';
 import type { RequirementStanding, Standing } from './standing.ts';

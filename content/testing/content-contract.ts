@@ -16,7 +16,7 @@ import type { Kata } from '../kata-definition/kata.ts';
 import { countSentences } from '../prose/prose.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
 import { expectationsFor, type ExpectTypical, timeout } from './expectations.ts';
-import { testGuestOf } from './language-contract.ts';
+import { testLanguageOf } from './language-contract.ts';
 import { mutantsOf, sampleOf } from './mutants.ts';
 import { guestsOf, isGuest, solutionsOf } from './solutions.ts';
 import { typeProblems } from './type-problems.ts';
@@ -125,5 +125,5 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     expect(await judge.run({ kata: slug, language, source })).toMatchObject({ kind: 'ran', complaints: [] });
   });
 
-  for (const language of guestsOf(kata)) await testGuestOf(kata, language, expected);
+  for (const language of guestsOf(kata)) await testLanguageOf(kata, language, expected);
 }

@@ -1,8 +1,7 @@
 /** Prints as JSON what the product says about one kata. The recipe test runs this in its copy of the repository. */
 import { rubricOf } from '#domain/writing/rubric-of.ts';
-import { conceptIds } from '../concepts/concept-ids.ts';
-import { katasDrilling } from '../catalogue.ts';
-import { findExplanationTask } from '../prose/explanations.ts';
+import { conceptIds } from '../concepts/concept.ts';
+import { katasDrilling, findExplanationTask } from '../catalogue.ts';
 import { standingOf } from '../standing/standard.ts';
 import { wordsOfKata } from '../words/lookup.ts';
 import { attempt, submission } from './work-items.ts';

@@ -13,7 +13,7 @@ import { mutantsOf, sampleOf } from './mutants.ts';
 import { engineOf, solutionsOf } from './solutions.ts';
 import { findTwins } from './twins.ts';
 
-export async function testGuestOf(kata: Kata, language: Language, expected: Expectations): Promise<void> {
+export async function testLanguageOf(kata: Kata, language: Language, expected: Expectations): Promise<void> {
   const { slug, fromMemory } = kata;
   const { name, optional } = languageTraits[language];
   const engine = engineOf(language);

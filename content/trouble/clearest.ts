@@ -1,6 +1,6 @@
 /** Chooses the counterexample that a class will follow most easily. The shortest often shows too little. Pure. */
 import type { Violation } from '#contract/verdict/verdict.ts';
-import { playedByJudge } from '../words/on-lane.ts';
+import { playedByJudge } from '../words/lanes.ts';
 
 /** What each flaw costs, in events that a class would rather step through than put up with it. */
 const costs = { strayMark: 100, unseenNode: 12, singleDot: 12 };

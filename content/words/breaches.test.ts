@@ -5,7 +5,7 @@ import { brokenCalls } from '../families/payments/words/broken-calls.ts';
 import { readRules } from '../kata-files/read-rules.ts';
 import { broken as brokenOnEtcd } from '../katas/election-on-etcd/words/words.ts';
 import { broken as brokenOnZooKeeper } from '../katas/election-on-zookeeper/words/words.ts';
-import { store as table } from '../katas/idempotent-payments/words/store.ts';
+import { store as table } from '../katas/idempotent-payments/words/words.ts';
 import { brokenClocks } from '../katas/logical-clocks/words/broken.ts';
 import { store as dynamodb } from '../katas/payments-on-dynamodb/words/words.ts';
 import { store as redis } from '../katas/payments-on-redis/words/words.ts';

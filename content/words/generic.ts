@@ -1,14 +1,12 @@
 /** The default for each of a kata's words: an event shows the fields of its state, and any that the judge disputes. */
 import { faults, isNodeFault } from '#contract/verdict/faults.ts';
 import type { TraceEvent } from '#contract/verdict/trace.ts';
-import { fieldTable } from './field-table.ts';
-import { cellOf, fieldsOf, isContradicted } from './fields.ts';
+import { fieldTable, cellOf, fieldsOf, isContradicted } from './field-table.ts';
 import type { Words } from './kata-words.ts';
-import { absence, lanesOf, type LaneState, laneStatesOf } from './lane-states.ts';
-import type { Names } from './names.ts';
+import { absence, lanesOf, type LaneState, laneStatesOf } from './lanes.ts';
+import type { Names, Scene } from './scene.ts';
 import { capitalised, inLine } from './reading.ts';
-import type { Scene } from './scene.ts';
-import type { PartsReader, StateCell } from './state-view.ts';
+import type { PartsReader, StateCell } from './tables.ts';
 import type { KataTelling } from './telling.ts';
 
 export const genericWords: Words = {

@@ -1,6 +1,6 @@
 /** Combines the cuts of single links into partitions: which nodes could not reach one another, and when. */
 import type { Cut, Trace } from '#contract/verdict/trace.ts';
-import type { Names } from './names.ts';
+import type { Names } from './scene.ts';
 
 /** A stretch of time in which the same links are cut. */
 export interface Partition {

@@ -4,9 +4,8 @@
  * longer than `leastWait`.
  */
 import { conditionEndedBy, faults, isNodeFault } from '#contract/verdict/faults.ts';
-import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
-import { messagesSent } from './messages.ts';
-import { playedByJudge } from './on-lane.ts';
+import type { Trace, TraceMessage, TraceEvent } from '#contract/verdict/trace.ts';
+import { playedByJudge } from './lanes.ts';
 
 /**
  * `taken`: it arrived without an event, as at the judge's own nodes. `down`: it reached a node that was down. `flying`:
@@ -128,3 +127,13 @@ function nodesOf({ events }: Trace) {
   const isDown = (node: number, at: number) => turns.get(node)?.findLast((turn) => turn.at <= at)?.down ?? false;
   return { paused, isDown };
 }
+
+/**
+ * Whether a send is never received. If a trace names a receiver only in the receive event, such a send has no message
+ * to draw.
+ */
+export const isUnreceived = ({ kind, message }: TraceEvent): boolean => kind === 'send' && message === undefined;
+
+/** The messages that an event sent: its own if it is a send, otherwise those that its handler sent. */
+export const messagesSent = ({ kind, message, sent }: TraceEvent): readonly TraceMessage[] =>
+  kind === 'send' && message ? [message] : (sent ?? []);

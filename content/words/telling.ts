@@ -2,7 +2,6 @@
  * The words for an execution's events and messages, at the lengths that the list, the diagram and a screen reader need.
  */
 import type { TraceMessage } from '#contract/verdict/trace.ts';
-import type { Breach } from './breach.ts';
 
 export interface EventWords {
   /** What happened, as the list says it: "Receives RequestVote from node 0". */
@@ -38,3 +37,19 @@ export interface KataTelling extends Telling {
   /** Clauses to append to an event's outcome, by its index: facts that the diagram draws but no event reports. */
   remarks?: ReadonlyMap<number, readonly string[]>;
 }
+
+/** The diagram's label for the event that breaks a rule. It must make sense to a reader who sees nothing else. */
+export interface Breach {
+  /**
+   * One or two lines of at most 24 characters, which the list reads as one sentence: "nothing in flight, yet", "answers
+   * 409".
+   */
+  label: readonly string[];
+  /** The label on a phone, in at most 14 characters. */
+  brief: string;
+}
+
+export const breach = (brief: string, ...label: string[]): Breach => ({ brief, label });
+
+/** Labels by rule id. One returns null if the trace lacks the facts, and the event then keeps its usual words. */
+export type Breaches<Moment> = Readonly<Record<string, (moment: Moment) => Breach | null>>;

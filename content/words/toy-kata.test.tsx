@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, expect, test, vi } from 'vitest';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { breach } from './breach.ts';
+import { breach } from './telling.ts';
 import type { KataWords } from './kata-words.ts';
 import { inLine } from './reading.ts';
 

@@ -3,7 +3,7 @@
  * worker if time runs out.
  */
 import { findKata } from '#content/catalogue.ts';
-import { leftToHandIn, type LeftToHandIn } from '#content/attempt/left-to-submit.ts';
+import { leftToSubmit, type LeftToSubmit } from '#content/attempt/left-to-submit.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { languageSchema } from '#contract/language/languages.ts';
@@ -83,7 +83,7 @@ async function whatIsLeft(
   kata: Kata,
   upTo: Date,
   revision?: number,
-): Promise<LeftToHandIn> {
+): Promise<LeftToSubmit> {
   const attemptId = attempt.id;
   const draft = await transaction.draft.findFirst({
     where: { attemptId, revision, savedAt: { lte: upTo } },
@@ -99,7 +99,7 @@ async function whatIsLeft(
     orderBy: newestFirst,
   });
   const writing = await transaction.writing.findFirst({ where: inTime, orderBy: newestFirst });
-  const left = leftToHandIn(kata, {
+  const left = leftToSubmit(kata, {
     draft: {
       language: languageSchema.nullable().parse(draft.language),
       source: decodeText(draft.source),
@@ -120,7 +120,7 @@ async function whatIsLeft(
 function submitProse(
   transaction: Transaction,
   { id, accountId, kata, incident }: Attempt,
-  { kind, prose }: NonNullable<LeftToHandIn['prose']>,
+  { kind, prose }: NonNullable<LeftToSubmit['prose']>,
   { by, at }: Ending,
 ) {
   const fitted = by === 'deadline' ? withinLimits(prose) : prose;
@@ -132,7 +132,7 @@ function submitProse(
 async function submitCode(
   transaction: Transaction,
   attempt: Attempt,
-  { language, source }: NonNullable<LeftToHandIn['code']>,
+  { language, source }: NonNullable<LeftToSubmit['code']>,
   { by, at, enqueue }: Ending,
 ): Promise<string> {
   const { id: attemptId, accountId, kata } = attempt;

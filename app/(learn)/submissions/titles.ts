@@ -3,7 +3,7 @@
  * start.
  */
 import { findKata } from '#content/catalogue.ts';
-import { partOnly } from '#content/words/part.ts';
+import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { SubmissionName } from '#server/history/names.ts';
 import { outcomes } from '#ui/signs/status.tsx';

@@ -1,5 +1,5 @@
 /** Which concepts a cohort misses in the spotting drill. */
-import type { MissedConcept } from '#content/concepts/missed.ts';
+import type { MissedConcept } from '#content/concepts/spotting-results.ts';
 import { missedConcepts, type AlikeAnswers } from '#content/spotting/missed.ts';
 import { database } from '../database.ts';
 import type { SharingLearner } from '../cohort/managed.ts';

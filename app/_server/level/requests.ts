@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { playLevel } from '#content/levels/play.ts';
-import { lessonOf, puzzleOf } from '#content/levels/texts.ts';
+import { lessonOf, playableLevelOf } from '#content/levels/texts.ts';
 import type { Win } from '#contract/game/level.ts';
 import { movesMax, movesSchema, type Position } from '#contract/game/steering.ts';
 import type { Actor } from '../session/actor.ts';
@@ -22,7 +22,7 @@ type Opened = AskedLevel & { accountId: string };
 
 /** Answers with the level's `PlayableLevel`. */
 export const answerLevel = (actor: Actor | null, address: LevelAddress): Promise<Response> =>
-  ifOpen(actor, address, ({ set, level }) => json(200, puzzleOf(set, level)));
+  ifOpen(actor, address, ({ set, level }) => json(200, playableLevelOf(set, level)));
 
 /** Plays the moves for a browser whose worker fails, and answers with a `Steered`. It records nothing. */
 export const answerPosition = takingMoves('positions', async ({ set, level }, moves) =>

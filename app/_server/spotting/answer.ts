@@ -1,6 +1,6 @@
 /** Records an answer to a story once, and only then reveals what the story shows. */
 import { z } from 'zod';
-import { conceptId, type ConceptId } from '#content/concepts/concept-ids.ts';
+import { conceptId, type ConceptId } from '#content/concepts/concept.ts';
 import { judgeSpotting } from '#content/spotting/judge-spotting.ts';
 import { nextReturn, nextStories, type SpottingAnswer } from '#content/spotting/next-stories.ts';
 import type { SpottingStory } from '#content/spotting/stories/story.ts';

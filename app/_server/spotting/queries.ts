@@ -1,5 +1,5 @@
 /** Queries for the spotting drill: the learner's next question, and their accuracy per concept. */
-import type { ConceptAccuracy } from '#content/concepts/accuracy.ts';
+import type { ConceptAccuracy } from '#content/concepts/spotting-results.ts';
 import { accuracyByConcept } from '#content/spotting/accuracy.ts';
 import { dailyStories, newPerDay, newToday, nextReturn, nextStories } from '#content/spotting/next-stories.ts';
 import { questionFor, type StoryQuestion } from '#content/spotting/stories/stories.ts';

@@ -1,6 +1,6 @@
 /** Names rules for people. Addresses and exports use their ids instead. */
 import { readRules, ruleIn } from '#content/kata-files/read-rules.ts';
-import { titleFromId } from '#content/words/rule-title.ts';
+import { titleFromId } from '#content/words/verdict-titles.ts';
 import type { Language } from '#contract/language/languages.ts';
 
 /** Code is in backticks. Without a `language`, the title keeps the suite's own names. */

@@ -1,7 +1,6 @@
 /** Sums up a verdict for a list, in the words that the verdict itself opens with. */
 import { readRules, type RuleWords } from '#content/kata-files/read-rules.ts';
-import { partOnly } from '#content/words/part.ts';
-import { titleFromId } from '#content/words/rule-title.ts';
+import { partOnly, titleFromId } from '#content/words/verdict-titles.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { notStartedSentence } from '#contract/verdict/stages.ts';

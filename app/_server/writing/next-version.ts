@@ -2,7 +2,7 @@
  * Prose written outside an attempt: an explanation, or the answer to a return. Finds out which text comes next, and
  * whether it can still be edited.
  */
-import { findExplanationTask } from '#content/prose/explanations.ts';
+import { findExplanationTask } from '#content/catalogue.ts';
 import { standaloneName, type StandaloneText } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { writingState, type WritingState } from './state.ts';

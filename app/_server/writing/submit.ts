@@ -1,6 +1,6 @@
 /** Submits prose outside an attempt: an explanation, or a revision of returned work. */
 import { z } from 'zod';
-import { findExplanationTask } from '#content/prose/explanations.ts';
+import { findExplanationTask } from '#content/catalogue.ts';
 import { tell } from '#domain/queue.ts';
 import type { Actor } from '../session/actor.ts';
 import { quotaRefusal } from '../limit/quota.ts';

@@ -1,5 +1,5 @@
 /** A citation, shown as the concept's name. */
-import type { ConceptId } from '#content/concepts/concept-ids.ts';
+import type { ConceptId } from '#content/concepts/concept.ts';
 import { conceptOf } from '#content/concepts/concepts.ts';
 
 export function Cite({ concept }: { concept: ConceptId }) {

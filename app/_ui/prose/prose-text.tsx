@@ -7,7 +7,7 @@ import type { ReactNode } from 'react';
 import ReactMarkdown, { type Components } from 'react-markdown';
 import remarkGfm from 'remark-gfm';
 import { piecesOf } from '#content/katas/outage-postmortem/citations.ts';
-import { isConceptId } from '#content/concepts/concept-ids.ts';
+import { isConceptId } from '#content/concepts/concept.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { Cite } from './cite.tsx';
 import { untranslated } from '../text/untranslated.tsx';

@@ -1,6 +1,6 @@
 /** Which concepts a group misses, the most missed first. */
 import { conceptOf } from '#content/concepts/concepts.ts';
-import type { MissedConcept } from '#content/concepts/missed.ts';
+import type { MissedConcept } from '#content/concepts/spotting-results.ts';
 import { LedgerHead } from '../controls/ledger-head.tsx';
 import { Link } from '../controls/link.tsx';
 

@@ -1,5 +1,5 @@
 /** Puts a verdict's violations in the order in which a learner reads them, each with its rule's words. Pure. */
-import { titleFromId } from '#content/words/rule-title.ts';
+import { titleFromId } from '#content/words/verdict-titles.ts';
 import type { Explained } from '#contract/job/progress.ts';
 import { harmFirst, rulesOf, type Verdict, type Violation, violationsOf } from '#contract/verdict/verdict.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { conceptIds } from '#content/concepts/concept-ids.ts';
+import { conceptIds } from '#content/concepts/concept.ts';
 import { citationOf, citedIn, conceptNumber, piecesOf, withoutCitations } from './citations.ts';
 import { wordsPerAnswer } from './structure.ts';
 

@@ -2,7 +2,7 @@
  * Finds the concepts that an answer cites, as `[[failure-detectors]]` or by name. The page uses it while the learner
  * writes, and so does code that later shows or counts an analysis. Pure.
  */
-import { conceptIds, isConceptId, type ConceptId } from '#content/concepts/concept-ids.ts';
+import { conceptIds, isConceptId, type ConceptId } from '#content/concepts/concept.ts';
 import { namedIn } from '#content/concepts/named-in.ts';
 
 /** Matches anything shaped like an id. Callers then check that it is one. */

@@ -25,7 +25,7 @@ test('every incident and every key is listed once, in the same order', () => {
   expect(new Set(slugs).size).toBe(slugs.length);
   expect(keys.map(({ incident }) => incident)).toEqual(slugs);
   expect(filesIn('incidents')).toEqual([...slugs.map((slug) => `${slug}.ts`), 'incidents.ts'].sort());
-  expect(filesIn('keys')).toEqual([...slugs.map((slug) => `${slug}.ts`), 'keys.ts'].sort());
+  expect(filesIn('keys')).toEqual([...slugs.map((slug) => `${slug}.ts`), 'key.ts', 'keys.ts'].sort());
 });
 
 test('an unknown slug has neither an incident nor a key', () => {

@@ -3,7 +3,7 @@
  * sentence.
  */
 import { counted } from '#contract/text/counted.ts';
-import { isConceptId } from '#content/concepts/concept-ids.ts';
+import { isConceptId } from '#content/concepts/concept.ts';
 import { standsIn } from './quotation.ts';
 
 /** For all six answers together. The quotation field doesn't count. */

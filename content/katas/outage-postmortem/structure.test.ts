@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { conceptIds } from '#content/concepts/concept-ids.ts';
+import { conceptIds } from '#content/concepts/concept.ts';
 import { leastWordsPerAnswer, totalWords } from './findings.ts';
 import { goodResolverAnalysis } from './samples/good-cloudflare-1111-2023-10-04.ts';
 import { goodGithubAnalysis } from './samples/good-github-2018-10-21.ts';

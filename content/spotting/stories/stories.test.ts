@@ -1,7 +1,7 @@
 /** Checks every vignette against the rules that a test can enforce without understanding the story. */
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { conceptIds, type ConceptId } from '#content/concepts/concept-ids.ts';
+import { conceptIds, type ConceptId } from '#content/concepts/concept.ts';
 import { findStory, questionFor, stories } from './stories.ts';
 
 /** Words that would give the concept away: its name and its jargon. */

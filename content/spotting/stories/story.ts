@@ -2,7 +2,7 @@
  * One invented outage for the spotting drill, with its answer. The answer stays on the server until the learner has
  * given theirs.
  */
-import type { ConceptId } from '#content/concepts/concept-ids.ts';
+import type { ConceptId } from '#content/concepts/concept.ts';
 
 export interface SpottingStory {
   /** Goes to the browser, so it names the scene and never the concept. */

@@ -1,5 +1,5 @@
 /** A verdict as a person reads it in a terminal. */
-import { partOnly } from '#content/words/part.ts';
+import { partOnly } from '#content/words/verdict-titles.ts';
 import { isUnfinished, notStartedSentence } from '#contract/verdict/stages.ts';
 import { counted } from '#contract/text/counted.ts';
 import {

@@ -1,6 +1,6 @@
 /** What `npm run regrade` tells the operator. Pure. */
 import { stripVTControlCharacters } from 'node:util';
-import { partOnly } from '#content/words/part.ts';
+import { partOnly } from '#content/words/verdict-titles.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { StoredFailure, Worth } from './stored-failures.ts';
 

@@ -1,5 +1,5 @@
 /** The heading and the shown text of one side of a comparison. */
-import { partOnly } from '#content/words/part.ts';
+import { partOnly } from '#content/words/verdict-titles.ts';
 import { type Language, languageTraits } from '#contract/language/languages.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';

@@ -2,7 +2,7 @@
 import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
 import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
-import { partOnly } from '#content/words/part.ts';
+import { partOnly } from '#content/words/verdict-titles.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { isConceptId } from '#content/concepts/concept-ids.ts';
+import { isConceptId } from '#content/concepts/concept.ts';
 import { conceptOf } from '#content/concepts/concepts.ts';
 import { requireActor } from '#server/session/session.ts';
 import { selectAccuracy } from '#server/spotting/queries.ts';

@@ -1,6 +1,6 @@
 /** The concept's position in the glossary, with links to the previous and the next. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import type { ConceptId } from '#content/concepts/concept-ids.ts';
+import type { ConceptId } from '#content/concepts/concept.ts';
 import { concepts } from '#content/concepts/concepts.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { Link } from '#ui/controls/link.tsx';

@@ -2,7 +2,7 @@
 import type { Concept } from '#content/concepts/concept.ts';
 import { katasDrilling } from '#content/catalogue.ts';
 import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import type { ConceptAccuracy } from '#content/concepts/accuracy.ts';
+import type { ConceptAccuracy } from '#content/concepts/spotting-results.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { incidentName } from '#ui/prose/incident-name.ts';
 import { SpottingLink } from '../../spotting/_drill/spotting-link.tsx';

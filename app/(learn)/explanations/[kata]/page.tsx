@@ -1,8 +1,7 @@
 /** A kata's core technique in one sentence: the question, the field, and earlier submissions. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { findKata } from '#content/catalogue.ts';
-import { findExplanationTask } from '#content/prose/explanations.ts';
+import { findKata, findExplanationTask } from '#content/catalogue.ts';
 import { requireActor } from '#server/session/session.ts';
 import { selectExplanationPage } from '#server/writing/explanation-page.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';

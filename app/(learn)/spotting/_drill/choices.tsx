@@ -1,5 +1,5 @@
 /** The fifteen concepts' names, each with its shortcut. */
-import type { ConceptId } from '#content/concepts/concept-ids.ts';
+import type { ConceptId } from '#content/concepts/concept.ts';
 import { keyOfConcept } from './concept-keys.ts';
 
 interface ChoicesProps {

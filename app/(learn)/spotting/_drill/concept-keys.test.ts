@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { conceptIds } from '#content/concepts/concept-ids.ts';
+import { conceptIds } from '#content/concepts/concept.ts';
 import { press } from '#ui/keyboard/testing/press.ts';
 import { conceptAt, keyOfConcept } from './concept-keys.ts';
 

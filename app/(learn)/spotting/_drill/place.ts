@@ -3,7 +3,7 @@
  * they can visit another page and come back to it. Callers pass in the storage, and its errors are ignored.
  */
 import { z } from 'zod';
-import { conceptId } from '#content/concepts/concept-ids.ts';
+import { conceptId } from '#content/concepts/concept.ts';
 import type { SpottingNow } from '#server/spotting/queries.ts';
 
 const reasonsSchema = z.array(z.object({ id: conceptId, why: z.string() }));

@@ -3,7 +3,7 @@
  * One story and the fifteen concepts. A number or letter picks, Enter answers and shows why, and Enter again moves on.
  */
 import { useEffect, useLayoutEffect, useRef, useState, useTransition } from 'react';
-import type { ConceptId } from '#content/concepts/concept-ids.ts';
+import type { ConceptId } from '#content/concepts/concept.ts';
 import { submitSpotting } from '#server/spotting/actions.ts';
 import type { SpottingNow } from '#server/spotting/queries.ts';
 import { RefusalText } from '#ui/controls/refusal-text.tsx';

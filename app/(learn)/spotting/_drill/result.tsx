@@ -1,7 +1,7 @@
 /** An answer's result: why the right concepts are right, and why each other pick is wrong. */
 import { CircleCheck, X } from 'lucide-react';
 import type { Ref } from 'react';
-import type { ConceptId } from '#content/concepts/concept-ids.ts';
+import type { ConceptId } from '#content/concepts/concept.ts';
 import { conceptOf } from '#content/concepts/concepts.ts';
 import type { SpottingResult } from '#server/spotting/answer.ts';
 import { Button } from '#ui/controls/button.tsx';

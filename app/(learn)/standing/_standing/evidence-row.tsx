@@ -12,7 +12,7 @@ import {
   type ExplanationEvidence,
 } from '#content/standing/standing.ts';
 import type { WritingItem } from '#content/standing/work.ts';
-import { partOnly } from '#content/words/part.ts';
+import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { clockText } from '#ui/attempt/countdown.ts';

@@ -1,5 +1,5 @@
 /** The learner's spotting accuracy per concept, shown beside the standard. */
-import type { ConceptAccuracy } from '#content/concepts/accuracy.ts';
+import type { ConceptAccuracy } from '#content/concepts/spotting-results.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { AccuracyTable } from '#ui/spotting/accuracy-table.tsx';
 

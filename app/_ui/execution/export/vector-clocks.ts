@@ -1,7 +1,7 @@
 /**
  * Computes a vector clock for every event from the happened-before relation. A submission's own clocks may be wrong.
  */
-import { messagesSent } from '#content/words/messages.ts';
+import { messagesSent } from '#content/words/passages.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { causality } from '../story/happened-before.ts';
 

@@ -1,7 +1,7 @@
 /** Draws the table that a kata's words make of a trace. */
 import { Fragment, type ReactNode, useMemo } from 'react';
 import { wordsOf } from '#content/words/lookup.ts';
-import type { TableCell, TableColumn, TraceTable } from '#content/words/trace-table.ts';
+import type { TableCell, TableColumn, TraceTable } from '#content/words/tables.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Relation } from '../story/happened-before.ts';
 import { sceneOf } from '../story/scene.ts';

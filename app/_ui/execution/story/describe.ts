@@ -1,6 +1,6 @@
 /** Describes the diagram for screen readers: one sentence for the whole, and one per event. */
 import { wordsOf } from '#content/words/lookup.ts';
-import type { Names } from '#content/words/names.ts';
+import type { Names } from '#content/words/scene.ts';
 import { capitalised } from '#content/words/reading.ts';
 import { spanInWords } from '#content/words/spans.ts';
 import type { Telling } from '#content/words/telling.ts';

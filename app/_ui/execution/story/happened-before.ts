@@ -3,7 +3,7 @@
  * receive, and the relation is transitive. It accepts any trace, because a learner's may contain receives that nothing
  * sent.
  */
-import { messagesSent } from '#content/words/messages.ts';
+import { messagesSent } from '#content/words/passages.ts';
 import { isLinkFault } from '#contract/verdict/faults.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { playedByJudge } from '#content/words/on-lane.ts';
+import { playedByJudge } from '#content/words/lanes.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { namesOf } from './names.ts';
 

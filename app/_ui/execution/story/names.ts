@@ -1,6 +1,6 @@
 /** Names a trace's lanes in its kata's words. */
 import { wordsOf } from '#content/words/lookup.ts';
-import type { Names } from '#content/words/names.ts';
+import type { Names } from '#content/words/scene.ts';
 import { clip } from '#content/words/reading.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 

@@ -1,5 +1,5 @@
 /** Prepares a trace for its kata's words. */
-import { previousOnLane } from '#content/words/on-lane.ts';
+import { previousOnLane } from '#content/words/lanes.ts';
 import type { Scene } from '#content/words/scene.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { namesOf } from './names.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { paidTwice } from '#content/katas/idempotent-payments/words/testing/paid-twice.ts';
 import { twoLeaders } from '#content/katas/raft-election/words/testing/two-leaders.ts';
-import type { StateCell, StatePart, StateView } from '#content/words/state-view.ts';
+import type { StateCell, StatePart, StateView } from '#content/words/tables.ts';
 import { localEvent, traceOf } from '#content/words/testing/traces.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { stateReaderOf } from './state.ts';

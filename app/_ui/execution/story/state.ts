@@ -1,6 +1,6 @@
 /** The state after an event, as tables. */
 import { wordsOf } from '#content/words/lookup.ts';
-import type { StateView } from '#content/words/state-view.ts';
+import type { StateView } from '#content/words/tables.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { flightsOf } from './flights.ts';

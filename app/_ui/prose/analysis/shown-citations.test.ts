@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { conceptIds } from '#content/concepts/concept-ids.ts';
+import { conceptIds } from '#content/concepts/concept.ts';
 import { citationOf } from '#content/katas/outage-postmortem/citations.ts';
 import { analysisOf, emptyAnalysis, proseOf, withAnswer } from './analysis-draft.ts';
 import { findConcepts } from './find-concepts.ts';

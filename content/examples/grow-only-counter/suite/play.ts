@@ -3,7 +3,7 @@ import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts
 import type { Log } from '#grader/kit/world/log.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
 import { createReplica, type State } from '../world/replica.ts';
-import type { Schedule } from './schedule.ts';
+import type { Schedule } from './schedules.ts';
 
 type Message = TraceMessage & { body: number[] };
 

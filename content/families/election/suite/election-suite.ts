@@ -5,21 +5,20 @@ import type { KitWorld } from '#grader/kit/world/world.ts';
 import type { Coordination, ElectionTypes } from '../world/coordination.ts';
 import { playElection } from '../world/play.ts';
 import type { Schedule } from '../world/schedule.ts';
-import { storyTraceOf } from '../world/story.ts';
+import { storyTraceOf, storyOf } from '../world/story.ts';
 import { traceOf } from '../world/trace.ts';
 import { shown } from '../world/visible.ts';
 import type { Books } from './books/book-entries.ts';
 import { booksOf } from './books/books.ts';
-import * as directed from './schedules/directed.ts';
 import { handlesErrors, onlyItsOwn, sensiblePace } from './rules/conduct.ts';
-import * as leading from './rules/leading.ts';
 import { noLitter, stops } from './rules/leaving.ts';
 import type { ElectionRule } from './rules/rule.ts';
-import * as succession from './rules/succession.ts';
 import { asData, fromData } from './schedules/data.ts';
 import { seededSchedule } from './schedules/seeded.ts';
 import { shorterSchedules, smallerSchedules } from './schedules/smaller.ts';
-import { toldOf } from './told.ts';
+import * as directed from './schedules/directed.ts';
+import * as leading from './rules/leading.ts';
+import * as succession from './rules/succession.ts';
 
 export interface Variant {
   world: KitWorld;
@@ -54,7 +53,8 @@ export function electionSuite(variant: Variant): KitSuite {
       smaller: smallerSchedules,
       shorter: shorterSchedules,
       trace: ({ election }) => traceOf(election),
-      told: toldOf,
+      // The fewer events a counterexample shows, the better the shrinker likes its schedule.
+      told: ({ election }, { causes }) => storyOf(election, causes),
       sample: ({ election }) => storyTraceOf(election),
       typical: share > 0 ? [shown] : [],
     });

@@ -1,9 +1,9 @@
 /** Labels for broken rules about the calls that a request may make to the store and the processor, and when. */
-import { breach, type Breach, type Breaches } from '#content/words/breach.ts';
+import { breach, type Breach, type Breaches } from '#content/words/telling.ts';
 import { duration } from '#content/words/time.ts';
 import { inLine } from '#content/words/reading.ts';
 import { answerInWords } from './calls.ts';
-import { chargeAsked, chargesInWords, letterOf, orderedBy, type PaymentMoment } from './moment.ts';
+import { chargeAsked, chargesInWords, letterOf, orderedBy, type PaymentMoment } from './scene.ts';
 import { figure, inMoney, sumInMoney } from './money.ts';
 
 /** "without a claim, charges 19.99 EUR". */

@@ -3,13 +3,12 @@ import { counted } from '#contract/text/counted.ts';
 import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { KataWords } from '#content/words/kata-words.ts';
 import { sameState, textIn } from '#content/words/reading.ts';
-import { callHeads, callRowsOf } from './call-rows.ts';
+import { callHeads, callRowsOf, callTable } from './table.ts';
 import { isAsked, isFailover, isRequest } from './calls.ts';
 import { paymentsDiagram } from './diagram.ts';
 import { paymentsSceneOf } from './scene.ts';
 import { paymentsState } from './state.ts';
-import { callTable } from './table.ts';
-import { paymentsTelling, type StoreTelling } from './telling.ts';
+import { paymentsTelling, type StoreTelling } from './events.ts';
 
 export const paymentsWords = (store: StoreTelling): KataWords => ({
   laneNoun: 'Lane',

@@ -72,3 +72,6 @@ export function recordIn(told: Record<string, unknown>): StoredRecord | null {
 /** A handler may write any expiry, even one from before the execution began. */
 export const expiredAt = ({ expires }: StoredRecord): string =>
   expires! < 0 ? 'expired before the start' : `expired at ${duration(expires!)}`;
+
+/** A key lives for 24 hours, and may pay only once in that time. */
+export const keyLivesMs = 86_400_000;

@@ -1,13 +1,14 @@
 /** The viewer's state tables: the money moved, the store's records, and what each request is waiting for. */
+import type { PartsReader, StateCell, StatePart, StateRow } from '#content/words/tables.ts';
 import { duration } from '#content/words/time.ts';
-import type { PartsReader } from '#content/words/state-view.ts';
-import { keyLivesMs, moneyTable } from './money-table.ts';
+import { inMoney, sumInMoney } from './money.ts';
+import type { Move } from './moves.ts';
 import { keyInShort } from './orders.ts';
 import { recordTables } from './record-table.ts';
-import { expiredAt, stillThere, type Write } from './records.ts';
+import { expiredAt, stillThere, keyLivesMs, type Write } from './records.ts';
 import { requestsAfter } from './request-state.ts';
 import type { PaymentsScene } from './scene.ts';
-import type { StoreTelling } from './telling.ts';
+import type { StoreTelling } from './events.ts';
 
 export function paymentsState(scene: PaymentsScene<StoreTelling>): PartsReader {
   const recordsAfter = recordTables(scene, scene.writes);
@@ -42,4 +43,31 @@ function expiryNotes(writes: readonly Write[], index: number, at: number): strin
   const last = writes.findLast(({ event }) => event <= index);
   if (!last?.record || stillThere(last.record, at)) return [];
   return [`The record for ${keyInShort(last.key, 28)} ${expiredAt(last.record)}.`];
+}
+
+const mostMoves = 20;
+const mostKeys = 4;
+
+export function moneyTable(moves: readonly Move[], index: number): StatePart {
+  const sofar = moves.filter(({ event }) => event <= index);
+  const keys = [...new Set(sofar.map(({ key }) => key))].slice(-mostKeys);
+  const rows = [
+    ...sofar.slice(-mostMoves).map((move) => chargeRow(move, index)),
+    ...keys.map((key) => sumRow(sofar, key)),
+  ];
+  const none: StateRow = { name: 'none yet', cells: [{ text: '' }, { text: '' }, { text: '' }] };
+  return { title: 'Money moved', columns: ['at', 'for', 'amount'], rows: rows.length === 0 ? [none] : rows };
+}
+
+function chargeRow({ event, charge, at, by, money }: Move, index: number): StateRow {
+  const cell = (text: string): StateCell => ({ text, changed: event === index });
+  const amount = money ? inMoney(money) : '–';
+  return { name: charge || 'id unknown', cells: [cell(duration(at)), cell(by), cell(amount)] };
+}
+
+function sumRow(moves: readonly Move[], key: string): StateRow {
+  const same = moves.filter((one) => one.key === key);
+  const twice = same.some(({ at }, place) => place > 0 && at - same[place - 1]!.at < keyLivesMs);
+  const text = sumInMoney(same.flatMap(({ money }) => money ?? []));
+  return { name: `total for ${keyInShort(key, 20)}`, cells: [{ text: '' }, { text: '' }, { text, broken: twice }] };
 }

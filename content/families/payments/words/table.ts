@@ -1,10 +1,11 @@
 /** A payment's table of events: when each call took effect, who made it and what the answer was. */
 import type { CallRow } from '#content/words/kata-words.ts';
-import type { TraceTable } from '#content/words/trace-table.ts';
-import { callHeads, callRowsOf } from './call-rows.ts';
-import { isFailover } from './calls.ts';
+import type { TraceTable } from '#content/words/tables.ts';
+import type { TraceMessage } from '#contract/verdict/trace.ts';
+import { isFailover, callWords, failureOf, isAsked, resultInWords } from './calls.ts';
 import type { PaymentsScene } from './scene.ts';
-import { paymentsTelling, type StoreTelling } from './telling.ts';
+import type { OnStore } from './store-words.ts';
+import { paymentsTelling, type StoreTelling } from './events.ts';
 
 export function callTable(scene: PaymentsScene<StoreTelling>): TraceTable {
   const [when, caller, what, result] = callHeads;
@@ -43,3 +44,21 @@ function rowsOf(scene: PaymentsScene<StoreTelling>): CallRow[] {
   });
   return [...calls, ...others].sort((a, b) => a.event - b.event);
 }
+
+export const callHeads = ['ms', 'From', 'Call', 'Result'] as const;
+
+export function callRowsOf(on: OnStore): CallRow[] {
+  const { trace, store } = on;
+  return trace.events.flatMap((one, event) => {
+    const { at, kind, message, sent } = one;
+    if (kind !== 'receive' || !message || !isAsked(trace, message)) return [];
+    const from = trace.lanes![message.from]!.split(' ').at(-1)!;
+    const { listed: call, detail } = callWords(on, message);
+    const answer = sent?.[0] ? resultInCell(on, sent[0]) : 'not received';
+    return [{ event, at, from, call, detail, answer, remark: store.remarks?.(one).join(', ') }];
+  });
+}
+
+/** An exception's name is too long for a cell, and has no underscore to break at. */
+const resultInCell = (on: OnStore, answer: TraceMessage): string =>
+  answer.type?.endsWith('Exception') ? failureOf(on, answer).label : resultInWords(on, answer);

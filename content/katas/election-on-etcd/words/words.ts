@@ -1,6 +1,6 @@
 /** The words of the election on etcd. */
 import { electionWords } from '#content/families/election/words/election-words.ts';
-import { breach } from '#content/words/breach.ts';
+import { breach } from '#content/words/telling.ts';
 import type { KataWords } from '#content/words/kata-words.ts';
 
 export const broken = { 'every-key-has-a-lease': () => breach('no lease', 'a key without a lease') };

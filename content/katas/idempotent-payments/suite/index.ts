@@ -1,5 +1,4 @@
 /** Payments on an ideal table: all that payments share, with rules that read its records, and two more exports. */
-import { defineSuite } from '#grader/kit/suite.ts';
 import { rulesWith } from '#content/families/payments/suite/rules/order.ts';
 import { chargedWithAClaim } from '#content/families/payments/suite/rules/processing.ts';
 import {
@@ -9,17 +8,20 @@ import {
   scenarioOn,
   settings,
 } from '#content/families/payments/suite/scenarios.ts';
-import { handlerStage } from '#content/families/payments/world/play/payments-world.ts';
-import world, { failureModesStage, tableStage } from '../world/index.ts';
+import { handlerStage, onePayment } from '#content/families/payments/world/play/payments-world.ts';
+import type { Steps } from '#grader/check/steps.ts';
+import { defineSuite } from '#grader/kit/suite.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
+import type { TableCall } from '../world/arguments.ts';
 import { table } from '../world/table.ts';
 import { claims, failureModesHold, fourFailureModes } from './play.ts';
-import { expiry, lastSecond } from './schedules.ts';
 import { noClaimLeftBehind } from './rules/claims.ts';
 import { completedIsTerminal } from './rules/completed.ts';
+import { expiry, lastSecond } from './schedules.ts';
+import { handlerUnder30Lines, schemaIsAValidTable } from './static/rules.ts';
+import world, { failureModesStage, tableStage } from '../world/index.ts';
 import * as takeovers from './rules/takeovers.ts';
 import * as times from './rules/times.ts';
-import { firstClaim } from './first-claim.ts';
-import { handlerUnder30Lines, schemaIsAValidTable } from './static/rules.ts';
 
 const rules = rulesWith({ 'calls-as-agreed': [noClaimLeftBehind], 'one-create-at-a-time': [completedIsTerminal] }, [
   times.keysLiveForADay,
@@ -54,3 +56,19 @@ export default defineSuite({
   evidence: firstClaim,
   rules: [...rules, failureModesHold, fourFailureModes, { id: bonus.id, bonus: true }],
 });
+
+/** The first record that the handler inserts for a payment, as texts for `static/claim.ts`. None if it inserts none. */
+export function* firstClaim(subject: Subject): Steps<Record<string, string>> {
+  const { calls } = yield* onePayment(table, subject);
+  for (const call of calls) {
+    const deed = call.deed as TableCall;
+    if (deed.name !== 'insert') continue;
+    const { requestHash } = JSON.parse(deed.written.text) as { requestHash: string };
+    return {
+      claimKey: deed.key.slice(0, 1_000),
+      claimHash: requestHash.slice(0, 1_000),
+      claimResponse: deed.written.record.response === null ? 'null' : 'given',
+    };
+  }
+  return {};
+}

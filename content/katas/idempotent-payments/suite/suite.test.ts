@@ -101,7 +101,7 @@ describe('a hostile or broken handler', () => {
       'charged-with-a-claim',
     ],
   };
-  test.each(Object.entries(cases))('a handler that %s is told so', async (_, [handler, invariant]) => {
+  test.each(Object.entries(cases))('a handler %s is told so', async (_, [handler, invariant]) => {
     const broken = await brokenBy(submission(`export const handlePayment = ${handler};`), { schedules: 60 });
     expect(broken.map((one) => one.split(':')[0])).toContain(invariant);
   });

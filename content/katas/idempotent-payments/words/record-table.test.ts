@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { recordTables } from '#content/families/payments/words/record-table.ts';
 import type { StoredRecord } from '#content/families/payments/words/records.ts';
-import { store } from './store.ts';
+import { store } from './words.ts';
 
 const claim: StoredRecord = { status: 'in_progress', by: 'A', response: null, expires: null };
 

@@ -8,7 +8,7 @@ import { concurrency, verification } from './play/asked-traces.ts';
 import { drivenProcesses } from './play/driven-processes.ts';
 import * as runs from './rules/randomness.ts';
 import { longRuns, manyRuns, shortRuns } from './play/many-runs.ts';
-import { processRules } from './rules/process-rules.ts';
+import { processRules } from './rules/process.ts';
 import * as simulate from './rules/simulate.ts';
 import { simulatedRuns } from './play/simulated-runs.ts';
 

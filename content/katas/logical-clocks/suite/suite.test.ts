@@ -66,7 +66,7 @@ test.each(['from', 'to'])('a receive that overwrites the message’s `%s` has mo
   expect(violated(altered(receive, `message.${end} = 0; ${receive}`))).toEqual(['message-left-as-received']);
 });
 
-describe('a hostile program is told what it did, and the suite itself never throws', () => {
+describe('hostile programs', () => {
   const stampReturn = 'return { lamport: this.lamport, vector: this.vector.slice() };';
   const replacing = (name: string, value: string) => withExport(name, `export const ${name} = ${value};`);
 

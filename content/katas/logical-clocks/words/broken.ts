@@ -3,7 +3,7 @@
  * `concurrentPairs()` returned, or in many runs together. These labels are then all that the diagram shows of it.
  */
 import type { TraceEvent } from '#contract/verdict/trace.ts';
-import { breach, type Breach, type Breaches } from '#content/words/breach.ts';
+import { breach, type Breach, type Breaches } from '#content/words/telling.ts';
 import { numberIn, numbersIn } from '#content/words/reading.ts';
 import { stampInShort, vectorIn } from './stamps.ts';
 

@@ -2,11 +2,10 @@
  * Words for a trace that the judge corrupted to test `verify`. Its ledger has the true stamps, as in any other trace,
  * but the false ones are not the learner's mistake.
  */
-import { fieldTable } from '#content/words/field-table.ts';
-import { isContradicted } from '#content/words/fields.ts';
+import { fieldTable, isContradicted } from '#content/words/field-table.ts';
 import { genericWords } from '#content/words/generic.ts';
 import type { Scene } from '#content/words/scene.ts';
-import type { TableCell, TraceTable } from '#content/words/trace-table.ts';
+import type { TableCell, TraceTable } from '#content/words/tables.ts';
 
 /** Older verdicts lack the mark, but their rule tells. */
 export const isCorrupted = ({ rule, trace }: Scene): boolean =>

@@ -1,8 +1,8 @@
 /** The viewer's state tables: each process's clocks, and the judge's if they differ. */
-import { absence, lanesOf, type LaneState, laneStatesOf } from '#content/words/lane-states.ts';
+import { absence, lanesOf, type LaneState, laneStatesOf } from '#content/words/lanes.ts';
 import type { Scene } from '#content/words/scene.ts';
 import { spelt } from '#content/words/spelling.ts';
-import type { PartsReader, StateCell, StatePart } from '#content/words/state-view.ts';
+import type { PartsReader, StateCell, StatePart } from '#content/words/tables.ts';
 import { isCorrupted } from './corrupted.ts';
 import { lamportIn, vectorIn } from './stamps.ts';
 

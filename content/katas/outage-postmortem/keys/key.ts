@@ -1,9 +1,6 @@
-/**
- * The shape of a reference key. A reviewer sees the key beside an analysis, and the author sees it after submitting.
- * The keys in `keys/` are secret until then, but their shape is public.
- */
+/** The shape of a reference key. A reviewer sees the key beside an analysis, and the author sees it after submitting. */
 import { z } from 'zod';
-import { conceptIds } from '#content/concepts/concept-ids.ts';
+import { conceptIds } from '#content/concepts/concept.ts';
 
 const keyQuestionSchema = z.strictObject({
   /** Markdown, in our words. */

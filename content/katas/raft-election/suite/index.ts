@@ -6,18 +6,16 @@ import type { Log } from '#grader/kit/world/log.ts';
 import { scenario, type Shown } from '#grader/kit/scenario/scenario.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
 import { traceOf } from '../world/trace.ts';
-import { asData } from './schedules/as-data.ts';
-import type { Broken } from './schedules/broken.ts';
+import { asData, fromData } from './schedules/data.ts';
+import { shorterSchedules, type Broken } from './schedules/shorter.ts';
 import { directedClusters, splits, typicalClusters } from './schedules/directed-clusters.ts';
 import { directedNodes } from './schedules/directed-nodes.ts';
 import { directedTimers, programSeedOf } from './schedules/directed-timers.ts';
-import { fromData } from './schedules/from-data.ts';
 import { playedTwice } from './play/other-draws.ts';
 import { Player, type Observed } from './play/player.ts';
 import { isReached, type Rule } from './rules/rule.ts';
 import type { RaftSchedule } from './schedules/schedule.ts';
 import { seededCluster, seededNode } from './schedules/seeded.ts';
-import { shorterSchedules } from './schedules/shorter.ts';
 import { smallerSchedules } from './schedules/smaller.ts';
 import { reElectionOf, toldOf } from './play/told.ts';
 import { twoLeaders } from './schedules/two-leaders.ts';
@@ -30,6 +28,7 @@ import * as live from './rules/live.ts';
 import * as roles from './rules/roles.ts';
 import * as state from './rules/state.ts';
 import * as terms from './rules/terms.ts';
+import * as majorities from './rules/majorities.ts';
 import * as votes from './rules/votes.ts';
 
 /**
@@ -50,7 +49,7 @@ const rules: readonly Rule[] = [
   votes.voteNeedsUpToDateLog,
   votes.voteGrantedWhenFree,
   roles.leaderStoodForElection,
-  votes.leaderHasMajority,
+  majorities.leaderHasMajority,
   elections.candidacyStartsNewTerm,
   terms.candidateYields,
   elections.electionNotEarly,
@@ -58,7 +57,7 @@ const rules: readonly Rule[] = [
   elections.electionNotLate,
   roles.leaderLeadsOn,
   roles.candidateStands,
-  votes.wonElectionTaken,
+  majorities.wonElectionTaken,
   leaders.heartbeatOnWinning,
   leaders.heartbeatInterval,
   leaders.deposedLeaderSilent,

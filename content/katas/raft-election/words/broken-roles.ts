@@ -1,10 +1,9 @@
 /** Labels for broken rules about votes and roles: who may vote for whom, who leads, and who must step down. */
-import { breach, type Breach, type Breaches } from '#content/words/breach.ts';
+import { breach, type Breach, type Breaches } from '#content/words/telling.ts';
 import { neverALeader } from './broken-timing.ts';
-import { logEndIn } from './logs.ts';
+import { logEndIn, nodeStateOf } from './node-state.ts';
 import { type Purpose, purposeOf } from './messages.ts';
 import { type Moment, selfOf, sentTo, standsAs, tallyOf, won } from './moment.ts';
-import { standingOf } from './standing.ts';
 
 export const brokenRoles: Breaches<Moment> = {
   'single-leader-per-term': (moment) => {
@@ -96,7 +95,7 @@ function endsLeadership(moment: Moment): Breach {
 function leaderBefore({ scene, index, was }: Moment): number | null {
   for (let one = index - 1; one >= 0; one--) {
     const event = scene.trace.events[one]!;
-    const { role, term } = standingOf(event);
+    const { role, term } = nodeStateOf(event);
     if (role === 'leader' && term === was?.term) return scene.names.id(event.node);
   }
   return null;

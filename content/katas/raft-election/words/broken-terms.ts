@@ -1,13 +1,12 @@
 /** Labels for broken rules about terms, the disk and the contents of messages. */
 import { bringsBack, takesDown } from '#contract/verdict/faults.ts';
 import type { TraceMessage } from '#contract/verdict/trace.ts';
-import { breach, type Breach, type Breaches } from '#content/words/breach.ts';
+import { breach, type Breach, type Breaches } from '#content/words/telling.ts';
 import { inLine, member } from '#content/words/reading.ts';
 import { spelt } from '#content/words/spelling.ts';
-import { logEndInWords } from './logs.ts';
+import { logEndInWords, diskOf, isCutShort, unsaved } from './node-state.ts';
 import { purposeOf, termOf } from './messages.ts';
 import { earlierWhere, leftOut, type Moment, selfOf, sentTo, standsAs } from './moment.ts';
-import { diskOf, isCutShort, unsaved } from './standing.ts';
 
 const roles: ReadonlySet<unknown> = new Set(['Follower', 'Candidate', 'Leader']);
 

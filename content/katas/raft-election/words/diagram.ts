@@ -2,7 +2,7 @@
 import { takesDown } from '#contract/verdict/faults.ts';
 import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { DiagramWords, LaneLook, Rivals } from '#content/words/diagram-words.ts';
-import { lanesOf } from '#content/words/lane-states.ts';
+import { lanesOf } from '#content/words/lanes.ts';
 import { member } from '#content/words/reading.ts';
 import { termOf } from './messages.ts';
 import { usualDelayMs } from './network.ts';

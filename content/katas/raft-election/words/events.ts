@@ -4,10 +4,9 @@ import { capitalised, enumerated } from '#content/words/reading.ts';
 import { before } from '#content/words/scene.ts';
 import type { EventWords } from '#content/words/telling.ts';
 import { purposeOf, termOf } from './messages.ts';
-import { type Moment, selfOf, sentTo, standsAs, standsInShort, won } from './moment.ts';
+import { selfOf, sentTo, standsAs, standsInShort, won, said, type Moment } from './moment.ts';
 import { changeInShort, changes, leads, receives } from './receives.ts';
-import { said } from './said.ts';
-import { diskOf, isCutShort, unsaved } from './standing.ts';
+import { diskOf, isCutShort, unsaved } from './node-state.ts';
 
 export function electionEvent(moment: Moment): EventWords {
   const words = wordsFor(moment);

@@ -1,8 +1,9 @@
 /** One event, with the context that its words need. */
-import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { before, type Scene } from '#content/words/scene.ts';
-import { type Purpose, purposeOf } from './messages.ts';
-import { type Standing, standingOf } from './standing.ts';
+import type { EventWords } from '#content/words/telling.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
+import { purposeOf, type Purpose } from './messages.ts';
+import { nodeStateOf, type NodeState } from './node-state.ts';
 import type { Votes } from './votes.ts';
 
 export interface ElectionScene extends Scene {
@@ -16,23 +17,23 @@ export interface Moment {
   index: number;
   event: TraceEvent;
   /** Null for a lane's first event. */
-  was: Standing | null;
-  is: Standing;
+  was: NodeState | null;
+  is: NodeState;
 }
 
 export function momentAt(scene: ElectionScene, index: number): Moment {
   const event = scene.trace.events[index]!;
   const earlier = before(scene, index);
-  return { scene, index, event, was: earlier ? standingOf(earlier) : null, is: standingOf(event) };
+  return { scene, index, event, was: earlier ? nodeStateOf(earlier) : null, is: nodeStateOf(event) };
 }
 
 export const selfOf = ({ scene, event }: Moment): number => scene.names.id(event.node);
 
 /** "leader of term 1". */
-export const standsAs = ({ role, term }: Standing): string => `${role || 'no state'} of term ${term ?? '–'}`;
+export const standsAs = ({ role, term }: NodeState): string => `${role || 'no state'} of term ${term ?? '–'}`;
 
 /** The same for tight spaces: "leader, term 1". */
-export const standsInShort = ({ role, term }: Standing): string => `${role || 'no state'}, term ${term ?? '–'}`;
+export const standsInShort = ({ role, term }: NodeState): string => `${role || 'no state'}, term ${term ?? '–'}`;
 
 export const won = ({ was, is }: Moment): boolean => is.role === 'leader' && was?.role !== 'leader';
 
@@ -60,3 +61,11 @@ export function earlierWhere({ scene, index }: Moment, found: (moment: Moment) =
   }
   return null;
 }
+
+/** Builds an event's words from its deed, its outcome, its label and its label on a phone. */
+export const said = (deed: string, outcome = '', label: readonly string[] = [], brief = ''): EventWords => ({
+  deed,
+  outcome,
+  label,
+  brief,
+});

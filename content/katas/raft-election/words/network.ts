@@ -1,12 +1,11 @@
 /**
  * Describes what the network did. It has no events of its own, so each fact is attached to the nearest event of a node.
  */
-import type { Trace } from '#contract/verdict/trace.ts';
-import type { Names } from '#content/words/names.ts';
-import { eventsAfterCutChanges } from '#content/words/partitions.ts';
-import { isLate, type Passage, passagesOf } from '#content/words/passages.ts';
+import type { Names } from '#content/words/scene.ts';
+import { eventsAfterCutChanges, sidesOf } from '#content/words/partitions.ts';
+import { isLate, passagesOf, type Passage } from '#content/words/passages.ts';
 import { enumerated } from '#content/words/reading.ts';
-import { cutInWords } from './cuts.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 
 /** The longest that the network takes to deliver a message, unless a schedule delays it. */
 export const usualDelayMs = 20;
@@ -50,4 +49,17 @@ function unreached(passages: readonly Passage[]): ReadonlyMap<number, ReadonlySe
     if (send !== undefined && message.arrives && !surviving.has(message.id))
       found.set(send, (found.get(send) ?? new Set<number>()).add(message.to));
   return found;
+}
+
+/** "The network is partitioned: 0 and 1 | 2, 3 and 4."; null if no link is cut. */
+export function cutInWords({ nodes, cuts = [] }: Trace, names: Names, at: number): string | null {
+  const now = cuts.filter(({ since, until = Infinity }) => since <= at && at < until);
+  if (now.length === 0) return null;
+  const sides = sidesOf(now, nodes);
+  if (sides.length > 1)
+    return `The network is partitioned: ${sides.map((side) => enumerated(side.map(names.id))).join(' | ')}.`;
+  const [{ from, to }, ...others] = now as [(typeof now)[0], ...typeof now];
+  const more =
+    others.length === 0 ? '' : `, as are those on ${others.length} other link${others.length === 1 ? '' : 's'}`;
+  return `Messages from ${names.inText(from)} to ${names.inText(to)} are lost${more}.`;
 }

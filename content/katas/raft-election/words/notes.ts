@@ -1,13 +1,10 @@
 /** Notes on what a reader might miss in the state tables, one sentence each. */
-import type { TraceEvent } from '#contract/verdict/trace.ts';
-import type { LaneState } from '#content/words/lane-states.ts';
-import type { Names } from '#content/words/names.ts';
+import type { LaneState } from '#content/words/lanes.ts';
+import type { Names, Scene } from '#content/words/scene.ts';
 import { enumerated } from '#content/words/reading.ts';
-import type { Scene } from '#content/words/scene.ts';
-import { cutInWords } from './cuts.ts';
-import { logEndInWords } from './logs.ts';
-import { rivalLeaders } from './rivals.ts';
-import { diskOf, standingOf, unsaved } from './standing.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
+import { cutInWords } from './network.ts';
+import { logEndInWords, diskOf, nodeStateOf, unsaved } from './node-state.ts';
 import type { Votes } from './votes.ts';
 
 const mostNotes = 5;
@@ -57,10 +54,20 @@ function logsNote(event: TraceEvent | undefined, names: Names): string | null {
 }
 
 function unsavedNote(name: string, event: TraceEvent): string | null {
-  const [memory, disk, lost] = [standingOf(event), diskOf(event), unsaved(event)];
+  const [memory, disk, lost] = [nodeStateOf(event), diskOf(event), unsaved(event)];
   if (disk && lost.term)
     return `${name} is in term ${memory.term}; its disk says ${disk.term}. A crash would roll it back.`;
   if (!disk || !lost.vote) return null;
   const saved = typeof disk.vote === 'number' ? `a vote for ${disk.vote}` : 'no vote';
   return `${name} says that it voted for ${memory.vote as number}; its disk has ${saved}. A crash would let it vote again.`;
+}
+
+/** Lanes that lead a term at the same time as another. */
+export function rivalLeaders(states: readonly LaneState[]): readonly number[] {
+  const leading = states.flatMap((state) => {
+    if (state.kind !== 'up') return [];
+    const { role, term } = nodeStateOf(state.event);
+    return role === 'leader' ? [{ lane: state.lane, term }] : [];
+  });
+  return leading.filter(({ term }) => leading.filter((one) => one.term === term).length > 1).map(({ lane }) => lane);
 }

@@ -3,10 +3,9 @@ import type { TraceMessage } from '#contract/verdict/trace.ts';
 import { enumerated } from '#content/words/reading.ts';
 import type { EventWords } from '#content/words/telling.ts';
 import { spelt } from '#content/words/spelling.ts';
-import { isBehind } from './logs.ts';
+import { isBehind } from './node-state.ts';
 import { type Purpose, purposeOf, termOf } from './messages.ts';
-import { type Moment, selfOf, standsInShort, tallyOf, won } from './moment.ts';
-import { said } from './said.ts';
+import { selfOf, standsInShort, tallyOf, won, said, type Moment } from './moment.ts';
 
 const arrived: Readonly<Record<Purpose, string>> = {
   asks: 'RequestVote from',

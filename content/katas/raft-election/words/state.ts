@@ -1,15 +1,12 @@
 /** The viewer's state tables, with a column per node: memory, disk, counted votes and timers. */
-import type { Trace } from '#contract/verdict/trace.ts';
-import { absence, lanesOf, type LaneState, laneStatesOf } from '#content/words/lane-states.ts';
-import { inLine, isObject, member, sameValue } from '#content/words/reading.ts';
+import { absence, lanesOf, laneStatesOf, type LaneState } from '#content/words/lanes.ts';
+import { inLine, isObject, member, sameValue, enumerated } from '#content/words/reading.ts';
 import type { Scene } from '#content/words/scene.ts';
-import type { PartsReader, StateCell } from '#content/words/state-view.ts';
 import { spelt, valueInLine } from '#content/words/spelling.ts';
-import { logEndInWords } from './logs.ts';
-import { electionNotes } from './notes.ts';
-import { rivalLeaders } from './rivals.ts';
-import { diskOf, unsaved } from './standing.ts';
-import { type Part, timersTable, votesTable } from './state-parts.ts';
+import type { PartsReader, StateCell, StatePart } from '#content/words/tables.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import { logEndInWords, diskOf, unsaved, nodeStateOf } from './node-state.ts';
+import { electionNotes, rivalLeaders } from './notes.ts';
 import { votesByEvent } from './votes.ts';
 
 /** What the contract asks a node to report, in the order of the table. */
@@ -85,3 +82,46 @@ const saved = (trace: Trace, disk: unknown, name: string): string =>
 const isUnsaved = (state: LaneState, name: string): boolean =>
   state.kind === 'up' &&
   ((name === 'votedFor' && unsaved(state.event).vote) || (name === 'currentTerm' && unsaved(state.event).term));
+
+/** Its columns are the nodes. */
+export type Part = Omit<StatePart, 'columns'>;
+
+type Counted = ReturnType<typeof votesByEvent>;
+
+export function votesTable(states: readonly LaneState[], counted: Counted, byJudge: boolean): Part {
+  const terms = new Set(states.flatMap((state) => ('event' in state ? [nodeStateOf(state.event).term] : [])));
+  const which = terms.size === 1 ? `in term ${[...terms][0] ?? '–'}` : 'in each node’s own term';
+  const cells = (side: 'given' | 'held'): StateCell[] =>
+    states.map((state) => {
+      if (!('event' in state)) return { text: '' };
+      const votes = counted.get(state.event)![side];
+      const then = state.earlier ? counted.get(state.earlier)![side] : [];
+      const changed = state.acted && votes.join() !== then.join();
+      return { text: enumerated(votes) || 'none', changed, broken: side === 'given' && votes.length > 1 };
+    });
+  return {
+    title: `Votes ${which}, ${byJudge ? 'counted by the judge' : 'based on messages'}`,
+    rows: [
+      { name: 'given to', cells: cells('given') },
+      { name: 'received from', cells: cells('held') },
+    ],
+  };
+}
+
+export function timersTable(states: readonly LaneState[]): Part {
+  const due = (timers: readonly number[] | undefined): string =>
+    timers && timers.length > 0 ? `${enumerated(timers.slice(0, 3))}${timers.length > 3 ? ' …' : ''} ms` : 'none';
+  return {
+    title: 'Timers',
+    rows: [
+      {
+        name: 'due at',
+        cells: states.map((state): StateCell => {
+          if (state.kind !== 'up') return { text: '' };
+          const text = due(state.event.timers);
+          return { text, changed: state.acted && state.earlier !== undefined && text !== due(state.earlier.timers) };
+        }),
+      },
+    ],
+  };
+}

@@ -4,9 +4,9 @@
  */
 import { bringsBack, takesDown } from '#contract/verdict/faults.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import type { Names } from '#content/words/names.ts';
+import type { Names } from '#content/words/scene.ts';
 import { member, numberIn, numbersIn } from '#content/words/reading.ts';
-import { standingOf } from './standing.ts';
+import { nodeStateOf } from './node-state.ts';
 
 export interface Votes {
   /** Whom the node has voted for in its current term, including itself. */
@@ -46,7 +46,7 @@ export function votesByEvent(trace: Trace, names: Names): ReadonlyMap<TraceEvent
 }
 
 function count(book: Book, event: TraceEvent, names: Names): void {
-  const { term, vote, role } = standingOf(event);
+  const { term, vote, role } = nodeStateOf(event);
   if (takesDown(event.kind) || bringsBack(event.kind)) book.held = [];
   if (term !== null && term !== book.term) {
     book.held = [];

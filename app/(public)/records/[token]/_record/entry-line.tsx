@@ -1,6 +1,6 @@
 /** One piece of evidence: its description, and its hashes for the fold at the foot of the record. */
 import { findKata } from '#content/catalogue.ts';
-import { partOnly } from '#content/words/part.ts';
+import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { EntryCheck, RecordEntry, RecordWriting } from '#server/record/queries.ts';
 import { clockText } from '#ui/attempt/countdown.ts';

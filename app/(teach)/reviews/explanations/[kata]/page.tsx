@@ -2,8 +2,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { z } from 'zod';
-import { findKata } from '#content/catalogue.ts';
-import { findExplanationTask } from '#content/prose/explanations.ts';
+import { findKata, findExplanationTask } from '#content/catalogue.ts';
 import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
 import { explanationsAddress, filterOf, queueAddress, reviewAddress, type Query } from '#server/review/queue-filter.ts';
 import { requireTeacher } from '#server/review/teaching.ts';

@@ -5,7 +5,7 @@
  */
 import type { LegendWords } from '#content/words/diagram-words.ts';
 import { wordsOf } from '#content/words/lookup.ts';
-import { playedByJudge } from '#content/words/on-lane.ts';
+import { playedByJudge } from '#content/words/lanes.ts';
 import type { Telling } from '#content/words/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Line } from '#ui/execution/story/lines.ts';

@@ -2,7 +2,7 @@
 /** The state after the current event: tables, messages in flight, and console output. */
 import { Info } from 'lucide-react';
 import { memo, useMemo } from 'react';
-import type { Flight } from '#content/words/state-view.ts';
+import type { Flight } from '#content/words/tables.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { stateReaderOf } from '#ui/execution/story/state.ts';
 import type { Shown } from '#ui/execution/story/execution.ts';

@@ -2,7 +2,7 @@
  * Shows fields in rows and nodes in columns. Cells that changed, conflict or break the rule are marked by more than
  * colour.
  */
-import type { StateCell, StatePart } from '#content/words/state-view.ts';
+import type { StateCell, StatePart } from '#content/words/tables.ts';
 
 /** `parts` share their columns. A single part has its title in the table head. */
 export function StateTable({ parts }: { parts: readonly StatePart[] }) {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { StatePart } from '#content/words/state-view.ts';
+import type { StatePart } from '#content/words/tables.ts';
 import { tablesOf } from './state-tables.ts';
 
 const part = (title: string, nodes: number, fields: readonly string[]): StatePart => ({

@@ -1,5 +1,5 @@
 /** Groups the parts of a state into tables, and transposes wide ones. */
-import type { StatePart } from '#content/words/state-view.ts';
+import type { StatePart } from '#content/words/tables.ts';
 
 /** More nodes than this do not fit side by side, so they become rows. */
 const besideMost = 3;

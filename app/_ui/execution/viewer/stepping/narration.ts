@@ -1,5 +1,5 @@
 /** Everything that the viewer says about an execution's events, built once per execution. */
-import type { Names } from '#content/words/names.ts';
+import type { Names } from '#content/words/scene.ts';
 import type { Telling } from '#content/words/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { momentOf } from '#ui/execution/story/moment-of.ts';

@@ -1,6 +1,6 @@
 /** Pure functions that find where a step leads. Lines are the list's lines, and events are indices into the trace. */
 import { wordsOf } from '#content/words/lookup.ts';
-import { messagesSent } from '#content/words/messages.ts';
+import { messagesSent } from '#content/words/passages.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Line } from '#ui/execution/story/lines.ts';
 

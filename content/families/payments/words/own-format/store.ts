@@ -2,13 +2,16 @@
  * The words of a store in which handlers choose their own format. They rest on the judge's ledger, which
  * world/own-format-ledger.ts writes.
  */
-import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
+import { breach, type Breaches } from '#content/words/telling.ts';
 import { textIn } from '#content/words/reading.ts';
-import { effectOf, resultOf, sendsAgain } from '../calls.ts';
+import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
+import { unfounded, yetAnswers } from '../broken-answers.ts';
+import { either, takenOver, withoutKey } from '../broken-calls.ts';
+import { effectOf, resultOf, sendsAgain, callWords } from '../calls.ts';
+import type { PaymentMoment } from '../scene.ts';
 import { keyInShort } from '../orders.ts';
 import type { CallWords } from '../store-words.ts';
-import type { StoreTelling } from '../telling.ts';
-import { brokenInOwnFormat } from './broken.ts';
+import type { StoreTelling } from '../events.ts';
 import { entryRows, entryWrites } from './entries.ts';
 import { storeEvent } from './events.ts';
 import { notesAfter, remarksOn } from './notes.ts';
@@ -67,3 +70,27 @@ function contextOf(trace: Trace) {
     });
   return contexts.get(trace)!;
 }
+
+// Labels for broken rules that go by what handlers do, because the judge cannot read their entries.
+
+const calls = ({ scene }: PaymentMoment, call: TraceMessage | undefined): string =>
+  call ? `calls ${callWords(scene, call).name}` : 'makes a call';
+
+export const brokenInOwnFormat: Breaches<PaymentMoment> = {
+  // The key may well have had another body, but on an earlier day.
+  'answers-fit-what-happened': (moment) =>
+    moment.event.state.answer === 422
+      ? yetAnswers(moment, 'no other body in 24 h,', 'no other body')
+      : unfounded(moment),
+  'calls-as-agreed'(moment) {
+    // A call that does not fit the contract never arrives.
+    const call = moment.event.sent?.find(({ arrives }) => !arrives);
+    return breach('invalid call', 'with wrong arguments,', calls(moment, call));
+  },
+  'keys-expire': (moment) => yetAnswers(moment, '24 hours are up, yet', 'key not free'),
+  'keys-live-24-hours': () => breach('expired early', 'its key has expired', 'before 24 hours are up'),
+  'missing-key-refused': (moment) => withoutKey(moment, calls(moment, moment.event.sent?.[0])),
+  'one-failure-does-not-lock': (moment) => yetAnswers(moment, 'nothing in flight, yet', 'still locked'),
+  'unavailable-is-503': either('a store call failed, yet', 'call failed'),
+  'young-claim-left-alone': (moment) => takenOver(moment, moment.event.at - (moment.other ?? moment).event.at),
+};

@@ -2,10 +2,10 @@
 import type { Line, Mark } from '#contract/game/steering.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Happening, History } from '../history.ts';
-import type { Call } from '../runs.ts';
 import { clock } from '../phrases.ts';
+import { callsTold } from '../play/chronicle.ts';
+import type { Call } from '../runs.ts';
 import { amountOf, doingText, effectWords, endText, heardText } from './call-words.ts';
-import { foldedCalls } from './folding.ts';
 import type { Helm } from './helm.ts';
 import { storeLaneOf, storeStroke } from './lanes.ts';
 
@@ -129,4 +129,18 @@ export class Drawing {
   #laneOf({ verb }: Call): number {
     return storeLaneOf(this.#helm) + (verb === 'charge' ? 1 : 0);
   }
+}
+
+// Chooses the part of a long opening that the diagram only counts, so that a handler that polls cannot fill it.
+
+/** How many of each request's last calls stay, and how many of the first charges. */
+const keptMax = 4;
+
+/** The middle of each request's calls, among those that settled before the happening at index `handedOver`. */
+export function foldedCalls({ runs, ledger }: History, handedOver: number): Set<Call> {
+  const charges = ledger.slice(0, keptMax);
+  const middles = runs.flatMap(({ calls }) =>
+    calls.filter(({ settledIn }) => settledIn >= 0 && settledIn < handedOver).slice(callsTold, -keptMax),
+  );
+  return new Set(middles.filter((call) => !charges.includes(call)));
 }

@@ -2,12 +2,15 @@
  * Rules for the source itself: one function's length, and a table's definition. Runs outside the sandbox. Hidden from
  * learners.
  */
-import type { LineCount } from '#content/source/line-count.ts';
-import { ruffIsSound } from '#content/source/python-line-count.ts';
-import type { StaticChecks, StaticFinding } from '#contract/judge/static-checks.ts';
+import { readFileSync } from 'node:fs';
+import { countGoLines } from '#content/source/go-line-count.ts';
+import { countLines, type LineCount } from '#content/source/line-count.ts';
+import { limitedFunctionIn } from '#content/source/line-limit.ts';
+import { ruffIsSound, countPythonLines, startRuff } from '#content/source/python-line-count.ts';
+import type { StaticChecks, StaticFinding, Submitted } from '#contract/judge/static-checks.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import { handlerLimit } from '../../kata.ts';
 import { claimIn } from './claim.ts';
-import { handlerLength } from './handler-length.ts';
 import { handlerUnder30Lines, schemaIsAValidTable } from './rules.ts';
 import { parserIsSound, tableProblem } from './table.ts';
 
@@ -65,3 +68,19 @@ function tooLong(count: LineCount): StaticFinding[] {
 }
 
 export default checks;
+
+let ruffIsStarted = false;
+
+/** Ruff starts on first use, so a process that checks no Python never loads it. */
+export async function handlerLength({ source, language, formatted }: Omit<Submitted, 'texts'>): Promise<LineCount> {
+  const [{ parser }, name] = [languageTraits[language], limitedFunctionIn(language, handlerLimit)];
+  if (parser === 'gofmt')
+    return formatted === undefined
+      ? { kind: 'unformattable', message: 'gofmt’s text is too long.' }
+      : countGoLines(formatted, name);
+  if (parser !== 'ruff') return countLines(source, language, name);
+  if (!ruffIsStarted)
+    startRuff(readFileSync(new URL('ruff_wasm_bg.wasm', import.meta.resolve('@astral-sh/ruff-wasm-web'))));
+  ruffIsStarted = true;
+  return countPythonLines(source, name);
+}

@@ -1,9 +1,10 @@
 /** An execution with clocks, driven by the judge or by `simulate`: the submission's values alongside the true ones. */
-import { type HappensBefore, happensBefore } from '#grader/check/happens-before.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { type ClockedEvent, drawEvents, type LedgerOf } from '../../world/drawing.ts';
-import { type Line, sendsOf } from '../../world/simulated.ts';
-import { sameStamp, type Stamp, zeroStamp } from '../../world/stamp.ts';
+import { happensBefore, type HappensBefore } from '#grader/check/happens-before.ts';
+import { drawEvents, type ClockedEvent, type LedgerOf } from '../../world/drawing.ts';
+import { drawRecording, type Recording } from '../../world/recording.ts';
+import { sendsOf, type Line } from '../../world/simulated.ts';
+import { sameStamp, zeroStamp, type Stamp } from '../../world/stamp.ts';
 
 export interface Clocked {
   processes: number;
@@ -63,3 +64,14 @@ export function booksOf(processes: number, lines: readonly Line[]): Clocked | nu
   });
   return clocked(processes, events);
 }
+
+export interface Driven extends Recording {
+  truth: HappensBefore;
+}
+
+export const withTruth = (recording: Recording): Driven => ({
+  ...recording,
+  truth: happensBefore(recording.processes, recording.events),
+});
+
+export const drawDriven = (execution: Driven): Trace => drawRecording(execution, ledgerFrom(execution.truth));

@@ -6,7 +6,7 @@ import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { killsEarly } from '#content/testing/kills-early.ts';
 import { wrongMarks } from '#content/testing/marks.ts';
 import { applied, type Edit, mutantsOf } from '#content/testing/mutants.ts';
-import { processRules } from '../rules/process-rules.ts';
+import { processRules } from '../rules/process.ts';
 
 const kata = 'logical-clocks';
 

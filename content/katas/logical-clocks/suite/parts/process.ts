@@ -5,7 +5,7 @@ import world from '../../world/parts/process.ts';
 import { processStage } from '../../world/stages.ts';
 import { drivenProcesses } from '../play/driven-processes.ts';
 import { oneModule } from '../play/one-module.ts';
-import { processRules } from '../rules/process-rules.ts';
+import { processRules } from '../rules/process.ts';
 
 const stage = { ...processStage, scenarios: [drivenProcesses, oneModule] };
 

@@ -12,7 +12,7 @@ import { type Answer, ask } from '../books/answer.ts';
 import { directedLies } from '../schedules/directed-lies.ts';
 import { directedSchedules } from '../schedules/directed.ts';
 import { eventsMax, largestTraces, processesMax } from '../schedules/directed-traces.ts';
-import { fromData } from '../schedules/from-data.ts';
+import { fromData } from '../schedules/data.ts';
 import { drawGiven, type Given, givenBy } from '../schedules/given-trace.ts';
 import { seededSchedule, type Size } from '../schedules/seeded.ts';
 import { smallerSchedules } from '../schedules/smaller.ts';

@@ -9,10 +9,10 @@ import type { Subject } from '#grader/kit/world/subject.ts';
 import { type Move, type Schedule, written } from '../../world/schedule.ts';
 import { directedSchedules } from '../schedules/directed.ts';
 import { drive } from './driven-processes.ts';
-import { drawDriven, type Driven } from '../books/driven.ts';
+import { drawDriven, type Driven } from '../books/clocked.ts';
 import { framed } from '../rules/framed.ts';
-import { fromData, processCount } from '../schedules/from-data.ts';
-import { processRules } from '../rules/process-rules.ts';
+import { fromData, processCount } from '../schedules/data.ts';
+import { processRules } from '../rules/process.ts';
 import { smallerSchedules } from '../schedules/smaller.ts';
 import { asData } from '../schedules/written-out.ts';
 

@@ -8,7 +8,7 @@ import { kindWords } from '../../world/kinds.ts';
 import { drawLines } from '../../world/simulated.ts';
 import * as rule from '../rules/clocks.ts';
 import { booksOf, drawClocked } from '../books/clocked.ts';
-import { callFromData } from '../schedules/from-data.ts';
+import { callFromData } from '../schedules/data.ts';
 import { type Call, repeated } from '../books/repeated.ts';
 import { sequenceNames } from '../schedules/sequences.ts';
 import * as own from '../rules/simulate.ts';

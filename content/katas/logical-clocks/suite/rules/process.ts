@@ -1,11 +1,10 @@
 /** Rules for `Process` that the judge can check only by driving it directly. */
 import { at, finding } from '#grader/check/finding.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { startedWrongly, unreadable } from '../../world/early-end.ts';
 import { sameStamp, stampText } from '../../world/stamp.ts';
-import { hasReceive } from './clocks.ts';
-import { previousOf } from '../books/clocked.ts';
-import type { Driven } from '../books/driven.ts';
-import { defineRule } from '#grader/kit/scenario/rule.ts';
+import { previousOf, type Driven } from '../books/clocked.ts';
+import * as clock from './clocks.ts';
 
 export const clocksStartAtZero = defineRule<Driven>({
   id: 'clocks-start-at-zero',
@@ -72,7 +71,7 @@ export const messageLeftAsReceived = defineRule<Driven>({
   explanation:
     'A message holds the stamp of its send, and the sender or a trace may still refer to it. Modifying it rewrites the past.',
   source: 'the prompt: “Never modify a stamp, message or trace”',
-  reached: (execution) => !execution.stopped && hasReceive(execution),
+  reached: (execution) => !execution.stopped && clock.hasReceive(execution),
   check({ events }) {
     const tick = events.findIndex(
       ({ sentAt, messageAtEnd }) =>
@@ -101,3 +100,20 @@ export const stampIsClockAfterEvent = defineRule<Driven>({
     return finding`Process ${process} had a ${kind} event ${at(tick, execution.events[tick])}, and its stamp ${stale ? 'is older than the event' : 'differs from its clocks'}. The stamp is ${stampText(stamp)}, but the clocks are ${stampText(clock)}. Update the clocks first, then stamp the event.`;
   },
 });
+
+/** The first stage's rules, worst first. They are also all that an attempt from memory asks for. */
+export const processRules = [
+  clocksStartAtZero,
+  stampsWellFormed,
+  messageNamesBothEnds,
+  stampsNeverChange,
+  messageLeftAsReceived,
+  stampIsClockAfterEvent,
+
+  clock.onlyOwnEntryMoves,
+  clock.ownEntryCountsEvents,
+  clock.mergeTakesMaximum,
+  clock.lamportAdvancesByOne,
+  clock.lamportExceedsBoth,
+  clock.vectorOrderIsCausality,
+];

@@ -23,9 +23,10 @@ import type { Rule } from './rule.ts';
 import * as roles from './roles.ts';
 import * as state from './state.ts';
 import * as terms from './terms.ts';
+import * as majorities from './majorities.ts';
 import * as votes from './votes.ts';
 
-const rules: Rule[] = [leaders, votes, terms, elections, answers, roles, state].flatMap((module) =>
+const rules: Rule[] = [leaders, votes, majorities, terms, elections, answers, roles, state].flatMap((module) =>
   Object.values(module),
 );
 const shownEverything = rules.map((rule) => ({ ...rule, on: everyOccasion }));

@@ -1,8 +1,8 @@
 /** The types and phrases that Raft's rules share. */
-import { Citation, type Finding } from '#grader/check/finding.ts';
+import { Citation, finding, type Finding } from '#grader/check/finding.ts';
 import type { Flight } from '#grader/sim/world/schedule.ts';
 import type { MessageType, RaftDisk, RaftMessage } from '../../world/protocol.ts';
-import type { Entry } from '../../world/turn.ts';
+import type { Entry, Flaw } from '../../world/turn.ts';
 import type { NodeBook, Turn } from '../books/book-entries.ts';
 import type { Books } from '../books/books.ts';
 
@@ -37,7 +37,7 @@ export type Occasion =
   | 'leading'
   | 'overdue';
 
-/** A rule that every event of every node must keep. */
+/** A rule that every event of every node must keep. Polling a cluster from outside would miss most one-line bugs. */
 export interface Rule {
   /** Kebab case. */
   id: string;
@@ -121,3 +121,20 @@ export const receives = ({ received }: Turn, ...types: MessageType[]): boolean =
 /** Whether the turn sent a message of one of these types. */
 export const sends = ({ sent }: Turn, ...types: MessageType[]): boolean =>
   sent.some(({ message }) => types.includes(message.type));
+
+/** Null unless the turn restarts a node from a state with this flaw. */
+export function halfSaved(turn: Turn, flaw: Flaw): Finding | null {
+  const { node } = turn;
+  const { tear } = node;
+  if (turn.kind !== 'restart' || tear?.flaw !== flaw) return null;
+  const { saved } = tear;
+  const whom = (id: number) => (id === node.id ? 'itself' : `node ${id}`);
+  const state = `term ${saved.term} with ${saved.vote === -1 ? 'no vote' : `a vote for ${whom(saved.vote)}`}`;
+  const harm: Record<Flaw, string> = {
+    'older-term': `though it had been in term ${tear.term}`,
+    'lost-log': 'without its log',
+    'lost-vote': `though it had voted for ${whom(tear.vote)} in that term`,
+    'stray-vote': 'though it never cast that vote in that term',
+  };
+  return finding`${Name(node)} saved ${state} ${when(tear)}, and crashed before its next save. It restarted from that state ${when(turn, saved)}, ${harm[flaw]}. Save the whole change in one call.`;
+}

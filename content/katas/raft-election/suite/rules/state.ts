@@ -1,6 +1,5 @@
 import { finding } from '#grader/check/finding.ts';
-import { halfSaved } from './half-saved.ts';
-import { Name, type Rule, when } from './rule.ts';
+import { halfSaved, Name, when, type Rule } from './rule.ts';
 
 export const stateWellFormed: Rule = {
   id: 'state-well-formed',

@@ -1,8 +1,7 @@
 import { finding } from '#grader/check/finding.ts';
 import type { NodeBook } from '../books/book-entries.ts';
-import { halfSaved } from './half-saved.ts';
+import { halfSaved, anySent, article, Name, name, receives, when, type Rule } from './rule.ts';
 import { hearsMajority } from './looking-back.ts';
-import { anySent, article, Name, name, receives, type Rule, when } from './rule.ts';
 
 export const termNeverFalls: Rule = {
   id: 'term-never-falls',

@@ -1,10 +1,20 @@
 /** Schedules that are no smaller than a failing one, but may fail in fewer events. */
 import { withoutChunks } from '#grader/check/shrink.ts';
-import { isOnLink } from '#grader/sim/world/faults.ts';
+import { isOnLink, type WorldFault } from '#grader/sim/world/faults.ts';
 import type { Fate } from '#grader/sim/world/schedule.ts';
-import type { Broken } from './broken.ts';
-import { laterStart } from './later-start.ts';
-import { type RaftSchedule, withWorld } from './schedule.ts';
+import type { Turn } from '../books/book-entries.ts';
+import { withWorld, type RaftSchedule } from './schedule.ts';
+
+/** How an execution broke the rule that is being shrunk. */
+export interface Broken {
+  happened: readonly Turn[];
+  /** Index of the event that broke it. */
+  event: number;
+  /** Whether it is a liveness rule. No single event breaks those, so the calm and the end must stay. */
+  liveness: boolean;
+  /** The fate that each message had. */
+  fates: readonly Fate[];
+}
 
 /** How many other draws to try: other timeouts may fail sooner. */
 const drawsTried = 6;
@@ -61,4 +71,47 @@ function* otherDraws(schedule: RaftSchedule): Generator<RaftSchedule> {
   if (nodes > 1)
     for (const commonDraws of [1, 0])
       for (let seed = 1; seed <= drawsTried; seed++) yield withWorld(schedule, { seed, commonDraws });
+}
+
+// Cuts off a schedule's beginning. All nodes start with the terms and logs that they had on disk by then, and are free
+// to vote.
+
+/** Starts at event `from`. Crashed and paused nodes are up, messages in flight are lost, and cut links stay cut. */
+export function laterStart(schedule: RaftSchedule, happened: readonly Turn[], from: number): RaftSchedule {
+  const { world, peers } = schedule;
+  const start = (happened[from] as Turn).at;
+  const disks = [...world.disks];
+  const nodes = world.ids.length;
+  const sentBefore = new Array<number>(nodes * nodes).fill(0);
+  for (const { node, disk, sent } of happened.slice(0, from)) {
+    // A vote that nobody saw would explain nothing.
+    disks[node.index] = disk && { ...disk, vote: -1 };
+    for (const { from: sender, to } of sent) sentBefore[sender * nodes + to]! += 1;
+  }
+  const sooner = (at: number) => Math.max(0, at - start);
+  const faults = world.faults.flatMap((fault): WorldFault[] => {
+    const lasts = isOnLink(fault) || fault.at >= start;
+    return lasts ? [{ ...fault, at: sooner(fault.at) }] : [];
+  });
+  const fates = (world.fates ?? []).flatMap((fate) => {
+    const nth = fate.nth - (sentBefore[fate.from * nodes + fate.to] as number);
+    return nth < 0 ? [] : [{ ...fate, nth }];
+  });
+  const messages =
+    peers.kind === 'replayed'
+      ? peers.messages.filter(({ at }) => at >= start).map((said) => ({ ...said, at: sooner(said.at) }))
+      : [];
+  return {
+    ...schedule,
+    world: {
+      ...world,
+      disks,
+      faults,
+      fates,
+      moments: messages.map(({ at }) => at),
+      calmAt: sooner(world.calmAt),
+      endAt: sooner(world.endAt),
+    },
+    peers: peers.kind === 'replayed' ? { kind: 'replayed', messages } : peers,
+  };
 }

@@ -6,11 +6,10 @@ import { silent } from '#grader/kit/world/log.ts';
 import { subjectOf } from '#grader/kit/world/subject.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { directedClusters } from './directed-clusters.ts';
-import { laterStart } from './later-start.ts';
+import { laterStart, shorterSchedules } from './shorter.ts';
 import { oneNodesView } from './one-nodes-view.ts';
 import { Player } from '../play/player.ts';
 import type { RaftSchedule } from './schedule.ts';
-import { shorterSchedules } from './shorter.ts';
 import { smallerSchedules } from './smaller.ts';
 import { toldOf } from '../play/told.ts';
 

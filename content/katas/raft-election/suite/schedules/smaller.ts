@@ -2,12 +2,11 @@
 import { withoutChunks } from '#grader/check/shrink.ts';
 import { renumbered, undoes, type WorldFault } from '#grader/sim/world/faults.ts';
 import type { Turn } from '../books/book-entries.ts';
-import type { Broken } from './broken.ts';
+import { laterStarts, type Broken } from './shorter.ts';
 import { oneNodesView } from './one-nodes-view.ts';
 import { beatMaxMs, electionMaxMs } from '../books/election-timers.ts';
 import type { RaftMessage } from '../../world/protocol.ts';
 import { type RaftSchedule, type ScriptedMessage, withWorld } from './schedule.ts';
-import { laterStarts } from './shorter.ts';
 
 /** With this many events, most must go in one step: removing them one by one would cost too much. */
 const manyEvents = 100;

@@ -1,7 +1,8 @@
 'use client';
 /** The learner's work in the editor: one source per language, the prose beside them, and whether all of it is saved. */
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { limitedFunctionIn, lineLimitOf } from '#content/source/line-limit.ts';
+import { limitedFunctionIn } from '#content/source/line-limit.ts';
+import { lineLimitOf } from '#content/catalogue.ts';
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';

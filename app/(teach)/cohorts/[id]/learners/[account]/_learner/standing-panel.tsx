@@ -2,7 +2,7 @@
 import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Evidence, RequirementStanding, Standing } from '#content/standing/standing.ts';
-import { partOnly } from '#content/words/part.ts';
+import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { Link } from '#ui/controls/link.tsx';

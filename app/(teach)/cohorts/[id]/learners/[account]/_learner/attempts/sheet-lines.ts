@@ -5,7 +5,7 @@ import { isGivenUp } from '#content/standing/evidence.ts';
 import { findKata } from '#content/catalogue.ts';
 import type { WritingItem } from '#content/standing/work.ts';
 import { stagesHeld } from '#content/trouble/progress.ts';
-import { partOnly } from '#content/words/part.ts';
+import { partOnly } from '#content/words/verdict-titles.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import type { SheetAttempt, SheetSubmission } from '#server/learner/sheet.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';

@@ -1,0 +1,67 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { catalogue, findKata, requiredKatas } from './catalogue.ts';
+import type { Kata } from './kata-definition/kata.ts';
+import { standard, standingOf } from './standing/standard.ts';
+import { accepted, analysis, argument, attempt, explanation, submission } from './testing/work-items.ts';
+
+const payments = attempt('idempotent-payments', 'timed');
+const completed = [
+  submission(attempt('logical-clocks', 'timed')),
+  submission(attempt('logical-clocks', 'from-memory')),
+  submission(attempt('raft-election', 'timed'), { bonus: ['partition-majority-elects'] }),
+  submission(payments),
+  argument(payments),
+  ...['a', 'b'].map((incident) => analysis(attempt('outage-postmortem', 'timed', { incident }), { review: accepted })),
+  ...requiredKatas.map((kata) => explanation(kata, { review: accepted })),
+];
+
+/** Loads the standard again, because it reads the catalogue while it loads. */
+async function standardWith(added: Kata) {
+  vi.resetModules();
+  const katas = [added, ...catalogue];
+  const find = (slug: string) => katas.find((kata) => kata.slug === slug);
+  vi.doMock('./catalogue.ts', () => ({ catalogue: katas, findKata: find }));
+  return import('./standing/standard.ts');
+}
+
+afterEach(() => {
+  vi.doUnmock('./catalogue.ts');
+  vi.resetModules();
+});
+
+test.each(['coming', 'open'] as const)('a new kata that is %s changes no one’s standing', async (status) => {
+  const later = await standardWith({ ...findKata('logical-clocks')!, slug: 'newcomer', status, required: false });
+  expect(later.standingOf(completed).met).toBe(5);
+  for (let done = 0; done <= completed.length; done++) {
+    const records = completed.slice(0, done);
+    expect(later.standingOf(records)).toEqual(standingOf(records));
+  }
+});
+
+// Failing this is the last warning before a change takes completion away from everyone who has it.
+test('the released standard keeps its katas, its numbers and its columns', () => {
+  expect(standard.map(({ number, column, katas }) => [number, column.id, ...katas].join(' '))).toEqual([
+    '1 clocks logical-clocks',
+    '2 raft raft-election',
+    '3 payments idempotent-payments',
+    '4 postmortems outage-postmortem',
+    '5 sentences logical-clocks raft-election idempotent-payments outage-postmortem',
+  ]);
+});
+
+test('each requirement asks only for work that its kata accepts', () => {
+  for (const { requirement, languages, prose, slug } of catalogue) {
+    if (requirement === undefined) continue;
+    if (requirement.demand === 'two-analyses') expect(prose, slug).toBe('analysis');
+    else expect(languages, slug).not.toEqual([]);
+    if (requirement.demand === 'pass-with-argument') expect(prose, slug).toBe('argument');
+  }
+});
+
+test('every required kata is open, so the standard can be met', () => {
+  for (const slug of requiredKatas) expect(findKata(slug)?.status, slug).toBe('open');
+});
+
+test('the requirements name required katas only', () => {
+  expect(new Set(standard.flatMap(({ katas }) => katas))).toEqual(new Set(requiredKatas));
+});

@@ -1,0 +1,130 @@
+/** A schedule as a counterexample stores it, and back. */
+import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
+import type { Hints } from '#grader/kit/scenario/scenario.ts';
+import { atMost, cannotReplay, sameData, type Entry } from '#grader/kit/world/schedule-data.ts';
+import type { Fate } from '#grader/sim/world/schedule.ts';
+import { cutsOf } from '../../world/links.ts';
+import { count, countOrNone, readWorld, time } from '../../world/read-world.ts';
+import { timeoutDrawnAnew } from '../rules/elections.ts';
+import { leaderElected, leaderStays, partitionMajorityElects } from '../rules/live.ts';
+import { withWorld, type RaftSchedule, type ScriptedMessage } from './schedule.ts';
+
+/**
+ * Omits liveness, `comparesTimeouts` and the network's rates, which `fromData` gets from the rule and the origin. It
+ * also omits triggers and scripted moves: a schedule that is written out has none.
+ */
+export function asData({ world, peers }: RaftSchedule): ScheduleEntry[] {
+  const disks = world.disks.flatMap((disk, node): ScheduleEntry[] =>
+    disk === null ? [] : [{ kind: 'disk', node, term: disk.term, vote: disk.vote, log: [...disk.log] }],
+  );
+  const said = peers.kind === 'replayed' ? peers.messages : [];
+  return [
+    {
+      kind: 'world',
+      ids: [...world.ids],
+      seed: world.seed,
+      commonDraws: world.commonDraws,
+      ...(world.drawsOf === undefined ? {} : { drawsOf: [...world.drawsOf] }),
+      delayMs: world.network.delayMinMs,
+      calmAt: world.calmAt,
+      endAt: world.endAt,
+      scripted: peers.kind !== 'submission',
+    },
+    ...disks,
+    ...world.faults.map((fault) => ({ ...fault })),
+    ...said.map(({ at, from, message }) => ({ kind: 'message', at, from, ...message })),
+    ...(world.fates ?? []).map(fateAsData),
+  ];
+}
+
+function fateAsData({ from, to, nth, outcome, duplicate }: Fate): ScheduleEntry {
+  const again: Record<string, number> = duplicate === undefined ? {} : { again: duplicate };
+  if (outcome === 'drop') return { kind: 'drop', from, to, nth, ...again };
+  return { kind: 'delay', from, to, nth, ms: outcome, ...again };
+}
+
+/** This leaves room above every schedule of the suite. */
+const messagesMax = 10_000;
+
+/** Null unless the first entry describes a world. */
+export function fromData(entries: readonly Entry[], hints: Hints<RaftSchedule>): RaftSchedule | null {
+  const [head, ...rest] = entries;
+  if (head?.kind !== 'world') return null;
+  return unshrunk(entries, hints) ?? withLiveness(withComparison(readSchedule(head, rest), hints), hints);
+}
+
+const withComparison = (schedule: RaftSchedule, { invariant, origin }: Hints<RaftSchedule>): RaftSchedule =>
+  invariant === timeoutDrawnAnew.id || origin?.comparesTimeouts ? { ...schedule, comparesTimeouts: true } : schedule;
+
+const isLiveness = (invariant: string | undefined): boolean =>
+  [leaderElected, leaderStays, partitionMajorityElects].some(({ id }) => id === invariant);
+
+/**
+ * The origin, if the counterexample is that very schedule. That happens if it fails differently once it is written out,
+ * and its data then lacks the origin's triggers and moves.
+ */
+function unshrunk(entries: readonly Entry[], { invariant, origin }: Hints<RaftSchedule>): RaftSchedule | undefined {
+  if (origin === undefined || !sameData(entries, asData(origin))) return undefined;
+  // Shrinking keeps a cluster's end for a crash or a liveness rule, so there the same data usually means no fates left.
+  const keepsItsEnd = origin.liveness !== null && (invariant === undefined || isLiveness(invariant));
+  return keepsItsEnd ? undefined : origin;
+}
+
+function readSchedule(head: Entry, entries: readonly Entry[]): RaftSchedule {
+  const scripted = head.boolean('scripted');
+  const { said = [], rest = [] } = Object.groupBy(entries, ({ kind }) =>
+    scripted && kind === 'message' ? 'said' : 'rest',
+  );
+  const world = readWorld(head, rest);
+  const messages = said.map((entry) => readMessage(entry, world.ids));
+  return {
+    world: { ...world, moments: atMost(messagesMax, 'messages', messages).map(({ at }) => at) },
+    triggers: [],
+    peers: scripted ? { kind: 'replayed', messages } : { kind: 'submission' },
+    liveness: null,
+  };
+}
+
+function readMessage(entry: Entry, ids: readonly number[]): ScriptedMessage {
+  const from = entry.integer('from', [1, ids.length - 1]);
+  const type = entry.oneOf('type', ['RequestVote', 'RequestVoteReply', 'AppendEntries', 'AppendEntriesReply']);
+  const sender = entry.integer('sender', countOrNone);
+  const named = type.endsWith('Reply') ? -1 : ids[from];
+  if (sender !== named) entry.refuse(`sender must be ${named}, but is ${sender}`);
+  const message = {
+    type,
+    term: entry.integer('term', count),
+    sender,
+    lastLogIndex: entry.integer('lastLogIndex', count),
+    lastLogTerm: entry.integer('lastLogTerm', count),
+    granted: entry.boolean('granted'),
+    entries: entry.integer('entries', [0, 0]),
+  };
+  return { at: entry.number('at', time), from, to: 0, message };
+}
+
+/**
+ * Adds the watch over the calm, if the counterexample broke a liveness rule. When that watch begins depends on the
+ * network's longest delays, which only the origin has.
+ */
+function withLiveness(schedule: RaftSchedule, { invariant, origin }: Hints<RaftSchedule>): RaftSchedule {
+  if (!isLiveness(invariant)) return schedule;
+  const split = invariant === partitionMajorityElects.id;
+  const { ids, faults, network, calmAt, endAt } = schedule.world;
+  if (schedule.peers.kind !== 'submission') cannotReplay(`${invariant} needs a cluster without scripted peers`);
+  if (endAt < calmAt + 6_000 || faults.some(({ at }) => at > calmAt + 1))
+    cannotReplay(`${invariant} needs 6,000 ms without faults after calmAt`);
+
+  const unhealed = cutsOf(faults.toSorted((a, b) => a.at - b.at)).filter(({ until }) => until === undefined);
+  const reachesMajority = (node: number) => 2 * unhealed.filter(({ from }) => from === node).length < ids.length;
+  const connected = [...ids.keys()].filter((node) => !split || reachesMajority(node));
+  if (unhealed.some(({ from, to }) => connected.includes(from) && connected.includes(to)))
+    cannotReplay(`${invariant} needs nodes that can reach one another, but a link between them is never healed`);
+
+  if (origin === undefined) cannotReplay(`${invariant} needs the seed of the verdict that has this counterexample`);
+  const { delayMaxMs, spikeMs } = origin.world.network;
+  return {
+    ...withWorld(schedule, { network: { ...network, delayMaxMs, spikeMs } }),
+    liveness: { connected, rule: split ? 'partition-majority-elects' : 'leader-elected' },
+  };
+}
