@@ -1,15 +1,17 @@
 'use client';
 /** Starts and ends a desk's attempt, and keeps it up to date with the server's news. */
-import { useRef, useState } from 'react';
-import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
+import { useEffect, useRef, useState } from 'react';
+import { attemptNewsSchema, type AttemptNews } from '#contract/attempt/attempt-events.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { useNotices } from '../announcement/use-notices.ts';
 import type { EndAs } from './end-dialog.tsx';
-import { afterNews, phaseOf, type PageAttempt } from './page-attempt.ts';
-import { useAttemptNews } from './use-attempt-news.ts';
+import { afterNews, phaseOf, timingOf, type PageAttempt } from './page-attempt.ts';
+import { useEventStream } from '../browser/use-event-stream.ts';
+import type { EditorDraft } from '../draft/use-draft.ts';
+import { saveAtDeadline } from './deadline-saves.ts';
 import { useServerClock } from './use-countdown.ts';
-import { useRefresh } from '../browser/use-refresh.ts';
+import { useEffect, useRefresh } from '../browser/use-refresh.ts';
 
 type Answer = { kind: string; message?: string };
 /** The attempt that is now open: the requested one, or another that was already open. */
@@ -20,35 +22,38 @@ export interface AttemptActions {
   end(input: { attempt: string; as: EndAs }): Promise<Answer>;
 }
 
-export interface AttemptSettings {
-  kata: string;
-  /** The attempt at render time. Null if no attempt accepts work. */
-  given: PageAttempt | null;
-  /** Its state when the editor opened, which may be much later. Null until then. */
-  told: AttemptNews | null;
-  actions: AttemptActions;
-  onNews(news: AttemptNews): void;
-}
-
 const unreachable = 'Couldn’t reach the server. Nothing has changed.';
 
-export function useAttempt({ kata, given, told: toldFirst, actions, onNews }: AttemptSettings) {
+/**
+ * `given` is the attempt at render time, or null if none accepts work. Its `draft` hears of other editors' saves from
+ * here, and is saved around the deadline.
+ */
+export function useAttempt(kata: string, given: PageAttempt | null, draft: EditorDraft, actions: AttemptActions) {
   const { refreshing, refresh, refreshNow } = useRefresh();
   const [starting, setStarting] = useState<Mode | null>(null);
   const [ending, setEnding] = useState<EndAs | null>(null);
   const begun = useRef<Mode | null>(null);
   const [refusal, setRefusal] = useState<string | null>(null);
 
-  const heard = useAttemptNews(given?.id ?? null, (told) => {
-    onNews(told);
+  const [heard, setHeard] = useState<AttemptNews | null>(null);
+  useEventStream(given && `/api/attempts/${given.id}/events`, (state) => {
+    const told = attemptNewsSchema.safeParse(state).data;
+    if (!told) return;
+    setHeard(told);
+    void draft.follow(told.draft);
     // An end changes what the learner may see, and another attempt changes everything.
     if (told.state.kind === 'ended' && given?.state.kind !== 'ended') refresh();
     if (told.current !== null && told.current !== given?.id) refresh();
   });
-  const news = heard ?? toldFirst;
+  const news = heard ?? draft.told?.news;
   const attempt = given && news && given.state.kind !== 'ended' ? afterNews(given, news) : given;
   const notices = useNotices(given?.id, heard?.cohorts);
   const clock = useServerClock(given?.id ?? null, given?.serverNow ?? 0);
+  const deadlineMs = attempt && timingOf(attempt)?.deadlineMs;
+  const { flush } = draft;
+  useEffect(() => {
+    if (clock && deadlineMs) return saveAtDeadline(deadlineMs, { clock, after, save: () => void flush() });
+  }, [clock, deadlineMs, flush]);
 
   /** Resolves to whether it started; if not, `refusal` says why. Calls `onBegun` before the page shows the attempt. */
   const start = async (mode: Mode, onBegun?: (begun: Begun) => void, language?: Language): Promise<boolean> => {
@@ -103,6 +108,11 @@ export function useAttempt({ kata, given, told: toldFirst, actions, onNews }: At
     refuse: (message: string) => setRefusal(message),
     clearRefusal: () => setRefusal(null),
   };
+}
+
+function after(ms: number, work: () => void): () => void {
+  const timer = setTimeout(work, ms);
+  return () => clearTimeout(timer);
 }
 
 export type AttemptControls = ReturnType<typeof useAttempt>;

@@ -1,17 +1,16 @@
 'use client';
 /** Hooks that connect the page's clock and its countdown to the browser. */
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { serverTimeSchema } from '#contract/attempt/attempt-events.ts';
 import { countdownAt, untilNextSecond, type Countdown } from './countdown.ts';
-import { saveAtDeadline } from './deadline-saves.ts';
 import { createPageClock, type PageClock } from './server-clock.ts';
 import type { Timing } from './page-attempt.ts';
 
 /** A connection that died during a sleep never answers. Timing out lets the next request open a new one. */
-const patienceMs = 8000;
+const timeoutMs = 8000;
 
 async function askServer(attempt: string): Promise<number | null> {
-  const signal = AbortSignal.timeout(patienceMs);
+  const signal = AbortSignal.timeout(timeoutMs);
   const response = await fetch(`/api/attempts/${attempt}`, { cache: 'no-store', signal });
   return serverTimeSchema.safeParse(await response.json()).data?.serverNow ?? null;
 }
@@ -80,22 +79,4 @@ export function useCountdown({ deadlineMs, wholeMs }: Timing, clock: PageClock |
     };
   }, [clock, deadlineMs, wholeMs]);
   return countdown;
-}
-
-/** Saves around the deadline, and again if the deadline moves. */
-export function useDeadlineSaves(timing: Timing | null, clock: PageClock | null, save: () => void): void {
-  const latest = useRef(save);
-  useEffect(() => {
-    latest.current = save;
-  });
-  const deadlineMs = timing?.deadlineMs ?? null;
-  useEffect(() => {
-    if (!clock || deadlineMs === null) return;
-    return saveAtDeadline(deadlineMs, { clock, after: timeout, save: () => latest.current() });
-  }, [clock, deadlineMs]);
-}
-
-function timeout(ms: number, work: () => void): () => void {
-  const timer = setTimeout(work, ms);
-  return () => clearTimeout(timer);
 }

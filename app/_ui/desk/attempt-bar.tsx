@@ -6,7 +6,7 @@ import { attemptName } from '../attempt/mode-words.ts';
 import type { PageAttempt } from '../attempt/page-attempt.ts';
 import type { PageClock } from '../attempt/server-clock.ts';
 import { Timer, TimeRule } from '../attempt/timer.tsx';
-import type { Kept } from '../draft/draft-keeper.ts';
+import type { DraftState } from '../draft/draft-store.ts';
 import { OfflineBar } from './offline-bar.tsx';
 import { SavedState } from '../draft/saved-state.tsx';
 import { smallIcon } from '../signs/icon.ts';
@@ -17,7 +17,7 @@ import { Brand } from '../shell/brand.tsx';
 export interface ActiveAttempt {
   attempt: PageAttempt;
   clock: PageClock | null;
-  kept: Kept;
+  draft: DraftState;
 }
 
 interface AttemptBarProps {
@@ -50,12 +50,12 @@ export function AttemptBar({ title, href, active, buttons }: AttemptBarProps) {
           )}
           <span className="tag max-wide:hidden">{name}</span>
         </nav>
-        <SavedState kept={active.kept} />
-        <Timer attempt={active.attempt} clock={active.clock} drafted={active.kept.sync.known.revision > 0} />
+        <SavedState draft={active.draft} />
+        <Timer attempt={active.attempt} clock={active.clock} drafted={active.draft.sync.known.revision > 0} />
         {buttons && <span className="contents max-wide:hidden">{buttons}</span>}
       </header>
       <TimeRule attempt={active.attempt} clock={active.clock} />
-      <OfflineBar kept={active.kept} active={active} />
+      <OfflineBar draft={active.draft} active={active} />
     </>
   );
 }

@@ -7,7 +7,7 @@ import { StandaloneNotes } from '../prose/drafting/standalone-notes.tsx';
 export function MarkingHead(props: ComponentProps<typeof StandaloneNotes>) {
   return (
     <>
-      <OfflineBar kept={props.work.draft.kept} />
+      <OfflineBar draft={props.work.draft} />
       <div className="px-4 has-[.note]:pb-4">
         <StandaloneNotes {...props} />
       </div>

@@ -5,7 +5,7 @@
  */
 import { TriangleAlert, WifiOff } from 'lucide-react';
 import { smallIcon } from '../signs/icon.ts';
-import type { Kept } from '../draft/draft-keeper.ts';
+import type { DraftState } from '../draft/draft-store.ts';
 import { RefusalText } from '../controls/refusal-text.tsx';
 import type { PageClock } from '../attempt/server-clock.ts';
 import { timingOf, type PageAttempt, type Timing } from '../attempt/page-attempt.ts';
@@ -13,13 +13,13 @@ import { useCountdown } from '../attempt/use-countdown.ts';
 import { troubleOf } from '../draft/draft-sync.ts';
 
 interface OfflineBarProps {
-  kept: Kept;
+  draft: DraftState;
   /** The attempt, if there is one. It may have a deadline. */
   active?: { attempt: PageAttempt; clock: PageClock | null };
 }
 
-export function OfflineBar({ kept, active }: OfflineBarProps) {
-  const said = wordsOf(kept);
+export function OfflineBar({ draft, active }: OfflineBarProps) {
+  const said = wordsOf(draft);
   if (said === null) return null;
   const { head, text, offline } = said;
   const Glyph = offline ? WifiOff : TriangleAlert;
@@ -42,7 +42,7 @@ function ClockWords({ timing, attempt, clock }: { timing: Timing; attempt: PageA
     : 'Time is up. Work saved before the deadline is submitted, and later changes will be kept as overtime.';
 }
 
-function wordsOf({ sync, inBrowser }: Kept): { head: string; text: string; offline: boolean } | null {
+function wordsOf({ sync, inBrowser }: DraftState): { head: string; text: string; offline: boolean } | null {
   if (sync.kind === 'too-large') return { head: 'Too large', text: sync.message, offline: false };
   const trouble = troubleOf(sync);
   if (trouble === null) return null;

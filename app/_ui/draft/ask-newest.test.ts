@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { NewestDraft } from '#contract/attempt/newest-draft.ts';
-import { askBeforeOpening, readNewest, type Newest } from './ask-newest.ts';
+import { readNewest } from './ask-newest.ts';
 
 const tab = '01999999-0000-7000-8000-000000000000';
 const draft = { revision: 4, tab, language: null, source: '', prose: { sentence: 'One.' }, savedAt: 9 };
@@ -29,7 +29,7 @@ test('an attempt’s newest draft comes with the work in every language and how 
   expect(read(200, { draft: null, work, attempt })).toEqual({ kind: 'nothing', attempt });
 });
 
-test('a leisure text is either a bare draft or already submitted', () => {
+test('a standalone text is either a bare draft or already submitted', () => {
   expect(read(200, draft)).toMatchObject({ kind: 'known', work: { prose: { sentence: 'One.' } }, attempt: null });
   expect(read(410, null)).toEqual({ kind: 'ended' });
 });
@@ -38,17 +38,4 @@ test('a server in trouble may still answer; one that says no is not asked again'
   for (const status of [429, 500, 502, 503]) expect(read(status, null)).toEqual({ kind: 'unanswered' });
   expect(read(200, { a: 'captive portal' })).toEqual({ kind: 'unanswered' });
   for (const status of [401, 403, 404]) expect(read(status, null)).toEqual({ kind: 'nothing', attempt: null });
-});
-
-test('an opening editor leaves alone the copy of one that started during its request', async () => {
-  const living = new Set<string>();
-  const asked = new Promise<Newest>((resolve) =>
-    setImmediate(() => {
-      living.add('another');
-      resolve({ kind: 'unanswered' });
-    }),
-  );
-  const livingTabs = () => Promise.resolve(new Set(living));
-  const opening = await askBeforeOpening(asked, livingTabs(), livingTabs);
-  expect(opening.living).toContain('another');
 });

@@ -7,19 +7,19 @@ import type { ServerDraft } from './draft-sync.ts';
 import { draftFor, languageFor } from './prose-language.ts';
 
 export type Newest =
-  /** `attempt` is the attempt's state; null for a leisure draft. */
+  /** `attempt` is the attempt's state; null for a standalone draft. */
   | { kind: 'known'; draft: ServerDraft; work: Work; attempt: AttemptNews | null }
   /** Nothing is saved yet, or nothing that may be seen now. */
   | { kind: 'nothing'; attempt: AttemptNews | null }
-  /** The leisure text was submitted. */
+  /** The standalone text was submitted. */
   | { kind: 'ended' }
   /** The server did not answer, but a retry may work. */
   | { kind: 'unanswered' };
 
-/** Never rejects: silence for `patienceMs` gives `unanswered`. `language` is the editor's own, or null for prose. */
-export async function askNewest(address: string, language: Language | null, patienceMs: number): Promise<Newest> {
+/** Never rejects: silence for `timeoutMs` gives `unanswered`. `language` is the editor's own, or null for prose. */
+export async function askNewest(address: string, language: Language | null, timeoutMs: number): Promise<Newest> {
   try {
-    const response = await fetch(address, { cache: 'no-store', signal: AbortSignal.timeout(patienceMs) });
+    const response = await fetch(address, { cache: 'no-store', signal: AbortSignal.timeout(timeoutMs) });
     return readNewest(response.status, await response.json().catch(() => null), language);
   } catch {
     return { kind: 'unanswered' };
@@ -27,7 +27,7 @@ export async function askNewest(address: string, language: Language | null, pati
 }
 
 /**
- * Interprets the server's answer. An attempt's draft comes with the work in every language; a leisure draft comes
+ * Interprets the server's answer. An attempt's draft comes with the work in every language; a standalone draft comes
  * alone.
  */
 export function readNewest(status: number, body: unknown, language: Language | null): Newest {
@@ -49,17 +49,4 @@ export function readNewest(status: number, body: unknown, language: Language | n
   if (!alone) return { kind: 'unanswered' };
   const work = { language, sources: {}, prose: alone.prose };
   return { kind: 'known', draft: draftFor(language, alone), work, attempt: null };
-}
-
-/**
- * Fetches what an editor needs to open: the newest draft, and the living editors. It lists those last, because another
- * editor may start while the request is in flight, and its copy must not be inherited.
- */
-export async function askBeforeOpening(
-  asked: Promise<Newest>,
-  restored: Promise<unknown>,
-  livingTabs: () => Promise<Set<string>>,
-): Promise<{ newest: Newest; living: Set<string> }> {
-  const [newest] = await Promise.all([asked, restored]);
-  return { newest, living: await livingTabs() };
 }

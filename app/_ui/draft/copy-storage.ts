@@ -50,15 +50,15 @@ export const copyStorage = (): DurableStorage => (made ??= durableStorage(localS
  * Longer than any disk should take. Finding a copy only at the next opening is better than an editor that waits for
  * ever.
  */
-const patienceMs = 3000;
+const restoreTimeoutMs = 3000;
 
 /**
- * The editors that are open in this browser. If there are none, the browser may have been killed, so this first
- * restores its copies from disk.
+ * Restores the copies from disk if no editor is open, because the browser may have been killed. Resolves to the open
+ * editors.
  */
-export async function livingAfterRestore(): Promise<Set<string>> {
-  const living = await livingTabs();
+export async function restoreCopies(): Promise<Set<string>> {
+  const living = await livingTabs.list();
   if (living.size === 0)
-    await Promise.race([copyStorage().restore(), new Promise((resolve) => setTimeout(resolve, patienceMs))]);
+    await Promise.race([copyStorage().restore(), new Promise((resolve) => setTimeout(resolve, restoreTimeoutMs))]);
   return living;
 }

@@ -9,21 +9,20 @@ import { Button } from '../controls/button.tsx';
 import { compareLines } from '../text/line-difference.ts';
 import { Modal } from '../controls/modal.tsx';
 import { LocalTime } from '../time/local-time.tsx';
-import type { DraftContent, ServerDraft } from './draft-sync.ts';
+import type { ServerDraft } from './draft-sync.ts';
+import { contentIn } from './unsaved-languages.ts';
+import type { EditorDraft } from './use-draft.ts';
 import { MergeView } from './merge-view.tsx';
-import { RefusalText } from '../controls/refusal-text.tsx';
+import { RefusalNote } from '../controls/refusal-text.tsx';
 
 interface DivergedDialogProps {
   theirs: ServerDraft;
-  mine: DraftContent;
+  draft: EditorDraft;
   pasteOff: boolean;
-  /** Keeps this text over theirs. */
-  onKeep(merged: DraftContent): void;
-  /** Takes their version. Resolves to an error message, or null. */
-  onTakeTheirs(): Promise<string | null>;
 }
 
-export function DivergedDialog({ theirs, mine, pasteOff, onKeep, onTakeTheirs }: DivergedDialogProps) {
+export function DivergedDialog({ theirs, draft, pasteOff }: DivergedDialogProps) {
+  const mine = contentIn(draft.work);
   const id = useId();
   const [comparing, setComparing] = useState(false);
   const [taking, setTaking] = useState(false);
@@ -31,7 +30,7 @@ export function DivergedDialog({ theirs, mine, pasteOff, onKeep, onTakeTheirs }:
   const [lines] = useState(() => compareLines(theirs.content.source, mine.source).edited);
   const take = async () => {
     setTaking(true);
-    setRefusal(await onTakeTheirs());
+    setRefusal(await draft.takeTheirs());
     setTaking(false);
   };
   return (
@@ -48,11 +47,7 @@ export function DivergedDialog({ theirs, mine, pasteOff, onKeep, onTakeTheirs }:
           {lines > 0 && `, and this tab differs by ${counted(lines, 'line')}`}. Whichever version you keep, the other
           stays in the attempt’s history.
         </p>
-        {refusal && (
-          <p className="note note-ochre mt-3" role="alert">
-            <RefusalText message={refusal} />
-          </p>
-        )}
+        <RefusalNote message={refusal} className="mt-3" />
         {comparing ? (
           <MergeView
             key={theirs.revision}
@@ -60,7 +55,7 @@ export function DivergedDialog({ theirs, mine, pasteOff, onKeep, onTakeTheirs }:
             mine={mine}
             pasteOff={pasteOff}
             taking={taking}
-            onKeep={onKeep}
+            onKeep={draft.keepMerged}
             onTakeTheirs={() => void take()}
           />
         ) : (
@@ -68,7 +63,7 @@ export function DivergedDialog({ theirs, mine, pasteOff, onKeep, onTakeTheirs }:
             <Button look="primary" data-first-focus onClick={() => setComparing(true)}>
               Compare and merge
             </Button>
-            <Button disabled={taking} onClick={() => onKeep(mine)}>
+            <Button disabled={taking} onClick={() => draft.keepMerged(mine)}>
               Keep this version
             </Button>
             <Button disabled={taking} onClick={() => void take()}>

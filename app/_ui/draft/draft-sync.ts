@@ -79,6 +79,13 @@ export const pauseMs = 1000;
 export const typingMs = 10_000;
 const retryMs = [2_000, 4_000, 8_000, 15_000, 30_000];
 
+export const knownOf = (server: Known | null): Known => ({
+  revision: server?.revision ?? 0,
+  savedAt: server?.savedAt ?? null,
+});
+
+export const cleanAt = (server: Known | null): DraftSync => ({ kind: 'clean', known: knownOf(server) });
+
 const touched = (unsaved: Unsaved | null, at: number): Unsaved => ({ firstAt: unsaved?.firstAt ?? at, lastAt: at });
 
 /** Makes a save due without waiting for a pause. `since` is the time of the first unsaved change. */
@@ -185,6 +192,9 @@ export function saveDueAt(state: DraftSync): number | null {
 export const troubleOf = (state: DraftSync): Trouble | null =>
   state.kind === 'offline' || state.kind === 'saving' ? state.trouble : null;
 
+/** Whether the editor matches the server, which still accepts saves. */
+export const isSaved = ({ kind }: DraftSync): boolean => kind === 'clean' || kind === 'saved';
+
 /** Whether the editor holds text that the server lacks, which this browser must therefore keep. */
 export const isUnsaved = (state: DraftSync): boolean =>
-  state.kind === 'ended' ? state.unsaved !== null : state.kind !== 'clean' && state.kind !== 'saved';
+  state.kind === 'ended' ? state.unsaved !== null : !isSaved(state);

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import type { Newest } from './ask-newest.ts';
 import { createFollower } from './follower.ts';
 
@@ -9,36 +9,34 @@ const found = (revision: number): Newest => ({
   attempt: null,
 });
 
+afterEach(() => void vi.useRealTimers());
+
 /** An editor at revision 3, with a server and a clock that the test drives. */
-function bench() {
+function openEditor() {
   const editor = { revision: 3, typed: false, ended: false };
   const asked: ((answer: Newest) => void)[] = [];
-  let due: (() => void) | null = null;
+  vi.useFakeTimers();
   const follower = createFollower({
     isBehind: (revision) => !editor.typed && revision > editor.revision,
     ask: () => new Promise((answer) => asked.push(answer)),
     take: ({ draft }) => void (editor.revision = draft.revision),
     end: () => void (editor.ended = true),
-    after(_ms, work) {
-      due = work;
-      return () => void (due = null);
-    },
   });
   return {
     editor,
     asked,
     follower,
-    isWaiting: () => due !== null,
-    pass: () => due?.(),
+    isWaiting: () => vi.getTimerCount() > 0,
+    pass: () => vi.runOnlyPendingTimers(),
     async answer(answer: Newest) {
       asked.at(-1)!(answer);
-      await new Promise((resolve) => setImmediate(resolve));
+      await vi.advanceTimersByTimeAsync(0);
     },
   };
 }
 
 test('an editor that is behind gets the newest revision, and one that is not asks nothing', async () => {
-  const { editor, asked, follower, answer } = bench();
+  const { editor, asked, follower, answer } = openEditor();
   await follower.follow(3);
   expect(asked).toHaveLength(0);
   void follower.follow(4);
@@ -49,7 +47,7 @@ test('an editor that is behind gets the newest revision, and one that is not ask
 });
 
 test('a server that does not answer is asked again until it does', async () => {
-  const { editor, asked, follower, answer, pass, isWaiting } = bench();
+  const { editor, asked, follower, answer, pass, isWaiting } = openEditor();
   void follower.follow(Infinity);
   await answer({ kind: 'unanswered' });
   expect(isWaiting()).toBe(true);
@@ -62,7 +60,7 @@ test('a server that does not answer is asked again until it does', async () => {
 });
 
 test('text typed while the answer is in flight is not replaced', async () => {
-  const { editor, follower, answer } = bench();
+  const { editor, follower, answer } = openEditor();
   void follower.follow(4);
   editor.typed = true;
   await answer(found(4));
@@ -70,7 +68,7 @@ test('text typed while the answer is in flight is not replaced', async () => {
 });
 
 test('news that comes while an answer is on its way is not lost', async () => {
-  const { editor, asked, follower, answer } = bench();
+  const { editor, asked, follower, answer } = openEditor();
   void follower.follow(4);
   void follower.follow(6);
   await answer(found(4));
@@ -80,14 +78,14 @@ test('news that comes while an answer is on its way is not lost', async () => {
 });
 
 test('an editor learns that its text was handed in before anybody writes on in it', async () => {
-  const { editor, follower, answer, isWaiting } = bench();
+  const { editor, follower, answer, isWaiting } = openEditor();
   void follower.follow(Infinity);
   await answer({ kind: 'ended' });
   expect([editor.ended, isWaiting()]).toEqual([true, false]);
 });
 
 test('nothing is put into an editor that is gone', async () => {
-  const { editor, follower, answer } = bench();
+  const { editor, follower, answer } = openEditor();
   void follower.follow(4);
   follower.stop();
   await answer(found(4));

@@ -12,8 +12,6 @@ export interface FollowerPorts {
   take(newest: Extract<Newest, { kind: 'known' }>): void;
   /** The text was submitted, and accepts no more saves. */
   end(): void;
-  /** Calls `work` after `ms`. The returned function cancels that. */
-  after(ms: number, work: () => void): () => void;
 }
 
 export interface Follower {
@@ -29,16 +27,16 @@ export interface Follower {
 
 const retryMs = 5000;
 
-export function createFollower({ isBehind, ask, take, end, after }: FollowerPorts): Follower {
+export function createFollower({ isBehind, ask, take, end }: FollowerPorts): Follower {
   /** The highest revision that was reported but not yet requested. */
   let told: number | null = null;
   let asking: Promise<void> | null = null;
   let stopped = false;
-  let cancel = () => {};
+  let retry: ReturnType<typeof setTimeout> | undefined;
 
   async function catchUp(): Promise<void> {
     while (told !== null && !stopped) {
-      cancel();
+      clearTimeout(retry);
       const wanted = told;
       told = null;
       if (!isBehind(wanted)) continue;
@@ -46,7 +44,7 @@ export function createFollower({ isBehind, ask, take, end, after }: FollowerPort
       if (stopped) return;
       if (newest.kind === 'unanswered') {
         told = Math.max(wanted, told ?? 0);
-        cancel = after(retryMs, tryNow);
+        retry = setTimeout(tryNow, retryMs);
         return;
       }
       if (newest.kind === 'ended') return end();
@@ -65,7 +63,7 @@ export function createFollower({ isBehind, ask, take, end, after }: FollowerPort
     tryNow,
     stop() {
       stopped = true;
-      cancel();
+      clearTimeout(retry);
     },
   };
 }

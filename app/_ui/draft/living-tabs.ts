@@ -17,25 +17,24 @@ export function newTabName(): string {
 /** Browsers offer locks only in secure contexts. */
 const locks = (): LockManager | undefined => (navigator as { locks?: LockManager }).locks;
 
-export const canTellWhoLives = (): boolean => locks() !== undefined;
+export const livingTabs = {
+  canTell: (): boolean => locks() !== undefined,
+  /** Marks this editor as alive until the returned function is called or the page closes. */
+  join(tab: string): () => void {
+    let end = () => {};
+    const ended = new Promise<void>((resolve) => (end = resolve));
+    locks()
+      ?.request(root + tab, () => ended)
+      .catch(() => undefined);
+    return end;
+  },
+  /** Empty if the browser cannot tell, so that a dead editor's copy is never skipped. */
+  async list(): Promise<Set<string>> {
+    const all = await locks()
+      ?.query()
+      .catch(() => null);
+    return new Set(all?.held?.flatMap(({ name }) => (name?.startsWith(root) ? [name.slice(root.length)] : [])));
+  },
+};
 
-/** Marks this editor as alive until the returned function is called or the page closes. */
-export function live(tab: string): () => void {
-  let end = () => {};
-  const ended = new Promise<void>((resolve) => (end = resolve));
-  locks()
-    ?.request(root + tab, () => ended)
-    .catch(() => undefined);
-  return end;
-}
-
-/** The living editors. Empty if the browser cannot tell, so that a dead editor's copy is never skipped. */
-export async function livingTabs(): Promise<Set<string>> {
-  const held =
-    (
-      await locks()
-        ?.query()
-        .catch(() => null)
-    )?.held ?? [];
-  return new Set(held.flatMap(({ name }) => (name?.startsWith(root) ? [name.slice(root.length)] : [])));
-}
+export type LivingTabs = typeof livingTabs;

@@ -140,8 +140,8 @@ test('copies of other attempts go once the server has them; unsaved ones stay, h
 
 test('copies of a text outside an attempt are apart from those of attempts, which are swept without them', () => {
   const storage = new FakeStorage();
-  const sentence = { account: 'ada', leisure: { kind: 'explanation', kata: 'raft-election' } } as const;
-  const again = { account: 'ada', leisure: { kind: 'again', writing: 'w1' } } as const;
+  const sentence = { account: 'ada', standalone: { kind: 'explanation', kata: 'raft-election' } } as const;
+  const again = { account: 'ada', standalone: { kind: 'again', writing: 'w1' } } as const;
   keepCopy(storage, sentence, copy());
   keepCopy(storage, again, copy({ tab: 'b', unsaved: false }));
   expect(readCopies(storage, sentence).map(({ tab }) => tab)).toEqual(['a']);
@@ -154,7 +154,7 @@ test('copies of a text outside an attempt are apart from those of attempts, whic
 });
 
 test('a storage event reports only another tab’s save of the same work', () => {
-  const sentence = { account: 'ada', leisure: { kind: 'explanation', kata: 'raft-election' } } as const;
+  const sentence = { account: 'ada', standalone: { kind: 'explanation', kata: 'raft-election' } } as const;
   const hear = (of: typeof owner | typeof sentence, changes: Partial<LocalCopy>) => {
     const storage = new FakeStorage();
     keepCopy(storage, of, copy(changes));

@@ -35,14 +35,14 @@ export type LocalCopy = z.infer<typeof copySchema>;
 export type DraftStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem' | 'key' | 'length'>;
 
 /**
- * The attempt or leisure text that a copy belongs to. `account` is an id, so that two people who share a browser never
+ * The attempt or standalone text that a copy belongs to. `account` is an id, so that two people who share a browser never
  * see each other's copies.
  */
-export type CopyOwner = { account: string } & ({ attempt: string } | { leisure: StandaloneText });
+export type CopyOwner = { account: string } & ({ attempt: string } | { standalone: StandaloneText });
 
 const rootOf = (owner: CopyOwner): string => ('attempt' in owner ? 'quorum-dojo/draft/' : 'quorum-dojo/leisure/');
 const prefixOf = (owner: CopyOwner): string =>
-  `${rootOf(owner)}${owner.account}/${'attempt' in owner ? owner.attempt : standaloneName(owner.leisure)}/`;
+  `${rootOf(owner)}${owner.account}/${'attempt' in owner ? owner.attempt : standaloneName(owner.standalone)}/`;
 
 /**
  * Replaces this tab's copy. If the browser refuses, frees space by deleting saved copies of other work and retries;

@@ -113,7 +113,7 @@ test('a draft that an older version of the site left in this browser still opens
       { ...written, sources: { typescript: 'of an attempt' }, prose: null },
     ],
     [
-      { account: 'ada', leisure: { kind: 'explanation', kata: 'raft-election' } },
+      { account: 'ada', standalone: { kind: 'explanation', kata: 'raft-election' } },
       'quorum-dojo/leisure/ada/explanation/raft-election/dead',
       { ...written, sources: {}, prose: { sentence: 'a sentence' }, beside: [] },
     ],

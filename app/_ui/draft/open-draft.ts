@@ -3,7 +3,7 @@
  * are no longer needed.
  */
 import type { Language } from '#contract/language/languages.ts';
-import type { DraftSync, ServerDraft } from './draft-sync.ts';
+import { cleanAt, knownOf, type DraftSync, type ServerDraft } from './draft-sync.ts';
 import {
   dropCopy,
   isHeldBy,
@@ -57,7 +57,7 @@ export function openDraft(opening: Opening): OpenedDraft {
     .filter((copy) => !living.has(copy.tab))
     .map((copy) => copyFor(work.language, copy));
   const recovered = recover(server, copies);
-  const known = { revision: server?.revision ?? 0, savedAt: server?.savedAt ?? null };
+  const known = knownOf(server);
   const unsavedMs = recovered.kind === 'server' ? 0 : (recovered.copy.unsavedMs ?? 0);
   const unsaved = { firstAt: now - unsavedMs, lastAt: now };
   const adopt = ({ language, sources, prose, beside, shown = language }: LocalCopy) => ({
@@ -72,9 +72,8 @@ export function openDraft(opening: Opening): OpenedDraft {
       case 'server': {
         const beside = otherSources(copies.filter(({ base }) => base >= known.revision));
         const sources = { ...work.sources, ...beside, ...sourcesOf(contentIn(work)) };
-        const sync = { kind: 'clean', known } as const;
         const shown = lookedAt(copies, known.revision, work.language) ?? work.language;
-        return { ...work, sources, beside: [], shown, sync, recovered: false, heirOf: null };
+        return { ...work, sources, beside: [], shown, sync: cleanAt(server), recovered: false, heirOf: null };
       }
       case 'copy': {
         const { base, tab: heirOf } = recovered.copy;
@@ -90,19 +89,8 @@ export function openDraft(opening: Opening): OpenedDraft {
   })();
   // Write the copy under the new name before deleting the old one.
   const { language, sources, prose, beside, shown, sync } = opened;
-  const own = {
-    tab,
-    base: sync.known.revision,
-    unsaved: opened.recovered,
-    changedAt: wallNow,
-    unsavedMs,
-    language,
-    sources,
-    prose,
-    beside: [...beside],
-    shown,
-  };
-  if (keepCopy(storage, owner, own))
+  const own = { tab, base: sync.known.revision, unsaved: opened.recovered, changedAt: wallNow, unsavedMs };
+  if (keepCopy(storage, owner, { ...own, language, sources, prose, beside, shown }))
     for (const copy of copies) if (isHeld(copy, opened, server)) dropCopy(storage, owner, copy.tab);
   return opened;
 }

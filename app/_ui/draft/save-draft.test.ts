@@ -46,7 +46,7 @@ test('an answer of a proxy’s, or of no kind at all, is trouble that may pass',
 
 test('each kind of work has its own URL-safe address', () => {
   expect(draftAddress({ account: 'ada', attempt })).toBe(`/api/drafts/${attempt}`);
-  const address = (leisure: StandaloneText) => draftAddress({ account: 'ada', leisure });
+  const address = (standalone: StandaloneText) => draftAddress({ account: 'ada', standalone });
   expect(address({ kind: 'explanation', kata: 'raft-election' })).toBe('/api/drafts/leisure/explanation/raft-election');
   expect(address({ kind: 'again', writing: attempt })).toBe(`/api/drafts/leisure/again/${attempt}`);
   expect(address({ kind: 'explanation', kata: '../x' })).toBe('/api/drafts/leisure/explanation/..%2Fx');

@@ -34,13 +34,13 @@ export type SaveAnswer =
   | { kind: 'failed'; trouble: Trouble };
 
 /** An answer that takes longer than this is not coming. */
-const patienceMs = 10_000;
+export const answerTimeoutMs = 10_000;
 const unreachable: SaveAnswer = { kind: 'failed', trouble: { kind: 'unreachable' } };
 const tooLarge: SaveAnswer = { kind: 'too-large', message: draftTooLarge };
 
 /** The URL for saving and reading this work's drafts. */
 export const draftAddress = (owner: CopyOwner): string =>
-  `/api/drafts/${'attempt' in owner ? owner.attempt : `leisure/${standaloneName(owner.leisure)}`}`;
+  `/api/drafts/${'attempt' in owner ? owner.attempt : `leisure/${standaloneName(owner.standalone)}`}`;
 
 /**
  * Saves a draft at its address. Never rejects: every failure becomes an answer. A request that is small enough outlives
@@ -56,7 +56,7 @@ export async function saveDraft(address: string, { tab, base, content, unsavedMs
       headers: { 'Content-Type': 'application/json' },
       body,
       keepalive: byteLength(body) <= keepaliveBytes,
-      signal: AbortSignal.timeout(patienceMs),
+      signal: AbortSignal.timeout(answerTimeoutMs),
     });
     return readAnswer(response.status, await response.json().catch(() => null), language);
   } catch {

@@ -3,7 +3,7 @@
 import { Check, CircleDashed, GitCompareArrows, Lock, TriangleAlert, WifiOff, type LucideIcon } from 'lucide-react';
 import { Status, type Tone } from '../signs/status.tsx';
 import { LocalTime } from '../time/local-time.tsx';
-import type { Kept } from './draft-keeper.ts';
+import type { DraftState } from './draft-store.ts';
 import { isUnsaved, type Trouble } from './draft-sync.ts';
 
 interface Look {
@@ -19,15 +19,15 @@ interface Look {
   aloud?: string;
 }
 
-/** How a leisure text ends: prose is submitted; a judgement is sent, or there is nothing left to judge. */
+/** How a standalone text ends: prose is submitted; a judgement is sent, or there is nothing left to judge. */
 export type StandaloneEnd = 'submitted' | 'closed';
 
-/** `leisure` says how the text ends if it is outside an attempt, with no clock running. */
-export function SavedState({ kept, leisure }: { kept: Kept; leisure?: StandaloneEnd }) {
-  const { tone, glyph, word, more, aloud } = lookOf(kept, leisure);
-  const { revision, savedAt } = kept.sync.known;
+/** `standalone` says how the text ends if it is outside an attempt, with no clock running. */
+export function SavedState({ draft, standalone }: { draft: DraftState; standalone?: StandaloneEnd }) {
+  const { tone, glyph, word, more, aloud } = lookOf(draft, standalone);
+  const { revision, savedAt } = draft.sync.known;
   return (
-    <span className="saved" data-saved={kept.sync.kind} data-revision={revision} title={more}>
+    <span className="saved" data-saved={draft.sync.kind} data-revision={revision} title={more}>
       <Status tone={tone} glyph={glyph} small>
         {word}
       </Status>
@@ -39,7 +39,7 @@ export function SavedState({ kept, leisure }: { kept: Kept; leisure?: Standalone
   );
 }
 
-function lookOf({ sync, inBrowser }: Kept, leisure: StandaloneEnd | undefined): Look {
+function lookOf({ sync, inBrowser }: DraftState, standalone: StandaloneEnd | undefined): Look {
   if (!inBrowser && isUnsaved(sync) && sync.kind !== 'saving')
     return trouble(
       TriangleAlert,
@@ -56,9 +56,9 @@ function lookOf({ sync, inBrowser }: Kept, leisure: StandaloneEnd | undefined): 
     case 'dirty':
       return trouble(CircleDashed, 'Unsaved');
     case 'saving':
-      return sync.trouble ? notSaved(sync.trouble, leisure) : trouble(CircleDashed, 'Saving');
+      return sync.trouble ? notSaved(sync.trouble, standalone) : trouble(CircleDashed, 'Saving');
     case 'offline':
-      return notSaved(sync.trouble, leisure);
+      return notSaved(sync.trouble, standalone);
     case 'diverged':
       return trouble(GitCompareArrows, 'Changed elsewhere', 'choose a version', 'This draft was changed elsewhere.');
     case 'too-large':
@@ -68,22 +68,22 @@ function lookOf({ sync, inBrowser }: Kept, leisure: StandaloneEnd | undefined): 
         ? trouble(
             Lock,
             'Not included',
-            `${leisure ?? 'ended'}; kept in this browser`,
-            `${leisure ? `This was ${leisure} elsewhere.` : 'The attempt has ended.'} Your changes are kept in this browser.`,
+            `${standalone ?? 'ended'}; kept in this browser`,
+            `${standalone ? `This was ${standalone} elsewhere.` : 'The attempt has ended.'} Your changes are kept in this browser.`,
           )
-        : { tone: 'none', glyph: Lock, word: endWords[leisure ?? 'ended'] };
+        : { tone: 'none', glyph: Lock, word: endWords[standalone ?? 'ended'] };
   }
 }
 
 const endWords = { submitted: 'Submitted', closed: 'Closed', ended: 'Ended' } as const;
 
-function notSaved(what: Trouble, leisure: StandaloneEnd | undefined): Look {
+function notSaved(what: Trouble, standalone: StandaloneEnd | undefined): Look {
   if (what.kind === 'refused') return trouble(TriangleAlert, 'Not saved', 'kept in this browser', what.message);
   return trouble(
     WifiOff,
     'Offline',
     'kept in this browser',
-    `Offline. Your work is kept in this browser.${leisure ? '' : ' The clock is still running.'}`,
+    `Offline. Your work is kept in this browser.${standalone ? '' : ' The clock is still running.'}`,
   );
 }
 

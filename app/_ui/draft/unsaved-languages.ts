@@ -13,7 +13,7 @@ import type { DraftContent } from './draft-sync.ts';
  * left.
  */
 export interface EditorWork extends Work {
-  beside: readonly Language[];
+  beside: Language[];
 }
 
 /** Applies a change in `language`. `unsaved` says whether anything was unsaved before it. */
@@ -27,6 +27,14 @@ export function writeIn(
   const sources = { ...writing.sources, [language]: source };
   return { ...writing, language, sources, beside: without(left, language) };
 }
+
+/** Takes in a text from elsewhere. `others` holds newer text in other languages. */
+export const takeIn = (writing: EditorWork, theirs: DraftContent, others: Work['sources']): EditorWork => ({
+  ...writing,
+  language: theirs.language,
+  sources: { ...writing.sources, ...others, ...sourcesOf(theirs) },
+  prose: theirs.prose ?? writing.prose,
+});
 
 /** The text in one language, by default the last one written in. Prose has no source. */
 export const contentIn = (work: Work, language = work.language): DraftContent => ({

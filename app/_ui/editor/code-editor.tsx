@@ -14,7 +14,8 @@ export interface CodeEditorProps {
    * meanwhile.
    */
   options: () => Promise<EditorOptions | null>;
-  onReady(handle: EditorHandle): void;
+  /** Gets null when the editor goes. */
+  onReady(handle: EditorHandle | null): void;
   /** Shown instead of the loaded editor, which keeps its state. */
   cover: ReactNode;
   ref?: Ref<{ focus(): void }>;
@@ -46,6 +47,7 @@ export function CodeEditor({ language, options, onReady, cover, ref }: CodeEdito
     mountIt().catch(() => !gone && setLoading({ kind: 'failed', tries }));
     return () => {
       gone = true;
+      mount.current.onReady(null);
       handle.current?.dispose();
       handle.current = null;
     };

@@ -33,7 +33,7 @@ export function ActionBar({ review, keyInFront }: { review: ReviewState; keyInFr
 function Buttons({ review: { work, askReasons, send } }: { review: ReviewState }) {
   return (
     <>
-      <SavedState kept={work.draft.kept} leisure="closed" />
+      <SavedState draft={work.draft} standalone="closed" />
       <Button disabled={!work.open} onClick={() => askReasons(true)}>
         <span className="max-wide:hidden">Return with reasons</span>
         <span className="wide:hidden">Return</span>{' '}

@@ -2,7 +2,7 @@
 /** Reads this browser's copies of ended attempts, and compares them with the server's work. */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Prose } from '#contract/attempt/draft.ts';
-import { copyStorage, livingAfterRestore } from '#ui/draft/copy-storage.ts';
+import { copyStorage, restoreCopies } from '#ui/draft/copy-storage.ts';
 import { dropLeft, handOver, listLeft, type LeftCopy, type OverAttempt } from './left-behind.ts';
 import { newTabName } from '#ui/draft/living-tabs.ts';
 import type { DraftContent } from '#ui/draft/draft-sync.ts';
@@ -41,7 +41,7 @@ export function useLeftBehind(account: string, attempts: readonly OverAttempt[],
     settings.current = { attempts, compare };
   });
   const read = useCallback(async () => {
-    const living = await livingAfterRestore();
+    const living = await restoreCopies();
     const shelf = { storage: copyStorage(), account };
     const found: Left[] = [];
     for (const left of listLeft(shelf, settings.current.attempts, living)) {

@@ -52,7 +52,7 @@ export interface EditorHandle {
   source(language: Language): string | undefined;
   /** Replaces the shown source in one undo step. */
   replace(source: string): void;
-  /** Shows a source that was saved elsewhere. Ctrl Z does not undo this. */
+  /** Shows a source that was saved elsewhere. Ctrl Z does not undo this, and `onChange` does not report it. */
   take(language: Language, source: string): void;
   undo(): void;
   /** Formats the source in one undo step, and tells `onFormat` how it went. */
@@ -113,6 +113,9 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
   };
   const changed = (language: Language, source: string) => {
     options.onChange(language, source);
+    examineSoon();
+  };
+  const examineSoon = () => {
     clearTimeout(pause);
     pause = setTimeout(() => current.examine(), pauseMs);
   };
@@ -172,7 +175,7 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
       const model = solutions.get(language)?.model;
       if (!model) {
         sources = { ...sources, [language]: source };
-        return options.onChange(language, source);
+        return;
       }
       const [view, caret, before] = [editor.saveViewState(), editor.getPosition(), editor.getValue()];
       taking = true;
@@ -185,7 +188,7 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
       // The caret stays with its line, which the other tab may have moved.
       const line = caret && compareLines(before, editor.getValue()).lineNow(caret.lineNumber);
       if (line && line !== caret.lineNumber) editor.setPosition(caret.with(line));
-      changed(language, model.getValue());
+      examineSoon();
     },
     lock: (readOnly) => editor.updateOptions({ readOnly }),
     undo: () => editor.trigger('workbench', 'undo', null),

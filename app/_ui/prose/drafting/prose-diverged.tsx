@@ -3,8 +3,9 @@
 import { useId, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { Kept } from '#ui/draft/draft-keeper.ts';
-import type { DraftContent, ServerDraft } from '#ui/draft/draft-sync.ts';
+import { contentIn } from '#ui/draft/unsaved-languages.ts';
+import type { EditorDraft } from '#ui/draft/use-draft.ts';
+import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
@@ -13,13 +14,7 @@ import { choiceOf, choices, differences, merge, type Choice } from './merge-text
 import type { ProseShape } from './prose-shape.ts';
 
 interface ProseDivergedProps {
-  draft: {
-    kept: Kept;
-    read(): DraftContent;
-    keepMerged(merged: DraftContent): void;
-    /** Resolves to an error message, or null. */
-    takeTheirs(): Promise<string | null>;
-  };
+  draft: EditorDraft;
   /** The text's name in the dialog, such as "analysis" or "review". */
   what: string;
   shape: ProseShape;
@@ -31,12 +26,12 @@ const choiceNames: Record<Choice, string> = { theirs: 'Other version', mine: 'Th
 
 /** Renders nothing unless the draft has diverged. */
 export function ProseDiverged(props: ProseDivergedProps) {
-  const { sync } = props.draft.kept;
+  const { sync } = props.draft;
   return sync.kind === 'diverged' && <MergeDialog {...props} theirs={sync.theirs} />;
 }
 
 function MergeDialog({ draft, what, shape, hasHistory, theirs }: ProseDivergedProps & { theirs: ServerDraft }) {
-  const mine = draft.read();
+  const mine = contentIn(draft.work);
   const id = useId();
   const nameOf = (field: number): string => shape.names[field]!;
   const [left, right] = [shape.read(theirs.content.prose), shape.read(mine.prose)];

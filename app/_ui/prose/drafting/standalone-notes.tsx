@@ -1,5 +1,5 @@
 'use client';
-/** Notices above a leisure draft: that changes were restored, or that the draft is closed. */
+/** Notices above a standalone draft: that changes were restored, or that the draft is closed. */
 import { useEffect, useRef, type ReactNode } from 'react';
 import { buttonClass } from '#ui/controls/button.tsx';
 import type { StandaloneDraft } from './use-standalone-draft.ts';
@@ -20,7 +20,7 @@ export function StandaloneNotes({
   why = 'This has already been submitted.',
   children,
 }: StandaloneNotesProps) {
-  const { sync } = work.draft.kept;
+  const { sync } = work.draft;
   const over = sync.kind === 'ended';
   const note = useRef<HTMLDivElement>(null);
   // Someone typing further down would otherwise carry on in vain.
@@ -42,7 +42,7 @@ export function StandaloneNotes({
           {sync.unsaved && children}
         </div>
       )}
-      {work.recovered && !over && (
+      {work.draft.recovered && !over && (
         <p className="note mt-4">Restored unsaved changes from this browser. They appear below.</p>
       )}
     </div>

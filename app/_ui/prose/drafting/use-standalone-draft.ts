@@ -1,11 +1,9 @@
 'use client';
-/**
- * The draft of a leisure text, whether prose or a judgement. Follows saves made elsewhere, and saves before submitting.
- */
-import { useEffect, useRef, useState } from 'react';
+/** The draft of a text outside an attempt, whether prose or a judgement. Saves it before it is submitted. */
+import { useState } from 'react';
 import type { StandaloneText, Prose } from '#contract/attempt/draft.ts';
-import type { ServerDraft } from '#ui/draft/draft-sync.ts';
-import { savedElsewhere } from '#ui/draft/local-copy.ts';
+import { isSaved, type ServerDraft } from '#ui/draft/draft-sync.ts';
+import { unsavedWords } from '#ui/draft/unsaved-words.ts';
 import { useProseDraft } from './use-prose-draft.ts';
 
 export interface StandaloneDraftSettings {
@@ -19,58 +17,15 @@ export interface StandaloneDraftSettings {
   idle?: boolean;
 }
 
-const unsaved = 'Couldn’t save your latest changes. They’re kept in this browser. Try again.';
 const unreachable = 'Couldn’t reach the server. Your text is kept in this browser. Try again.';
 
 export function useStandaloneDraft({ account, text, server, begin, idle }: StandaloneDraftSettings) {
-  const owner = { account, leisure: text };
-  const work = useProseDraft({ owner, server, prose: server?.content.prose ?? begin, idle });
+  const work = useProseDraft({ account, standalone: text }, server, server?.content.prose ?? begin, idle);
   const { draft } = work;
   const [sending, setSending] = useState(false);
   const [refusal, setRefusal] = useState<string | null>(null);
   /** The text can be edited now. */
-  const open = work.ready && !sending && draft.kept.sync.kind !== 'ended';
-
-  const follow = useRef<{ owner: typeof owner; follow: typeof draft.follow }>(null);
-  useEffect(() => {
-    follow.current = { owner, follow: draft.follow };
-  });
-  useEffect(() => {
-    // Tabs in this browser notify each other. Work from other machines is fetched when this tab regains focus.
-    const onStorage = (event: StorageEvent) => void follow.current?.follow(savedElsewhere(follow.current.owner, event));
-    const onFocus = () => void follow.current?.follow('newest');
-    window.addEventListener('storage', onStorage);
-    window.addEventListener('focus', onFocus);
-    return () => {
-      window.removeEventListener('storage', onStorage);
-      window.removeEventListener('focus', onFocus);
-    };
-  }, []);
-
-  /**
-   * Resolves to the saved revision, or to the reason why the text cannot be submitted. The reason is null if the page
-   * already shows it.
-   */
-  const save = async (): Promise<{ revision: number } | { refusal: string | null }> => {
-    const sync = await draft.keeper?.flush();
-    switch (sync?.kind) {
-      case 'clean':
-      case 'saved':
-        return { revision: sync.known.revision };
-      case 'too-large':
-        return { refusal: sync.message };
-      // The page already shows a dialog for a conflict, and a note above a text that has ended.
-      case 'diverged':
-      case 'ended':
-        return { refusal: null };
-      case 'offline':
-        return { refusal: sync.trouble.kind === 'refused' ? sync.trouble.message : unreachable };
-      case 'dirty':
-      case 'saving':
-      case undefined:
-        return { refusal: unsaved };
-    }
-  };
+  const open = work.ready && !sending && draft.sync.kind !== 'ended';
 
   /**
    * Saves the text and passes it to `submit` with its revision (0 if nothing was ever saved). `submit` resolves to a
@@ -80,17 +35,17 @@ export function useStandaloneDraft({ account, text, server, begin, idle }: Stand
     if (!open) return false;
     setSending(true);
     setRefusal(null);
-    const saved = await save();
-    const refused =
-      'revision' in saved
-        ? await submit(draft.read().prose ?? {}, saved.revision).catch(() => unreachable)
-        : saved.refusal;
-    if ('revision' in saved && refused === null) {
+    const sync = await draft.flush();
+    const refused = isSaved(sync)
+      ? await submit(draft.current().work.prose ?? {}, sync.known.revision).catch(() => unreachable)
+      : unsavedWords(sync, unreachable);
+    if (refused === null) {
       draft.discard();
       return true;
     }
     setSending(false);
-    setRefusal(refused);
+    // The page already shows a dialog for a conflict, and a note above a text that has ended.
+    setRefusal(sync.kind === 'diverged' || sync.kind === 'ended' ? null : refused);
     // A newer revision may have caused the refusal.
     void draft.follow('newest');
     return false;
@@ -99,7 +54,7 @@ export function useStandaloneDraft({ account, text, server, begin, idle }: Stand
   const write = (change: (before: Prose) => Prose): void => {
     if (!open) return;
     setRefusal(null);
-    work.write(change);
+    draft.writeProse(change);
   };
   /** Clears the refusal once the user turns to another part of the page. */
   const dismiss = () => setRefusal(null);

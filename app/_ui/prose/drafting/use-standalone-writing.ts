@@ -18,7 +18,7 @@ export function useStandaloneWriting({ submit, ...settings }: StandaloneWritingS
   const router = useRouter();
   const { deliver, ...work } = useStandaloneDraft(settings);
 
-  const handIn = async () => {
+  const send = async () => {
     let id = '';
     const taken = await deliver(async (prose, revision) => {
       const answer = await submit(prose, revision);
@@ -28,5 +28,5 @@ export function useStandaloneWriting({ submit, ...settings }: StandaloneWritingS
     });
     if (taken) router.push(`/writings/${id}`);
   };
-  return { ...work, handIn };
+  return { ...work, submit: send };
 }

@@ -2,7 +2,7 @@
 /** The keys 1, 2 and 3 mark the current line and move to the next, except while the user types in a field. */
 import { useLayoutEffect, useRef } from 'react';
 import type { Mark, Marks, Rubric } from '#content/prose/rubric.ts';
-import { isShortcut } from '#ui/keyboard/shortcut.ts';
+import { isShortcut, isTyping } from '#ui/keyboard/shortcut.ts';
 import { markOrder, nextLine } from './marks.ts';
 
 export interface Marking {
@@ -35,9 +35,3 @@ export function useMarkKeys(marking: Marking | null): void {
     return () => window.removeEventListener('keydown', onKeyDown);
   }, []);
 }
-
-/** Whether a key press goes to a text field. Radio buttons and checkboxes don't count, because they ignore letters. */
-export const isTyping = (target: EventTarget | null): boolean =>
-  target instanceof HTMLElement &&
-  (target.matches('textarea, select, [contenteditable], input:not([type=radio], [type=checkbox])') ||
-    target.closest('.monaco-editor') !== null);

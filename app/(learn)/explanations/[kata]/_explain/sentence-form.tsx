@@ -49,7 +49,7 @@ export function SentenceForm({ account, kata, text, draft: server }: SentenceFor
   const sentence = shape.read(work.prose)[0]!;
   const check = checkSentence(sentence);
   const ready = check.kind === 'ready';
-  useShortcuts({ submit: () => void work.handIn() });
+  useShortcuts({ submit: () => void work.submit() });
   const { least, most } = explanationWords;
   return (
     <>
@@ -57,7 +57,7 @@ export function SentenceForm({ account, kata, text, draft: server }: SentenceFor
         className="mt-6"
         onSubmit={(event) => {
           event.preventDefault();
-          void work.handIn();
+          void work.submit();
         }}
       >
         <StandaloneNotes work={work} to={again ? `/writings/${text.writing}` : `/explanations/${kata}`} />
@@ -91,11 +91,11 @@ export function SentenceForm({ account, kata, text, draft: server }: SentenceFor
             {sending ? 'Submitting' : again ? 'Resubmit' : 'Submit'} <kbd translate="no">Ctrl ↵</kbd>
           </Button>
           <span className="grow" />
-          <SavedState kept={draft.kept} leisure="submitted" />
+          <SavedState draft={draft} standalone="submitted" />
         </p>
         {/* At the bottom, so that nothing moves when it appears. */}
         <div className="mt-4">
-          <OfflineBar kept={draft.kept} />
+          <OfflineBar draft={draft} />
         </div>
       </form>
       <ProseDiverged draft={draft} what="explanation" shape={shape} />

@@ -21,17 +21,8 @@ export function AttemptDialogs({ extraMinutes, ...props }: DialogProps & { extra
   const { kata, bench, ending } = props;
   const { controls, solution, passed } = bench;
   const { draft } = solution;
-  const { sync } = draft.kept;
-  if (sync.kind === 'diverged')
-    return (
-      <DivergedDialog
-        theirs={sync.theirs}
-        mine={draft.read()}
-        pasteOff={solution.pasteOff}
-        onKeep={draft.keepMerged}
-        onTakeTheirs={draft.takeTheirs}
-      />
-    );
+  if (draft.sync.kind === 'diverged')
+    return <DivergedDialog theirs={draft.sync.theirs} draft={draft} pasteOff={solution.pasteOff} />;
   if (controls.phase === null) return null;
   // A pass that arrives while one of the first two is open closes it.
   const mayLeave = controls.phase === 'open' && !passed;

@@ -29,7 +29,7 @@ export function useBenchCommands(kata: string, bench: BenchState, front: Front<P
   const replayed = useRef<ReplayChoice | undefined>(undefined);
   const viewing = useViewing(() => {
     // After Take over, code that eats memory can end the tab, so the draft must be kept somewhere else.
-    if (draft.keeper?.current().inBrowser === false) void draft.keeper.flush();
+    if (!draft.current().inBrowser) void draft.flush();
   });
   const viewed = active && viewing.viewed;
   const isAtCode = active !== null && solution.ready && viewed === null;
@@ -39,9 +39,9 @@ export function useBenchCommands(kata: string, bench: BenchState, front: Front<P
   const work = () => ({
     kata,
     language,
-    source: editor.current?.source(language) ?? '',
+    source: editor?.source(language) ?? '',
     attempt: active?.attempt.id,
-    unsavedMs: draft.keeper ? unsavedFor(draft.keeper.current().sync, performance.now()) : 0,
+    unsavedMs: unsavedFor(draft.current().sync, performance.now()),
   });
   const showResult = (name: VerdictTab) => {
     setTab(name);
@@ -53,7 +53,7 @@ export function useBenchCommands(kata: string, bench: BenchState, front: Front<P
   const submit = () => {
     if (!canSubmit) return;
     // Submitted code also becomes a revision in the draft's history.
-    void draft.keeper?.flush();
+    void draft.flush();
     jobs.submit(work());
     showResult('verdict');
   };
@@ -80,7 +80,7 @@ export function useBenchCommands(kata: string, bench: BenchState, front: Front<P
   const focusPane = (index: number) => {
     viewing.close();
     front.showNow((['prompt', 'code', 'verdict'] as const)[index]!);
-    [promptBody, editor, verdictBody][index]?.current?.focus();
+    [promptBody.current, editor, verdictBody.current][index]?.focus();
   };
   const showArgument = () => {
     flushSync(() => setEditorTab('argument'));

@@ -22,9 +22,9 @@ export function useEnding(kata: Kata, { controls, jobs, solution: { draft, langu
     controls.clearRefusal();
     setSavingFor(step);
     // A submission that the end overtook would land in practice, and the end would submit its code a second time.
-    const [sync] = await Promise.all([draft.keeper?.flush(), jobs.settled()]);
+    const [sync] = await Promise.all([draft.flush(), jobs.settled()]);
     setSavingFor(null);
-    return sync ? unsavedWords(sync) : null;
+    return unsavedWords(sync);
   };
   /** Resolves to whether the attempt has ended. */
   const end = async (as: EndAs): Promise<boolean> => {
@@ -49,7 +49,7 @@ export function useEnding(kata: Kata, { controls, jobs, solution: { draft, langu
   const start = async (mode: Mode) => {
     // Starting ends the open practice attempt, which must keep all its work too.
     const unsaved = await saveFor(mode);
-    if (unsaved !== null && draft.keeper?.current().sync.kind !== 'ended') return controls.refuse(unsaved);
+    if (unsaved !== null && draft.current().sync.kind !== 'ended') return controls.refuse(unsaved);
     if (await controls.start(mode, undefined, language)) ask(null);
   };
   const close = () => {

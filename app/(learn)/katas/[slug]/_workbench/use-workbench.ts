@@ -1,13 +1,12 @@
 'use client';
 /** The workbench's state: the attempt, the solution in its editor, and the jobs sent to the judge. */
 import { useState, type RefObject } from 'react';
-import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
-import { isFromMemory, timingOf } from '#ui/attempt/page-attempt.ts';
+import { isFromMemory, type PageAttempt } from '#ui/attempt/page-attempt.ts';
 import { focusMain, useArrivalFocus, useEndFocus } from '#ui/browser/use-arrival-focus.ts';
 import { useAttempt } from '#ui/attempt/use-attempt.ts';
-import { useDeadlineSaves } from '#ui/attempt/use-countdown.ts';
 import { useHintNotes } from '#ui/attempt/hints/use-hint-notes.ts';
 import { lacksArgument } from './lacks-argument.ts';
+import { useDraft, type EditorDraft } from '#ui/draft/use-draft.ts';
 import { useRemarks } from './jobs/use-followed-submission.ts';
 import { useJobs } from './jobs/use-jobs.ts';
 import { useRunHere } from './jobs/use-run-here.ts';
@@ -17,40 +16,24 @@ import type { WorkbenchProps } from './props/workbench-props.ts';
 
 export function useBench(props: WorkbenchProps, arrivals: RefObject<number>) {
   const { account, kata, actions, asked, attempt: given } = props;
-  // If the attempt expired before the page opened, the learner must ask to continue in overtime.
-  const [mayContinue, setMayContinue] = useState(given?.state.kind !== 'ended' || asked.overtime);
-  const [told, setTold] = useState<AttemptNews | null>(null);
-  const onAttempt = (news: AttemptNews) => {
-    setTold(news);
-    // The same applies if it expired before the editor opened, even though a stale page shows it as open.
-    if (!solution.isOpen && news.state.kind === 'ended' && given?.state.kind !== 'ended')
-      setMayContinue(asked.overtime);
-  };
   const texts = useKeptTexts(props.texts);
-  const solution = useSolution({
-    owner: { account, attempt: given?.id ?? '' },
+  const rendered = { server: given?.draft ?? null, work: props.work };
+  const draft = useDraft({ account, attempt: given?.id ?? '' }, rendered);
+  const solution = useSolution(draft, {
     kata,
-    server: given?.draft ?? null,
-    work: props.work,
+    rendered,
     materials: texts,
     pasteOff: given !== null && isFromMemory(given),
-    onAttempt,
   });
-  const { draft } = solution;
-  const controls = useAttempt({
-    kata: kata.slug,
-    given,
-    told,
-    actions,
-    onNews: (news) => void draft.follow(news.draft),
-  });
+  const controls = useAttempt(kata.slug, given, draft, actions);
   const { attempt, phase, clock } = controls;
   const jobs = useJobs(props, useRunHere(kata, attempt?.mode, solution));
   useRemarks(solution, jobs.submission.followed);
-  useDeadlineSaves(attempt && timingOf(attempt), clock, () => void draft.keeper?.flush());
 
-  const isWorking = attempt !== null && phase !== 'over' && mayContinue;
-  const focusWork = () => (isWorking ? solution.editor.current?.focus() : focusMain());
+  const cameLate = useCameLate(given, draft);
+  const [wantsOvertime, setWantsOvertime] = useState(asked.overtime);
+  const isWorking = attempt !== null && phase !== 'over' && (!cameLate || wantsOvertime);
+  const focusWork = () => (isWorking ? solution.editor?.focus() : focusMain());
   useArrivalFocus(arrivals, solution.ready || !isWorking, focusWork);
   useEndFocus(isWorking);
   const hintNotes = useHintNotes(account, attempt, actions.openHint);
@@ -62,15 +45,30 @@ export function useBench(props: WorkbenchProps, arrivals: RefObject<number>) {
     controls,
     jobs,
     /** Null while the start page replaces the desk. */
-    active: isWorking ? { attempt, clock, kept: draft.kept } : null,
+    active: isWorking ? { attempt, clock, draft } : null,
     hintNotes: isWorking ? hintNotes : null,
     /** The attempt's row in the history. */
     row,
     passed,
     /** It only remains to choose Finish. In overtime it is too late for a missing argument. */
     finished: passed && (phase !== 'open' || !lacksArgument(kata, solution.prose)),
-    continueInOvertime: phase === 'overtime' ? () => setMayContinue(true) : null,
+    continueInOvertime: phase === 'overtime' ? () => setWantsOvertime(true) : null,
   };
+}
+
+/**
+ * Whether the attempt ended before the learner could type, so that they must ask to continue in overtime. A stale page
+ * still shows such an attempt as open, and only its draft knows better.
+ */
+function useCameLate(given: PageAttempt | null, { told }: EditorDraft): boolean {
+  const shownEnded = given?.state.kind === 'ended';
+  const [cameLate, setCameLate] = useState(shownEnded);
+  const [seen, setSeen] = useState(told);
+  if (told !== seen) {
+    setSeen(told);
+    if (told?.beforeTyping && told.news.state.kind === 'ended' && !shownEnded) setCameLate(true);
+  }
+  return cameLate;
 }
 
 export type BenchState = ReturnType<typeof useBench>;

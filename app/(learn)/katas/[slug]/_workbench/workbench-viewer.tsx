@@ -25,7 +25,7 @@ interface BenchViewerProps {
 /** Render it before the workbench, so that the link to the main content finds the viewer's. */
 export function BenchViewer({ viewed, active, asks, foot, onBack }: BenchViewerProps) {
   useEffect(focusMain, []);
-  const timer = <Timer attempt={active.attempt} clock={active.clock} drafted={active.kept.sync.known.revision > 0} />;
+  const timer = <Timer attempt={active.attempt} clock={active.clock} drafted={active.draft.sync.known.revision > 0} />;
   const frame = { crumbs: [], attempt: { timer, onBack }, ownCode: viewed.code };
   return (
     <div className="viewer-cover">

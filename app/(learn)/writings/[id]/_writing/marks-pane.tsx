@@ -54,7 +54,7 @@ function SubmitMarks({ rubric, assessment: { work, marks, send } }: { rubric: Ru
   return (
     <div className="decide">
       <RefusalNote message={work.refusal} className="w-full" />
-      <SavedState kept={work.draft.kept} leisure="closed" />
+      <SavedState draft={work.draft} standalone="closed" />
       <span className="grow text-12 text-ink-2">{outcomeText(assess(rubric, marks))}</span>
       <Button
         look="primary"

@@ -44,14 +44,14 @@ export function EditorPane({ solution, kata, languages, warning, unreachable, ta
   const [wasReset, setWasReset] = useState<Language | null>(null);
   const { shown, onShow, argumentField } = tabs;
   const reset = () => {
-    editor.current?.replace(starter);
+    editor?.replace(starter);
     setWasReset(language);
     setAsking(false);
   };
   const undo = () => {
-    editor.current?.undo();
+    editor?.undo();
     setWasReset(null);
-    editor.current?.focus();
+    editor?.focus();
   };
   const inCode = shown === 'code';
   const beginning = solution.pasteOff ? 'signatures' : 'starter';
@@ -98,7 +98,7 @@ export function EditorPane({ solution, kata, languages, warning, unreachable, ta
         <CodeEditor
           language={solution.first}
           options={() => solution.editorOptions(settings)}
-          onReady={solution.onReady}
+          onReady={solution.setEditor}
           cover={awaited && <AwaitedLanguage language={language} failed={awaited.failed || unreachable} />}
         />
         <TypesLine solution={solution} />

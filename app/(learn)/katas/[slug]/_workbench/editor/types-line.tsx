@@ -37,11 +37,11 @@ export function TypesLine({ solution }: { solution: Solution }) {
   );
 }
 
-function obstacleTo({ pasteRefused, source, recovered, draft }: Solution): string | null {
+function obstacleTo({ pasteRefused, source, draft }: Solution): string | null {
   if (pasteRefused) return 'Pasting is disabled in this attempt.';
   const bytes = byteLength(source ?? '');
   if (bytes > sourceLimitBytes)
     return `Your code is ${(bytes / 1024).toFixed(1)} KiB, over the ${sourceLimitBytes / 1024} KiB submission limit. A deadline submits the last draft that fitted.`;
-  if (recovered && draft.kept.sync.kind !== 'diverged') return 'Restored unsaved changes from this browser.';
+  if (draft.recovered && draft.sync.kind !== 'diverged') return 'Restored unsaved changes from this browser.';
   return null;
 }

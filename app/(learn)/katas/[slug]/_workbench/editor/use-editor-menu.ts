@@ -7,13 +7,13 @@ import { useCaughtKeys } from '#ui/keyboard/use-shortcuts.ts';
 import type { Solution } from './use-solution.ts';
 
 /** `inCode` is false while the pane shows the argument instead, or the viewer covers it. */
-export function useEditorMenu({ mounted, ready, draft }: Solution, inCode: boolean) {
+export function useEditorMenu({ editor, ready, draft }: Solution, inCode: boolean) {
   const [settings, changeSettings] = useEditorSettings();
-  useEffect(() => mounted?.configure(settings), [mounted, settings]);
-  const vimRef = useVim(mounted, settings.vim, () => void draft.keeper?.flush());
+  useEffect(() => editor?.configure(settings), [editor, settings]);
+  const vimRef = useVim(editor, settings.vim, () => void draft.flush());
   const format = () => {
-    mounted?.focus();
-    mounted?.format();
+    editor?.focus();
+    editor?.format();
   };
   const toggleWrap = () => changeSettings({ wordWrap: !settings.wordWrap });
   useCaughtKeys(inCode && ready ? { 'Alt+z': toggleWrap, 'Shift+Alt+f': format } : {});

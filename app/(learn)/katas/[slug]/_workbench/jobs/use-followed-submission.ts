@@ -22,16 +22,15 @@ export function useShownSubmission(
 export function useRemarks({ editor, ready, language }: Solution, followed: Followed<SubmissionState> | null): void {
   const done = followed?.state.kind === 'done' ? followed : null;
   useEffect(() => {
-    const handle = editor.current;
-    if (!ready || !handle) return;
-    handle.clearRemarks();
+    if (!ready || !editor) return;
+    editor.clearRemarks();
     if (done?.state.kind !== 'done' || done.subject.language !== language) return;
     const { subject, state } = done;
     const { verdict } = state;
     const place = lineOf(verdict);
     if (!place || (verdict.kind !== 'crashed' && verdict.kind !== 'rejected')) return;
-    const line = compareLines(subject.source, handle.source(language) ?? '').lineNow(place.line);
+    const line = compareLines(subject.source, editor.source(language) ?? '').lineNow(place.line);
     const message = `${headingOf(verdict)}: ${explainEnding(verdict)}`;
-    if (line !== null) handle.remark([{ line, column: place.column, message }]);
+    if (line !== null) editor.remark([{ line, column: place.column, message }]);
   }, [editor, ready, language, done]);
 }

@@ -63,7 +63,7 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
       </Desk>
       <TabTitle attempt={active.attempt} clock={active.clock} />
       <ProseDiverged draft={work.draft} what="analysis" shape={analysisShape(page.incident.slug)} hasHistory />
-      {asking && isOpen && work.draft.kept.sync.kind !== 'diverged' && (
+      {asking && isOpen && work.draft.sync.kind !== 'diverged' && (
         <EndAnalysis
           as={asking}
           timed={controls.attempt?.mode !== 'practice'}

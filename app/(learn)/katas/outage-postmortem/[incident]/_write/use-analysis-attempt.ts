@@ -2,55 +2,37 @@
 /** The analysis desk's state: the attempt, its draft, and the checks that run as the learner types. */
 import { useRouter } from 'next/navigation';
 import { useRef, useState } from 'react';
-import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import { endAttempt, openHint, startAttempt } from '#server/attempt/actions.ts';
 import { checkQuotation } from '#server/publication/actions.ts';
 import type { EndAs } from '#ui/attempt/end-dialog.tsx';
-import { timingOf } from '#ui/attempt/page-attempt.ts';
 import { useAttempt, type AttemptActions } from '#ui/attempt/use-attempt.ts';
-import { useDeadlineSaves } from '#ui/attempt/use-countdown.ts';
 import { useHintNotes } from '#ui/attempt/hints/use-hint-notes.ts';
 import { incidentInSentence } from '#ui/prose/incident-name.ts';
 import { liveFindings } from '#ui/prose/analysis/live-findings.ts';
 import { useQuotationCheck } from '#ui/prose/analysis/use-quotation-check.ts';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
+import { notSaved } from '#ui/draft/unsaved-words.ts';
 import { useAnalysis } from './use-analysis.ts';
 
 export function useAnalysisAttempt(props: AnalysisDeskProps) {
   const { account, kata, stored, attempt: given } = props;
   const incident = props.incident.slug;
   const router = useRouter();
-  const [told, setTold] = useState<AttemptNews | null>(null);
   // An attempt that expired before the page opened is over. One that expires while the learner writes stays in view.
   const [wasOpen] = useState(given?.state.kind === 'open' || given?.state.kind === 'expiring');
   const handedIn = useRef<string | null>(null);
-  const work = useAnalysis({
-    owner: { account, attempt: given?.id ?? '' },
-    incident,
-    server: given?.draft ?? null,
-    work: props.work,
-    idle: !wasOpen,
-    onAttempt: setTold,
-  });
+  const work = useAnalysis(props, !wasOpen);
   const { analysis, draft } = work;
   const actions = actionsFor(props, (writing) => (handedIn.current = writing));
-  const controls = useAttempt({
-    kata: kata.slug,
-    given,
-    told,
-    actions,
-    onNews: (news) => void draft.follow(news.draft),
-  });
+  const controls = useAttempt(kata.slug, given, draft, actions);
   const { attempt, phase, clock } = controls;
   const hintNotes = useHintNotes(account, attempt, openHint);
-  useDeadlineSaves(attempt && timingOf(attempt), clock, () => void draft.keeper?.flush());
   const quotation = useQuotationCheck({ incident, quotation: analysis.quotation, stored }, checkQuotation);
 
   const end = async (as: EndAs, onEnded: () => void) => {
     // Abandoned work stays in the history if it can be saved.
-    if (as === 'abandoned') await draft.keeper?.flush();
-    if (as === 'handed-in' && !(await work.save()))
-      return controls.refuse('Couldn’t save your latest changes. They’re kept in this browser. Try again.');
+    if (as === 'abandoned') await draft.flush();
+    if (as === 'handed-in' && !(await work.save())) return controls.refuse(notSaved);
     if (!(await controls.end(as))) return;
     onEnded();
     if (as === 'handed-in' && handedIn.current !== null) router.push(`/writings/${handedIn.current}`);
@@ -59,7 +41,7 @@ export function useAnalysisAttempt(props: AnalysisDeskProps) {
     work,
     controls,
     /** Null while the start page replaces the desk. */
-    active: attempt && wasOpen ? { attempt, clock, kept: draft.kept } : null,
+    active: attempt && wasOpen ? { attempt, clock, draft } : null,
     isWriting: phase === 'open' && work.ready,
     hintNotes: phase === 'open' ? hintNotes : null,
     quotation,

@@ -25,14 +25,14 @@ interface WritePaneProps {
 }
 
 export function WritePane({ bodyRef, sheetRef, work, writing, quotation, over }: WritePaneProps) {
-  const { analysis, write, draft, recovered } = work;
+  const { analysis, write, draft } = work;
   const known = quotation === 'asking' || quotation === 'later' ? null : quotation;
   return (
     <Pane name="write" label="Analysis" className="desk-write">
       <div className="pane-body" ref={bodyRef} tabIndex={-1}>
         <div className="mx-auto max-w-[41rem]" aria-live="polite">
-          {over && <Over {...over} unsaved={draft.kept.sync.kind === 'ended' && draft.kept.sync.unsaved !== null} />}
-          {recovered && !over && (
+          {over && <Over {...over} unsaved={draft.sync.kind === 'ended' && draft.sync.unsaved !== null} />}
+          {draft.recovered && !over && (
             <p className="note mt-4">Restored unsaved changes from this browser. They appear in your answers below.</p>
           )}
         </div>

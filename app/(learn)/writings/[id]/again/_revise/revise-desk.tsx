@@ -29,7 +29,7 @@ export function ReviseDesk(props: ReviseDeskProps) {
   return (
     <>
       <Desk
-        head={<OfflineBar kept={work.draft.kept} />}
+        head={<OfflineBar draft={work.draft} />}
         tabs={isAnalysis ? [...tabs, { name: 'checks', label: 'Checks' }] : tabs}
         front={revision.front}
         className={isAnalysis ? 'desk' : 'desk desk-said'}

@@ -38,7 +38,7 @@ export function useRevision({ account, writing, draft: server, stored }: ReviseD
   const sheet = useRef<AnalysisSheetHandle>(null);
   const checks = useRef<HTMLDivElement>(null);
   const submit = () => {
-    if (ready || !work.ready) return void work.handIn();
+    if (ready || !work.ready) return void work.submit();
     front.showNow('checks');
     checks.current?.focus();
   };

@@ -29,7 +29,7 @@ export function VersionPane({ name, writing, revision }: FieldsProps & { name: s
     <Pane name="write" label="New version" className="desk-write">
       <div className="pane-head bg-panel max-wide:flex-wrap max-wide:gap-y-0 max-wide:py-2">
         <h1 className="grow text-13 max-wide:w-full">{name}, new version</h1>
-        <SavedState kept={work.draft.kept} leisure="submitted" />
+        <SavedState draft={work.draft} standalone="submitted" />
         <ResubmitButton revision={revision} className="max-wide:hidden" />
       </div>
       <div className="pane-body" tabIndex={-1}>
