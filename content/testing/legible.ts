@@ -4,7 +4,7 @@
  */
 import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
 import { silentCauses, troubleReading } from '#ui/execution/diagram/testing/legibility.ts';
-import { upToTheBreak } from '#ui/execution/story/up-to.ts';
+import { upToTheBreak } from '#ui/execution/story/trim.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { type KataTrace, ofKata, wordsOf } from '../words/lookup.ts';

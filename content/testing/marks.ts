@@ -3,7 +3,7 @@
  * words before it name, and involve the node that they are about. It knows the sentences' grammar, not the rules.
  */
 import { citedParts, type Citing } from '#ui/execution/story/citations.ts';
-import { upToTheBreak } from '#ui/execution/story/up-to.ts';
+import { upToTheBreak } from '#ui/execution/story/trim.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { ofKata } from '../words/lookup.ts';

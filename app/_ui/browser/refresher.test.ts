@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createRefresher } from './refresher.ts';
 
-function bench() {
+function setUp() {
   const network = { up: true };
   let asked = 0;
   let refreshed = 0;
@@ -25,7 +25,7 @@ function bench() {
 }
 
 test('a page refreshes once when its server answers, however often it was asked to', async () => {
-  const { refresher, settled, counts } = bench();
+  const { refresher, settled, counts } = setUp();
   refresher.want();
   refresher.want();
   await settled();
@@ -33,7 +33,7 @@ test('a page refreshes once when its server answers, however often it was asked 
 });
 
 test('an offline page stays, and tries again after a pause or when the connection returns', async () => {
-  const { network, refresher, settled, counts, ring } = bench();
+  const { network, refresher, settled, counts, ring } = setUp();
   network.up = false;
   refresher.want();
   await settled();
@@ -51,7 +51,7 @@ test('an offline page stays, and tries again after a pause or when the connectio
 });
 
 test('a closed page does not refresh', async () => {
-  const { refresher, settled, counts } = bench();
+  const { refresher, settled, counts } = setUp();
   refresher.want();
   refresher.stop();
   await settled();

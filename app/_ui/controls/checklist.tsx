@@ -1,4 +1,4 @@
-/** A list of first steps, ticked from the records. The first open step with an action gets the filled button. */
+/** A list of first steps, ticked automatically. The first open step with an action gets the filled button. */
 import { Check, Circle } from 'lucide-react';
 import { useId } from 'react';
 import { buttonClass } from './button.tsx';

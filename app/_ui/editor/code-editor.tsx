@@ -1,6 +1,6 @@
 'use client';
 /** The editor's container. It has the same height before and after Monaco loads. */
-import { useEffect, useImperativeHandle, useRef, useState, type ReactNode, type Ref } from 'react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Language } from '#contract/language/languages.ts';
 import { Button } from '../controls/button.tsx';
 import { loadEditor } from './load-editor.ts';
@@ -18,14 +18,12 @@ export interface CodeEditorProps {
   onReady(handle: EditorHandle | null): void;
   /** Shown instead of the loaded editor, which keeps its state. */
   cover: ReactNode;
-  ref?: Ref<{ focus(): void }>;
 }
 
 type Loading = { kind: 'loading' } | { kind: 'ready' } | { kind: 'failed'; tries: number };
 
-export function CodeEditor({ language, options, onReady, cover, ref }: CodeEditorProps) {
+export function CodeEditor({ language, options, onReady, cover }: CodeEditorProps) {
   const container = useRef<HTMLDivElement>(null);
-  const handle = useRef<EditorHandle>(null);
   const [loading, setLoading] = useState<Loading>({ kind: 'loading' });
   const [tries, setTries] = useState(0);
   const mount = useRef({ language, options, onReady });
@@ -35,25 +33,23 @@ export function CodeEditor({ language, options, onReady, cover, ref }: CodeEdito
 
   useEffect(() => {
     let gone = false;
+    let handle: EditorHandle | undefined;
     const mountIt = async () => {
       const { mountEditor } = await loadEditor(mount.current.language);
       if (gone) return;
       const options = await mount.current.options();
       if (gone || !options || !container.current) return;
-      handle.current = mountEditor(container.current, options);
+      handle = mountEditor(container.current, options);
       setLoading({ kind: 'ready' });
-      mount.current.onReady(handle.current);
+      mount.current.onReady(handle);
     };
     mountIt().catch(() => !gone && setLoading({ kind: 'failed', tries }));
     return () => {
       gone = true;
       mount.current.onReady(null);
-      handle.current?.dispose();
-      handle.current = null;
+      handle?.dispose();
     };
   }, [tries]);
-
-  useImperativeHandle(ref, () => ({ focus: () => handle.current?.focus() }));
 
   return (
     <div className="relative min-h-0 flex-1 overflow-hidden" aria-busy={loading.kind === 'loading'}>

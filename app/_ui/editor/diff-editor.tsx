@@ -1,9 +1,8 @@
 'use client';
 /** The container for a diff editor. It reads its options once, so change its `key` to apply new ones. */
-import { Button } from '../controls/button.tsx';
 import { loadEditor } from './load-editor.ts';
 import type { DiffHandle, DiffOptions } from './mount/mount-diff.ts';
-import { useMounted } from './use-mounted.ts';
+import { NotLoaded, useMounted } from './use-mounted.tsx';
 
 interface DiffEditorProps {
   options: DiffOptions;
@@ -21,13 +20,7 @@ export function DiffEditor({ options, onReady, className = 'min-h-0 flex-1' }: D
   return (
     <div className={`relative ${className}`} aria-busy={state === 'loading'}>
       <div ref={container} className="absolute inset-0" data-diff={state} translate="no" />
-      {state === 'failed' && (
-        <p className="note note-ochre relative m-4" role="alert">
-          <span>
-            <b>Couldn’t load the comparison.</b> Your work is safe. <Button onClick={retry}>Try again</Button>
-          </span>
-        </p>
-      )}
+      {state === 'failed' && <NotLoaded retry={retry}>Couldn’t load the comparison.</NotLoaded>}
     </div>
   );
 }

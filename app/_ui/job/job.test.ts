@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { follow, isUnderWay, type Job, type JobEvent, type JobState, noJob } from './job.ts';
+import { follow, isUnderWay, type Job, type JobEvent, type JobState } from './job.ts';
 
 const subject = (id: string) => ({ id, language: 'typescript', source: 'const a = 1;', createdAt: 0 }) as const;
+const noJob = { followed: null, sending: { kind: 'idle' } } as const;
 const after = (...events: JobEvent<JobState>[]): Job<JobState> => events.reduce<Job<JobState>>(follow, noJob);
 const accepted = (id: string) => ({ kind: 'accepted', subject: subject(id), state: { kind: 'queued' } }) as const;
 const done = (id: string) => ({ kind: 'told', id, state: { kind: 'done' } }) as const;

@@ -51,8 +51,6 @@ export type JobEvent<State extends JobState> =
   /** The job that the page's address names, or else the newest that the server knew of when it answered. */
   | { kind: 'shown'; followed: Followed<State>; named: boolean };
 
-export const noJob = { followed: null, sending: { kind: 'idle' } } as const;
-
 /**
  * Whether a job is in progress. Nothing else may be sent until it is done. One that lacks a worker does not count: it
  * could keep a learner from submitting in another language until their time is up.

@@ -3,8 +3,9 @@
 import { useCallback, useEffect, useReducer, useRef } from 'react';
 import type { ZodType } from 'zod';
 import { followStream } from '../browser/event-stream.ts';
-import { follow, type Followed, isUnderWay, type Job, type JobEvent, type JobState } from './job.ts';
+import { follow, isUnderWay, type Followed, type Job, type JobEvent, type JobState, type Subject } from './job.ts';
 import { sendJob, type JobRequest } from './send-job.ts';
+import { type SubmissionState, submissionStateSchema } from '#contract/job/progress.ts';
 
 export interface JobWiring<State extends JobState> {
   /** One of `jobAddresses`. */
@@ -81,4 +82,20 @@ export function listen<State extends JobState>(
     onConnection: (connection) => dispatch({ kind: 'connection', id, connection }),
   });
   return stop;
+}
+
+/**
+ * Follows a submission that another page sent, until it is judged. `subject` and `state` are read once: another
+ * submission needs another `key`.
+ */
+export function useSubmission(subject: Subject, state: SubmissionState): Followed<SubmissionState> {
+  const initial: Followed<SubmissionState> = { subject, state, connection: 'live' };
+  const [job, dispatch] = useReducer(follow<SubmissionState>, { followed: initial, sending: { kind: 'idle' } });
+  const followed = job.followed ?? initial;
+  const awaited = followed.state.kind === 'done' ? null : followed.subject.id;
+  useEffect(() => {
+    if (awaited === null) return;
+    return listen(`/api/submissions/${awaited}/events`, submissionStateSchema, awaited, dispatch);
+  }, [awaited]);
+  return followed;
 }

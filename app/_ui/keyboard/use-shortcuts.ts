@@ -1,7 +1,7 @@
 'use client';
 /** A desk's keyboard shortcuts. They work inside Monaco too, because the listener catches keys in the capture phase. */
-import { useEffect, useLayoutEffect, useRef } from 'react';
 import { shortcutOf } from './shortcut.ts';
+import { useKeyDown } from './use-key-down.ts';
 
 interface Shortcuts {
   submit(): void;
@@ -26,21 +26,12 @@ export function useShortcuts({ submit, run, focusPane }: Shortcuts): void {
  * so does a form with `data-own-keys`.
  */
 export function useCaughtKeys(actions: Readonly<Record<string, () => void>>): void {
-  const current = useRef(actions);
-  // Before paint, so that a key pressed as soon as the page enables it isn't lost.
-  useLayoutEffect(() => {
-    current.current = actions;
+  useKeyDown('capture', (event) => {
+    const name = shortcutOf(event, Object.keys(actions));
+    const does = name && actions[name];
+    if (!does || document.querySelector('[data-own-keys]:focus-within')) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (!event.repeat) does();
   });
-  useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent) => {
-      const name = shortcutOf(event, Object.keys(current.current));
-      const does = name && current.current[name];
-      if (!does || document.querySelector('dialog[open], [data-own-keys]:focus-within')) return;
-      event.preventDefault();
-      event.stopPropagation();
-      if (!event.repeat) does();
-    };
-    window.addEventListener('keydown', onKeyDown, true);
-    return () => window.removeEventListener('keydown', onKeyDown, true);
-  }, []);
 }

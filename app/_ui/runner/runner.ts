@@ -12,7 +12,7 @@ export interface Runner {
   /** Whether it has started, and has no request. */
   isIdle(): boolean;
   /** Requests wait their turn. An idle worker gets one at once, and works while the page renders. Never rejects. */
-  ask(request: RunnerRequest, patienceMs: number): Promise<Reply>;
+  ask(request: RunnerRequest, timeoutMs: number): Promise<Reply>;
   close(): void;
 }
 
@@ -39,9 +39,9 @@ export function openRunner(file: WorldFile, purpose: Purpose): Runner {
       starting = undefined;
       return false;
     }));
-  async function ask(request: RunnerRequest, patienceMs: number): Promise<Reply> {
+  async function ask(request: RunnerRequest, timeoutMs: number): Promise<Reply> {
     if (!isStarted && !(await ready())) return { kind: 'failed' };
-    const reply = await worker!.ask(request, patienceMs);
+    const reply = await worker!.ask(request, timeoutMs);
     if (reply.kind !== 'answered') {
       [starting, isStarted] = [undefined, false];
       void ready();
@@ -53,8 +53,8 @@ export function openRunner(file: WorldFile, purpose: Purpose): Runner {
   return {
     ready,
     isIdle: () => isStarted && unanswered === 0,
-    ask(request, patienceMs) {
-      const send = () => ask(request, patienceMs).finally(() => (unanswered -= 1));
+    ask(request, timeoutMs) {
+      const send = () => ask(request, timeoutMs).finally(() => (unanswered -= 1));
       unanswered += 1;
       const reply = unanswered === 1 ? send() : last.then(send);
       last = reply;

@@ -15,10 +15,10 @@ export interface Runs {
  * For the worker's start, and again for the run. Only the judge can tell an endless loop from a slow computer or a
  * lack of memory, and it names the function that never returned.
  */
-const patienceMs = 3_000;
+const timeoutMs = 3_000;
 
 /** Starts the worker at once. */
-export function openRuns(kata: string, part?: string, waitMs = patienceMs): Runs {
+export function openRuns(kata: string, part?: string, waitMs = timeoutMs): Runs {
   const runner = openRunner(worldFile(kata, part), 'run');
   return {
     async play({ language, source }) {

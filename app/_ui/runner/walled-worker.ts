@@ -8,7 +8,7 @@ export type Reply = { kind: 'answered'; value: unknown } | { kind: 'too-slow' } 
 
 export interface WalledWorker {
   /** Takes one request at a time, and never rejects. Any reply but an answer has ended the worker. */
-  ask(request: unknown, patienceMs: number): Promise<Reply>;
+  ask(request: unknown, timeoutMs: number): Promise<Reply>;
   end(): void;
 }
 
@@ -51,11 +51,11 @@ export function startWalledWorker(script: string): WalledWorker {
   talk.port1.onmessage = ({ data }) => settle(read(data));
   alarm.port1.onmessage = () => settle(failed);
   return {
-    ask: (request, patienceMs) =>
+    ask: (request, timeoutMs) =>
       new Promise((resolve) => {
         onReply = resolve;
         if (!frame.isConnected) return settle(failed);
-        timer = window.setTimeout(() => settle({ kind: 'too-slow' }), patienceMs);
+        timer = window.setTimeout(() => settle({ kind: 'too-slow' }), timeoutMs);
         talk.port1.postMessage(request);
       }),
     end: () => settle(failed),

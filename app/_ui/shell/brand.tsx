@@ -4,10 +4,10 @@
 import { Link } from '../controls/link.tsx';
 
 /** `ground`: the colour behind it, which shows through the two open nodes. */
-export function Mark({ ground = 'panel', size = 24 }: { ground?: 'panel' | 'page'; size?: number }) {
+export function Mark({ ground = 'panel' }: { ground?: 'panel' | 'page' }) {
   const open = { fill: `var(--color-${ground})`, stroke: 'currentColor', strokeWidth: 1.5, r: 2.5 };
   return (
-    <svg viewBox="0 0 32 32" width={size} height={size} aria-hidden="true" className="flex-none">
+    <svg viewBox="0 0 32 32" width={24} height={24} aria-hidden="true" className="flex-none">
       <path
         d="M20.13 5.67A10.75 10.75 0 1 1 5.67 20.13"
         fill="none"

@@ -16,7 +16,7 @@ import {
   verdict,
   viewer,
   workbench,
-} from './keys.ts';
+} from './key-help.ts';
 import { Modal } from '../controls/modal.tsx';
 
 export function KeySheet({ path, onClose }: { path: string; onClose: () => void }) {

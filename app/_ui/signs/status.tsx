@@ -67,7 +67,7 @@ export function OutcomeStatus({ outcome, ...rest }: { outcome: Outcome } & Pick<
 }
 
 /** "Saved", always with its check. */
-export function Held({ children, ...rest }: { children: ReactNode } & Pick<StatusProps, 'wordHidden' | 'small'>) {
+export function Held({ children, ...rest }: { children: ReactNode; small?: boolean }) {
   return (
     <Status tone="held" glyph={Check} {...rest}>
       {children}

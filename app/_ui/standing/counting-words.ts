@@ -38,16 +38,16 @@ export interface ReviewWords {
 
 /**
  * "Accepted 14 Nov by A. Okonkwo", in three parts, so that the date can be shown in the reader's time zone.
- * `handedInAt` is the date to show while it awaits review.
+ * `submittedAt` is the date to show while it awaits review.
  */
-export function reviewWords(review: ReviewState, handedInAt: Date): ReviewWords {
+export function reviewWords(review: ReviewState, submittedAt: Date): ReviewWords {
   switch (review.kind) {
     case 'incomplete':
-      return { before: 'Not finished in time', at: handedInAt, after: '' };
+      return { before: 'Not finished in time', at: submittedAt, after: '' };
     case 'waiting':
       return review.for === 'instructor'
-        ? { before: 'Awaiting review since', at: handedInAt, after: '' }
-        : { before: 'Awaiting self-assessment since', at: handedInAt, after: '' };
+        ? { before: 'Awaiting review since', at: submittedAt, after: '' }
+        : { before: 'Awaiting self-assessment since', at: submittedAt, after: '' };
     case 'accepted':
       return review.by.kind === 'writer'
         ? { before: 'Self-assessed as accepted', at: review.at, after: review.laterReturn ? ', then returned' : '' }

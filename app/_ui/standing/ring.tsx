@@ -2,6 +2,7 @@
 import type { RequirementState, Standing } from '#content/standing/standing.ts';
 import { requirementWord, RequirementNode } from './requirement-state.tsx';
 import { layoutRing, ringSizes, type RingSize } from './ring-layout.ts';
+import { countInWords } from '#content/standing/count-in-words.ts';
 
 interface RequirementRingProps {
   /** One for each requirement, in order. */
@@ -54,3 +55,12 @@ export function RequirementRing({ states, label, size }: RequirementRingProps) {
     </svg>
   );
 }
+
+/** The ring with every requirement met. */
+export const Seal = ({ requirements }: { requirements: readonly unknown[] }) => (
+  <RequirementRing
+    states={requirements.map(() => 'met')}
+    label={`All ${countInWords(requirements)} requirements met`}
+    size="small"
+  />
+);

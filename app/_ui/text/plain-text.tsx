@@ -9,9 +9,9 @@ const fenced = /(?:^|\n+)```[\w+-]*\n([^]*?)\n```(?:\n+|$)/;
 /** Captures code within a line. A lone backtick stays as it is. */
 const quoted = /`([^`\n]+)`/;
 
-export function PlainText({ text, className = '' }: { text: string; className?: string }) {
+export function PlainText({ text }: { text: string }) {
   return (
-    <div className={`plain-text ${className}`}>
+    <div className="plain-text">
       {visibleText(text)
         .split(fenced)
         .map((part, index) =>

@@ -1,6 +1,5 @@
 /** Explains why an execution ended before any rule was judged. Verdicts and runs share it. */
 import { visibleText } from '#content/words/visible-text.ts';
-import { Thrown } from './thrown.tsx';
 import { type Ending, explainEnding, lineOf } from './words.ts';
 
 export interface LineLinks {
@@ -58,3 +57,10 @@ export function Place({ line, column, within, lineNow, onReveal }: PlaceProps) {
     </p>
   );
 }
+
+/** What a submission threw. A Python traceback has a line per call, so line breaks and indentation stay. */
+export const Thrown = ({ error }: { error: string }) => (
+  <p className="explain mt-2 font-mono text-13 whitespace-pre-wrap" translate="no">
+    {visibleText(error)}
+  </p>
+);

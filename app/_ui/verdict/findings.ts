@@ -23,10 +23,10 @@ export interface Findings {
 export function findingsOf(verdict: Verdict, explained: Explained = {}): Findings {
   const listed = violationsOf(verdict);
   const all = harmFirst(listed).map((violation): Finding => {
-    const { invariant } = violation;
-    const stored = rulesOf(verdict)?.find(({ id }) => id === invariant)?.title;
-    const today = explained[invariant];
-    return { violation, title: stored ?? today?.title ?? titleFromId(invariant), why: today?.why };
+    const { invariant: rule } = violation;
+    const stored = rulesOf(verdict)?.find(({ id }) => id === rule)?.title;
+    const today = explained[rule];
+    return { violation, title: stored ?? today?.title ?? titleFromId(rule), why: today?.why };
   });
   if (verdict.kind !== 'failed') return { further: all };
   const [lead, ...further] = all;

@@ -4,7 +4,7 @@ import { languageTraits } from '#contract/language/languages.ts';
 import type { RunState, SubmissionState } from '#contract/job/progress.ts';
 import { budgetMs } from '#contract/job/turns.ts';
 import { Status } from '../signs/status.tsx';
-import { count } from './words.ts';
+import { grouped } from '#contract/text/counted.ts';
 
 type Waiting = Extract<SubmissionState | RunState, { kind: 'queued' | 'running' }>;
 
@@ -45,7 +45,7 @@ function describe(progress: Progress): { word: string; sentence: string; part: n
         ? { word: 'Judging', sentence: 'Preparing your code.', part: 0 }
         : {
             word: 'Judging',
-            sentence: `Explored ${count(progress.schedules)} of ${count(progress.of)} schedules.`,
+            sentence: `Explored ${grouped(progress.schedules)} of ${grouped(progress.of)} schedules.`,
             part: Math.min(1, progress.schedules / progress.of),
           };
   }
@@ -55,7 +55,7 @@ function placeInLine({ ahead, overBudget, lacks }: Extract<Waiting, { kind: 'que
   if (lacks)
     return `No judge for ${languageTraits[lacks].name} is running right now. Your code waits until one is back, and the wait doesn’t count against you.`;
   if (ahead === 0) return 'Next in line.';
-  const place = `${count(ahead)} ahead in the queue.`;
+  const place = `${grouped(ahead)} ahead in the queue.`;
   if (!overBudget) return place;
   return `Your code used more than ${budgetMs / 1000} s of CPU time within a minute, so others go first. ${place}`;
 }

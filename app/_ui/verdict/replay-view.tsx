@@ -14,15 +14,14 @@ import { Status } from '../signs/status.tsx';
 import { executionFound } from '../execution/story/execution.ts';
 import { StepThroughReplay } from './step-through.tsx';
 import { CitedSentence } from '../execution/story/cited-sentence.tsx';
-import { Place, type LineLinks } from './ending-view.tsx';
+import { Place, Thrown, type LineLinks } from './ending-view.tsx';
 import { EventTable } from '../execution/inline/event-table.tsx';
 import { Execution, useTelling } from '../execution/inline/counterexample.tsx';
 import { Fold } from '../controls/fold.tsx';
 import { LocalTime } from '../time/local-time.tsx';
 import { answerOf, type ReplayAnswer } from './replay-words.ts';
-import { withoutIdleTimers } from '../execution/story/up-to.ts';
+import { withoutIdleTimers } from '../execution/story/trim.ts';
 import { Pointers } from './violation-view.tsx';
-import { Thrown } from './thrown.tsx';
 
 interface ReplayViewProps extends LineLinks {
   report: ReplayReport;
@@ -82,7 +81,7 @@ function Broken({
   violation,
   ...links
 }: { kata: string; title: string; violation: Violation } & LineLinks) {
-  const { invariant, message, counterexample } = violation;
+  const { invariant: rule, message, counterexample } = violation;
   const [active, setActive] = useState<number | null>(null);
   const telling = useTelling(kata, counterexample);
   return (
@@ -94,7 +93,7 @@ function Broken({
         <CitedSentence message={message} told={telling.told} onActive={setActive} />
       </p>
       <Pointers violation={violation} {...links} />
-      <Execution fits rule={invariant} {...{ name, counterexample, telling, active, setActive }} />
+      <Execution fits rule={rule} {...{ name, counterexample, telling, active, setActive }} />
     </article>
   );
 }

@@ -18,6 +18,10 @@ export interface RuleGroup {
 const withheldOf = (notes: RuleNotes | undefined, outcome: Outcome): number =>
   notes?.kind === 'withheld' ? notes.counts[outcome] : 0;
 
+/** The ids of the rules that have a counterexample. */
+export const rulesShown = (verdict: Verdict): Set<string> =>
+  new Set(violationsOf(verdict).map(({ invariant }) => invariant));
+
 /** How many required rules ended like this; undefined if the verdict does not list its rules. */
 export function countRules(verdict: Verdict, notes: RuleNotes | undefined, outcome: Outcome): number | undefined {
   const named = rulesOf(verdict)?.filter((rule) => !rule.bonus && rule.outcome === outcome);
@@ -36,7 +40,7 @@ export function ruleGroups(verdict: Verdict, notes: RuleNotes | undefined): Rule
     const rules = required.filter((rule) => rule.outcome === outcome && !isMended(rule));
     return { heading, outcome, rules, count: rules.length + withheldOf(notes, outcome), open };
   };
-  const shown = new Set(violationsOf(verdict).map(({ invariant }) => invariant));
+  const shown = rulesShown(verdict);
   const passed = verdict.kind === 'passed';
   const groups: RuleGroup[] = [
     { heading: 'Broken before, held now', outcome: 'held', rules: mended, count: mended.length, open: true },

@@ -2,14 +2,14 @@
 import { Check, CircleDashed, type LucideIcon } from 'lucide-react';
 import type { RuleNotes } from '#contract/job/progress.ts';
 import { counted } from '#contract/text/counted.ts';
-import { rulesOf, violationsOf, type RuleResult, type Verdict } from '#contract/verdict/verdict.ts';
+import { rulesOf, type RuleResult, type Verdict } from '#contract/verdict/verdict.ts';
 import { NotesOn } from '../announcement/notes-on.tsx';
 import { DiamondX } from '../signs/diamond-x.ts';
 import { smallIcon } from '../signs/icon.ts';
 import { WithCode } from '../text/with-code.tsx';
 import { toneClass, type Tone } from '../signs/status.tsx';
 import { Fold } from '../controls/fold.tsx';
-import { bonusesOf, ruleGroups, type RuleGroup } from './rule-groups.ts';
+import { bonusesOf, ruleGroups, rulesShown, type RuleGroup } from './rule-groups.ts';
 
 type Outcome = RuleResult['outcome'];
 
@@ -30,7 +30,7 @@ export function RuleList({ verdict, notes }: { verdict: Verdict; notes: RuleNote
     return verdict.kind === 'passed' || verdict.kind === 'failed' ? (
       <p className="mt-5 text-12 text-ink-3">This older verdict didn’t record the result of each rule.</p>
     ) : null;
-  const shown = new Set(violationsOf(verdict).map(({ invariant }) => invariant));
+  const shown = rulesShown(verdict);
   const groups = ruleGroups(verdict, notes);
   return (
     <div data-rules>
@@ -97,7 +97,7 @@ const bonusWords: Record<Outcome, string> = { held: 'held', broken: 'missed', 'n
 
 /** A missed bonus fails nothing, so it isn't vermilion. */
 export function Bonuses({ verdict }: { verdict: Verdict }) {
-  const shown = new Set(violationsOf(verdict).map(({ invariant }) => invariant));
+  const shown = rulesShown(verdict);
   return bonusesOf(verdict).map(({ id, title, outcome }) => (
     <div key={id} className="rule-line mt-1">
       <Sign outcome={outcome} tone={outcome === 'broken' ? 'caution' : undefined} />

@@ -11,13 +11,12 @@ import { counted } from '#contract/text/counted.ts';
 import { WithCode } from '../text/with-code.tsx';
 import { outcomes, Status } from '../signs/status.tsx';
 import { sceneOf } from '../execution/story/scene.ts';
-import { ConsoleOutput } from './console-output.tsx';
 import { EndingView, type LineLinks } from './ending-view.tsx';
 import { LocalTime } from '../time/local-time.tsx';
 import { Remarks } from './remarks.tsx';
 import { RunTrace } from '../execution/inline/run-trace.tsx';
 import { StageRow } from './stage-row.tsx';
-import { withoutIdleTimers } from '../execution/story/up-to.ts';
+import { withoutIdleTimers } from '../execution/story/trim.ts';
 import { headingOf, seconds, stagesOf, summariseUnfinished } from './words.ts';
 
 export interface RunViewProps extends LineLinks {
@@ -83,6 +82,19 @@ function Ran({ report, ...links }: { report: Extract<RunReport, { kind: 'ran' }>
           heading={`Events${idle > 0 ? `, excluding ${counted(idle, 'timer')} that changed nothing` : ''}`}
         />
       )}
+    </>
+  );
+}
+
+/** What the submission printed, as plain text. */
+export function ConsoleOutput({ output }: { output: string }) {
+  if (output === '') return null;
+  return (
+    <>
+      <h3 className="quiet-h">Console</h3>
+      <pre className="console" tabIndex={0} role="region" aria-label="Console" translate="no">
+        {visibleText(output)}
+      </pre>
     </>
   );
 }

@@ -12,19 +12,20 @@ import { WithCode } from '../text/with-code.tsx';
 import { SpaceTime } from '../execution/diagram/space-time.tsx';
 import { outcomes, Status } from '../signs/status.tsx';
 import { StepThrough } from './step-through.tsx';
-import { CauseView } from './cause-view.tsx';
 import { Details } from './details.tsx';
 import { EndingView, type LineLinks } from './ending-view.tsx';
 import { Execution, useTelling } from '../execution/inline/counterexample.tsx';
-import { findingsOf } from './findings.ts';
+import { findingsOf, type Finding } from './findings.ts';
 import { FurtherViolations } from './further-violations.tsx';
 import { LocalTime } from '../time/local-time.tsx';
 import { Remarks } from './remarks.tsx';
 import { countRules } from './rule-groups.ts';
 import { Bonuses, RuleList } from './rule-list.tsx';
 import { StageRow } from './stage-row.tsx';
-import { ViolationView } from './violation-view.tsx';
+import { ViolationView, Pointers } from './violation-view.tsx';
 import { headingOf, seconds, stagesOf, summarisePassed, summariseUnfinished } from './words.ts';
+import { NotesOn } from '../announcement/notes-on.tsx';
+import { withCode } from '../execution/story/cited-sentence.tsx';
 
 export interface VerdictViewProps extends LineLinks {
   /** The submission's id, for the links to its executions. */
@@ -162,5 +163,23 @@ function UpToTheThrow({ kata, counterexample, submission }: UpToTheThrowProps) {
     <Execution name="Execution up to the error" fits {...{ counterexample, telling, active, setActive }}>
       <StepThrough submission={submission} name={crashName} first />
     </Execution>
+  );
+}
+
+/** Where the mistake starts: the rule that broke before the harm. Its own picture is among the further violations. */
+export function CauseView({ finding: { violation, title }, ...links }: { finding: Finding } & LineLinks) {
+  return (
+    <div className="verdict-cause">
+      <h3>
+        <span className="mb-1 block text-12 font-normal text-ink-2">Where the mistake starts</span>{' '}
+        <WithCode>{title}</WithCode>
+      </h3>
+      {/* The judge shrinks each counterexample by itself, so these nodes and times need not be in the picture above. */}
+      <p className="explain mt-1">
+        <span className="text-ink-2">From another counterexample:</span> {withCode(violation.message)}
+      </p>
+      <Pointers violation={violation} {...links} />
+      <NotesOn rule={violation.invariant} />
+    </div>
   );
 }

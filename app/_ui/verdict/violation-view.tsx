@@ -39,7 +39,7 @@ export function ViolationView({
   kata,
   ...links
 }: ViolationViewProps) {
-  const { invariant, message, counterexample } = violation;
+  const { invariant: rule, message, counterexample } = violation;
   const [active, setActive] = useState<number | null>(null);
   const telling = useTelling(kata, counterexample);
   return (
@@ -48,21 +48,21 @@ export function ViolationView({
         <CitedSentence message={message} told={telling.told} onActive={setActive} />
       </p>
       {!cause && <Pointers violation={violation} {...links} />}
-      {first && <NotesOn rule={invariant} />}
+      {first && <NotesOn rule={rule} />}
       <Execution
         name={`Counterexample for “${title.replaceAll('`', '')}”`}
-        rule={invariant}
+        rule={rule}
         fits={first}
         {...{ counterexample, telling, active, setActive }}
       >
-        <StepThrough submission={submission} name={invariant} first={first} />
+        <StepThrough submission={submission} name={rule} first={first} />
         {why && (
           <p className="mt-3 text-13 text-ink-2">
             <b className="font-medium text-ink">Why it matters.</b> <WithCode>{why}</WithCode>
           </p>
         )}
         {/* The harm's line is only where it came to light, so the cause alone names a place in the code. */}
-        {cause && <RuleLinks rule={invariant} />}
+        {cause && <RuleLinks rule={rule} />}
         {cause}
       </Execution>
     </>
@@ -70,11 +70,14 @@ export function ViolationView({
 }
 
 /** Leads to the code, the prompt and the hint. */
-export function Pointers({ violation: { invariant, line, within }, ...links }: { violation: Violation } & LineLinks) {
+export function Pointers({
+  violation: { invariant: rule, line, within },
+  ...links
+}: { violation: Violation } & LineLinks) {
   return (
     <div className="flex flex-wrap items-baseline gap-x-4">
       <Place {...{ line, within }} {...links} />
-      <RuleLinks rule={invariant} className="mt-1.5" />
+      <RuleLinks rule={rule} className="mt-1.5" />
     </div>
   );
 }

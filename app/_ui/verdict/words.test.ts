@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { coverageLabel, explainEnding, headingOf, leftOut, lineOf, seconds, summarisePassed } from './words.ts';
+import { coverageLabel, explainEnding, headingOf, lineOf, seconds, summarisePassed } from './words.ts';
 
 const common = {
   kata: 'logical-clocks',
@@ -69,12 +69,6 @@ describe('a verdict’s words', () => {
     );
     expect(seconds(common.elapsedMs)).toBe('0.31 s');
   });
-});
-
-it('a trimmed counterexample counts the events that it omits', () => {
-  expect(leftOut(0, 2)).toBe('2 after the violation');
-  expect(leftOut(1, 0)).toBe('1 idle timer');
-  expect(leftOut(140, 1)).toBe('140 idle timers and 1 event after the violation');
 });
 
 it('a verdict shows a coverage key by its label, or as it is if it has none', () => {

@@ -15,13 +15,6 @@ import { outcomes } from '../signs/status.tsx';
 const number = new Intl.NumberFormat('en-GB');
 /** "1,204" */
 export const count = (value: number): string => number.format(value);
-/** "3 idle timers and 2 events after the violation" */
-export function leftOut(idle: number, after: number): string {
-  const timers = idle > 0 ? [counted(idle, 'idle timer')] : [];
-  const later = after > 0 ? [`${idle > 0 ? counted(after, 'event') : count(after)} after the violation`] : [];
-  return [...timers, ...later].join(' and ');
-}
-
 /** "0.31 s" */
 export const seconds = (ms: number): string => `${(ms / 1000).toFixed(2)} s`;
 

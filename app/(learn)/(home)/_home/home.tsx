@@ -2,7 +2,7 @@
 import { requireActor } from '#server/session/session.ts';
 import { selectOptionalQuestion } from '#server/cohort/agreement.ts';
 import { Checklist } from '#ui/controls/checklist.tsx';
-import { DiskNotice } from '#ui/disk/disk-notice.tsx';
+import { DiskNotice } from './disk-notice.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { HideSteps } from './hide-steps.tsx';
 import { HomeFrame } from './home-frame.tsx';

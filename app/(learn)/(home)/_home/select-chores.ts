@@ -4,7 +4,7 @@ import { cache } from 'react';
 import type { Actor } from '#server/session/actor.ts';
 import { readDisk } from '#server/installation/disk.ts';
 import { type InstallationSteps, selectInstallationSteps } from '#server/installation/first-steps.ts';
-import type { Disk } from '#ui/disk/disk-words.ts';
+import type { Disk } from '#ui/text/disk-words.ts';
 import { stepsCookie } from './installation-steps.ts';
 
 interface Chores {

@@ -7,7 +7,7 @@ import type { SubmissionState } from '#contract/job/progress.ts';
 import { InstructorNotes } from '#ui/announcement/notes-on.tsx';
 import type { Subject } from '#ui/job/job.ts';
 import { JobProgress } from '#ui/verdict/job-progress.tsx';
-import { useSubmission } from '#ui/job/use-submission.ts';
+import { useSubmission } from '#ui/job/use-job.ts';
 import { VerdictView } from '#ui/verdict/verdict-view.tsx';
 import { useStepThroughKey } from '#ui/verdict/step-through.tsx';
 import { AskButton } from '../_conversation/ask-button.tsx';

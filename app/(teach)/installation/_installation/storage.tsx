@@ -2,7 +2,7 @@
 import { counted } from '#contract/text/counted.ts';
 import type { Figures } from '#server/installation/figures.ts';
 import type { Warning } from '#server/installation/warnings.ts';
-import { freeWords, sizeWords } from '#ui/disk/disk-words.ts';
+import { freeWords, sizeWords } from '#ui/text/disk-words.ts';
 import { Moment } from '#ui/time/moment.tsx';
 import { percent } from './figure-words.ts';
 import { Fact, Section } from './section.tsx';

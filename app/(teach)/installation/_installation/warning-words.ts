@@ -4,7 +4,7 @@ import { languageTraits } from '#contract/language/languages.ts';
 import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Warning } from '#server/installation/warnings.ts';
-import { freeWords } from '#ui/disk/disk-words.ts';
+import { freeWords } from '#ui/text/disk-words.ts';
 import { causeWords } from './cause-words.ts';
 import { spanWords } from './figure-words.ts';
 

@@ -6,6 +6,7 @@ import { indentAs } from '../monaco/language-support.ts';
 import { editedAs, monaco, readAs } from '../monaco/monaco.ts';
 import { refusePaste } from '../monaco/no-paste.ts';
 import { keepTypedLines } from '../monaco/typed-lines.ts';
+import { replaceText } from './take-text.ts';
 
 export interface DiffOptions {
   left: string;
@@ -62,11 +63,7 @@ export function mountDiff(container: HTMLElement, options: DiffOptions): DiffHan
   const counting = editor.onDidUpdateDiff(() => options.onDifferences?.(editor.getLineChanges()?.length ?? 0));
   const allowPaste = options.pasteOff ? refusePaste(container, right, () => {}) : () => {};
   return {
-    replaceRight(text) {
-      modified.pushStackElement();
-      modified.pushEditOperations([], [{ range: modified.getFullModelRange(), text }], () => null);
-      modified.pushStackElement();
-    },
+    replaceRight: (text) => replaceText(modified, text),
     goTo: (direction) => editor.goToDiff(direction),
     dispose() {
       listening.dispose();

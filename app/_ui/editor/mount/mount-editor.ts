@@ -11,10 +11,9 @@ import { monaco } from '../monaco/monaco.ts';
 import { appearance, chosenAppearance, followTheme } from '../monaco/appearance.ts';
 import { refusePaste } from '../monaco/no-paste.ts';
 import { openSolution, type OpenSolution } from './open-solution.ts';
-import { revealLine } from '../monaco/reveal-line.ts';
 import type { EditorSettings } from '../monaco/settings.ts';
 import { watchTab, type TabState } from '../monaco/tab-key.ts';
-import { takeText } from './take-text.ts';
+import { replaceText, takeText } from './take-text.ts';
 import type { TypeState } from '../checks/type-state.ts';
 import { keepTypedLines } from '../monaco/typed-lines.ts';
 import { startVim, type VimOptions } from '../vim/vim.ts';
@@ -165,12 +164,7 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
       current.examine();
     },
     source: (language) => solutions.get(language)?.model.getValue() ?? sources[language],
-    replace(source) {
-      const { model } = current;
-      model.pushStackElement();
-      model.pushEditOperations([], [{ range: model.getFullModelRange(), text: source }], () => null);
-      model.pushStackElement();
-    },
+    replace: (source) => replaceText(current.model, source),
     take(language, source) {
       const model = solutions.get(language)?.model;
       if (!model) {
@@ -238,4 +232,22 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
       for (const solution of solutions.values()) solution.dispose();
     },
   };
+}
+
+/**
+ * Selects a line from `column`, or from the end of its indentation, then scrolls to it and focuses the editor. Both
+ * count from 1.
+ */
+function revealLine(
+  view: monaco.editor.ICodeEditor,
+  model: monaco.editor.ITextModel,
+  line: number,
+  column?: number,
+): void {
+  const lineNumber = Math.min(Math.max(line, 1), model.getLineCount());
+  const startColumn = column ?? (model.getLineFirstNonWhitespaceColumn(lineNumber) || 1);
+  const endColumn = model.getLineMaxColumn(lineNumber);
+  view.setSelection({ startLineNumber: lineNumber, startColumn, endLineNumber: lineNumber, endColumn });
+  view.revealLineInCenterIfOutsideViewport(lineNumber);
+  view.focus();
 }

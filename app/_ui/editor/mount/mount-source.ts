@@ -6,7 +6,6 @@ import type { Language } from '#contract/language/languages.ts';
 import { appearance, followTheme } from '../monaco/appearance.ts';
 import { indentAs } from '../monaco/language-support.ts';
 import { monaco, readAs } from '../monaco/monaco.ts';
-import { revealLine } from '../monaco/reveal-line.ts';
 
 export interface SourceOptions {
   source: string;
@@ -15,13 +14,7 @@ export interface SourceOptions {
   label: string;
 }
 
-export interface SourceHandle {
-  /** Selects a line and scrolls to it. */
-  reveal(line: number, column?: number): void;
-  dispose(): void;
-}
-
-export function mountSource(container: HTMLElement, { source, language, label }: SourceOptions): SourceHandle {
+export function mountSource(container: HTMLElement, { source, language, label }: SourceOptions): monaco.IDisposable {
   const stopTheme = followTheme();
   const model = monaco.editor.createModel(source, language === null ? 'plaintext' : readAs(language));
   const editor = monaco.editor.create(container, {
@@ -44,7 +37,6 @@ export function mountSource(container: HTMLElement, { source, language, label }:
   });
   if (language !== null) indentAs(language, model);
   return {
-    reveal: (line, column) => revealLine(editor, model, line, column),
     dispose() {
       stopTheme();
       editor.dispose();

@@ -30,3 +30,10 @@ function replay(model: monaco.editor.ITextModel, text: string): void {
   model.pushEditOperations(caret, [{ range: model.getFullModelRange(), text }], () => caret);
   model.pushStackElement();
 }
+
+/** Replaces the text as an edit made here, which one undo takes back. */
+export function replaceText(model: monaco.editor.ITextModel, text: string): void {
+  model.pushStackElement();
+  model.pushEditOperations([], [{ range: model.getFullModelRange(), text }], () => null);
+  model.pushStackElement();
+}

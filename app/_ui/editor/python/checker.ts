@@ -17,7 +17,7 @@ export interface PythonService {
 type Problem = monaco.IRange & { message: string };
 
 /** If basedpyright has said nothing by then, Ruff stands in until it does. */
-const patienceMs = 20_000;
+const startTimeoutMs = 20_000;
 
 export function servePython(monaco: Monaco, model: monaco.editor.ITextModel, task: CheckerTask): PythonService {
   const { slug, language, formatter: ruff } = task;
@@ -45,7 +45,7 @@ export function servePython(monaco: Monaco, model: monaco.editor.ITextModel, tas
   };
 
   const showTypes = async (diagnostics: readonly Diagnostic[]) => {
-    clearTimeout(patience);
+    clearTimeout(startTimer);
     const version = model.getVersionId();
     const symbols = await opened.ask<{ name: string }[]>('textDocument/documentSymbol');
     if (!isCurrent(version) || failed) return;
@@ -73,7 +73,7 @@ export function servePython(monaco: Monaco, model: monaco.editor.ITextModel, tas
   };
   const open = () => openPython(model, stub, { onDiagnostics: (found) => void showTypes(found), onFailure });
   let opened = open();
-  const patience = setTimeout(fallBack, patienceMs);
+  const startTimer = setTimeout(fallBack, startTimeoutMs);
   // Only a new connection prompts a retry, because a device that lacks the memory would fail for ever.
   const retry = () => {
     if (!failed) return;
@@ -93,7 +93,7 @@ export function servePython(monaco: Monaco, model: monaco.editor.ITextModel, tas
       if (state.kind === 'syntax-only' || state.kind === 'unavailable') void showSyntax();
     },
     dispose() {
-      clearTimeout(patience);
+      clearTimeout(startTimer);
       window.removeEventListener('online', retry);
       for (const provider of help) provider.dispose();
       opened.close();

@@ -1,6 +1,10 @@
 /**
  * Mends the places where monaco-vim 0.4 does not fit Monaco 0.57 or the workbench. Check each one when you upgrade
  * either. Client only.
+ *
+ * Known differences from Vim: `cc`, `S`, `O` and Ctrl U may drop the indentation; `di{` over several lines leaves both
+ * braces on one; deleting the last lines may leave an empty one; Ctrl O stays in normal mode after `:` or a search;
+ * and Ctrl C in visual mode copies nothing.
  */
 import type { VimMode } from 'monaco-vim';
 import { monaco } from '../monaco/monaco.ts';

@@ -10,7 +10,7 @@ interface ExParameters {
   lineEnd?: number;
 }
 
-/** Vim's record of the last insertion. */
+/** What Vim remembers of the last insertion. */
 export interface MacroState {
   isPlaying: boolean;
   lastInsertModeChanges: { changes: unknown[] };

@@ -3,8 +3,7 @@
 import { type KeyboardEvent, memo, useMemo } from 'react';
 import type { Telling } from '#content/words/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { momentOf } from '../story/moment-of.ts';
-import { namesOf } from '../story/names.ts';
+import { momentOf, namesOf } from '../story/names.ts';
 import { Drawing, Heads } from './svg/drawing.tsx';
 import type { Relation } from '../story/happened-before.ts';
 import type { SpaceTimeLayout } from './layout/layout.ts';

@@ -2,7 +2,7 @@
 /** A tooltip for the event under the pointer. */
 import type { Telling } from '#content/words/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { momentOf } from '../story/moment-of.ts';
+import { momentOf } from '../story/names.ts';
 import type { Relation } from '../story/happened-before.ts';
 import type { SpaceTimeLayout } from './layout/layout.ts';
 import { penOf } from './svg/pen.ts';

@@ -6,7 +6,7 @@
 import { useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { wordsOf } from '#content/words/lookup.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import type { Line } from '../story/lines.ts';
+import type { Line } from '../story/fold.ts';
 import { tellingOf } from '../story/telling.ts';
 import { stopAt } from './layout/cursor.ts';
 import { describeTrace } from '../story/describe.ts';

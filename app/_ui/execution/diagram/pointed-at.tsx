@@ -4,9 +4,10 @@
  */
 import { wordsOf } from '#content/words/lookup.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { momentOf } from '../story/moment-of.ts';
+import { momentOf } from '../story/names.ts';
 import { describeEvent, outcomeOf, spokenEvent } from '../story/describe.ts';
 import type { Relation } from '../story/happened-before.ts';
+import { RelationKey } from './relation-sign.tsx';
 
 interface PointedAtProps {
   trace: Trace;
@@ -41,20 +42,9 @@ export function RelationCounts({ relations }: { relations: readonly (Relation | 
   const count = (relation: Relation) => relations.filter((one) => one === relation).length;
   return (
     <p className="mt-1 flex flex-wrap gap-x-4">
-      <Key relation="past">{count('past')} before it</Key>
-      <Key relation="future">{count('future')} after it</Key>
-      <Key relation="concurrent">{count('concurrent')} concurrent with it</Key>
+      <RelationKey relation="past" words={`${count('past')} before it`} />
+      <RelationKey relation="future" words={`${count('future')} after it`} />
+      <RelationKey relation="concurrent" words={`${count('concurrent')} concurrent with it`} />
     </p>
-  );
-}
-
-function Key({ relation, children }: { relation: Relation; children: React.ReactNode }) {
-  return (
-    <span className="inline-flex items-center gap-1.5">
-      <svg className="st" width="12" height="12" viewBox="0 0 12 12">
-        <circle className={`event event-${relation}`} cx="6" cy="6" r="4" />
-      </svg>
-      <span>{children}</span>
-    </span>
   );
 }

@@ -3,7 +3,7 @@
  * An interactive space-time diagram. Pointing at an event, or reaching it with the arrow keys, shows what happened
  * before it, after it and concurrently. A list below tells the same story.
  */
-import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { useEffect, useId, useMemo, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { describeTrace, spokenEvent } from '../story/describe.ts';
 import { Drawing } from './svg/drawing.tsx';
@@ -12,13 +12,10 @@ import { causality, relationsTo } from '../story/happened-before.ts';
 import { layoutSpaceTime } from './layout/layout.ts';
 import { PinnedHeads } from './svg/pinned-heads.tsx';
 import { PointedAt } from './pointed-at.tsx';
-import { useWidth } from './use-width.ts';
 import { within } from './layout/window.ts';
 
 export interface SpaceTimeProps {
   trace: Trace;
-  /** `mini` fits a pane of 340 to 460 px; `full` a page. */
-  size?: 'mini' | 'full';
   /** What the diagram shows, for its accessible name: "Counterexample of vector-merge". */
   title: string;
   violatedAt?: number;
@@ -47,28 +44,15 @@ export interface SpaceTimeProps {
 /** Pixels that stay in view around an event, for its label and its messages. */
 const margin = 96;
 
-export function SpaceTime({
-  trace,
-  size = 'mini',
-  title,
-  violatedAt,
-  causes,
-  rule,
-  arrivesLater,
-  active,
-  held,
-  onActive,
-  list = true,
-  fits = false,
-  sketched,
-}: SpaceTimeProps) {
+export function SpaceTime({ list = true, fits = false, ...props }: SpaceTimeProps) {
+  const { trace, title, violatedAt, causes, rule, arrivesLater, active, held, onActive, sketched } = props;
   const id = useId();
-  const [box, width] = useWidth<HTMLDivElement>(size === 'mini' ? 376 : 760);
+  const [box, width] = useWidth<HTMLDivElement>(376);
   const [own, setOwn] = useState<number | null>(null);
   const layout = useMemo(
     () =>
       layoutSpaceTime(trace, {
-        size,
+        size: 'mini',
         width,
         violatedAt,
         causes,
@@ -77,7 +61,7 @@ export function SpaceTime({
         tight: fits,
         labelledTo: sketched,
       }),
-    [trace, size, width, violatedAt, causes, rule, arrivesLater, fits, sketched],
+    [trace, width, violatedAt, causes, rule, arrivesLater, fits, sketched],
   );
   const drawn = within(layout, { from: 0, to: sketched ?? Infinity });
   const targets = sketched ? [] : layout.events;
@@ -117,19 +101,14 @@ export function SpaceTime({
       <div ref={scroller} className={fits ? 'st-window' : undefined}>
         <div ref={box} className="st-sheet">
           <svg
-            className={`st st-${size}`}
+            className="st st-mini"
             viewBox={`0 0 ${layout.width} ${layout.height}`}
             width={layout.width}
             height={layout.height}
             role="group"
             aria-labelledby={`${id}-title`}
             aria-describedby={`${id}-desc`}
-            onKeyDown={(event) =>
-              step(
-                event,
-                layout.events.map((mark) => mark.index),
-              )
-            }
+            onKeyDown={(event) => step(event, layout.events)}
             onPointerLeave={() => point(null)}
           >
             <title id={`${id}-title`}>{title}</title>
@@ -168,7 +147,8 @@ export function SpaceTime({
 }
 
 /** Moves the focus along the trace. Focusing an event counts as pointing at it. */
-function step(event: KeyboardEvent<SVGSVGElement>, indices: number[]): void {
+function step(event: KeyboardEvent<SVGSVGElement>, marks: readonly { index: number }[]): void {
+  const indices = marks.map(({ index }) => index);
   const target = event.target as Element;
   const here = indices.indexOf(Number(target.getAttribute('data-event')));
   const goal = {
@@ -182,4 +162,21 @@ function step(event: KeyboardEvent<SVGSVGElement>, indices: number[]): void {
   if (goal === undefined || indices[goal] === undefined) return;
   event.preventDefault();
   event.currentTarget.querySelector<SVGElement>(`[data-event="${indices[goal]}"]`)?.focus();
+}
+
+/** The width of an element in pixels, as it changes; `first` until it has been measured. */
+export function useWidth<E extends Element>(first: number): [RefObject<E | null>, number] {
+  const ref = useRef<E>(null);
+  const [width, setWidth] = useState(first);
+  useEffect(() => {
+    const element = ref.current;
+    if (!element) return;
+    const observer = new ResizeObserver(([entry]) => {
+      const measured = Math.round(entry?.contentRect.width ?? 0);
+      if (measured > 0) setWidth(measured);
+    });
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
+  return [ref, width];
 }

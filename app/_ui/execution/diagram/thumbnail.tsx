@@ -10,11 +10,11 @@ interface ThumbnailProps {
   title: string;
   violatedAt?: number;
   causes?: readonly number[];
-  width?: number;
-  height?: number;
 }
 
-export function SpaceTimeThumbnail({ trace, title, violatedAt, causes, width = 168, height = 108 }: ThumbnailProps) {
+const [width, height] = [168, 108];
+
+export function SpaceTimeThumbnail({ trace, title, violatedAt, causes }: ThumbnailProps) {
   const id = useId();
   const layout = layoutSpaceTime(trace, { size: 'thumb', width, height, violatedAt, causes });
   return (

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type ExportedExecution, writeExecution } from './execution-file.ts';
-import { readExecution } from './read-execution.ts';
+import { readExecution } from './testing/read-execution.ts';
 
 const execution: ExportedExecution = {
   kata: 'raft-election',

@@ -1,6 +1,6 @@
 /**
  * One execution as a file that others can keep, send and read: what it proves, how to replay it, and its trace.
- * docs/executions.md describes the format. Raise `version` if an existing reader would misread a new file.
+ * docs/formats.md describes the format. Raise `version` if an existing reader would misread a new file.
  */
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
@@ -33,7 +33,7 @@ export interface ExportedExecution extends Partial<Omit<Counterexample, 'causes'
 export function writeExecution(execution: ExportedExecution): string {
   const { kata, part, invariant, message, line, suite, seed, schedule, shrunkFrom, causes, cited, violatedAt, trace } =
     execution;
-  return `${record(
+  return `${object(
     [
       ...Object.entries({ format, version, kata, part, invariant, message, line, suite, seed }).map(inOneLine),
       ['schedule', schedule && list(schedule, '  ')],
@@ -46,15 +46,15 @@ export function writeExecution(execution: ExportedExecution): string {
 
 function writeTrace({ nodes, ids, lanes, cuts, spans, omitted, events }: Trace): string {
   const fields = Object.entries({ nodes, ids, lanes, cuts, omitted }).map(inOneLine);
-  return record([...fields, ['spans', spans && list(spans, '    ')], ['events', list(events, '    ')]], '  ');
+  return object([...fields, ['spans', spans && list(spans, '    ')], ['events', list(events, '    ')]], '  ');
 }
 
-/** A field's name and its value as JSON; without a value, `record` leaves it out. */
+/** A field's name and its value as JSON; without a value, `object` leaves it out. */
 type Field = [name: string, json: string | undefined];
 
 const inOneLine = ([name, value]: [string, unknown]): Field => [name, JSON.stringify(value)];
 
-function record(fields: readonly Field[], indent: string): string {
+function object(fields: readonly Field[], indent: string): string {
   const lines = fields.flatMap(([name, json]) => (json === undefined ? [] : [`${indent}  "${name}": ${json}`]));
   return `{\n${lines.join(',\n')}\n${indent}}`;
 }
@@ -65,7 +65,7 @@ function list(items: readonly unknown[], indent: string): string {
 }
 
 /** The execution to export; null for a typical schedule, which proves nothing. */
-export function takenAlong(
+export function exportOf(
   execution: Execution,
   of: Pick<ExportedExecution, 'kata' | 'part' | 'suite'>,
 ): ExportedExecution | null {

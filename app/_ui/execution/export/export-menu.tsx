@@ -4,11 +4,11 @@ import { Check, Download, type LucideIcon, X } from 'lucide-react';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { type Exported, ExportList } from './export-list.tsx';
-import { type ExportOutcome, useExportOutcome } from './use-export-outcome.ts';
+import { ExportList, type Exported, type ExportOutcome } from './export-list.tsx';
+import { useBriefOutcome } from '#ui/controls/use-brief-outcome.ts';
 
 export function ExportMenu({ className, ...exported }: Exported & { className?: string }) {
-  const [outcome, setOutcome] = useExportOutcome();
+  const [outcome, setOutcome] = useBriefOutcome<ExportOutcome>();
   return (
     <Disclosure
       className={className}

@@ -6,8 +6,7 @@
 import { ofKata } from '#content/words/lookup.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { gapInWords } from '../story/gaps.ts';
-import { momentOf } from '../story/moment-of.ts';
-import { namesOf } from '../story/names.ts';
+import { momentOf, namesOf } from '../story/names.ts';
 import { tellingOf } from '../story/telling.ts';
 import type { ExportedExecution } from './execution-file.ts';
 import { inOneLine } from './in-one-line.ts';
@@ -18,14 +17,14 @@ export const delimiter = '=== (?<trace>.*) ===';
 
 export function writeShiviz(execution: ExportedExecution): string {
   const marked = ofKata(execution.kata, execution);
-  const { kata, invariant, seed, trace } = marked;
+  const { kata, invariant: rule, seed, trace } = marked;
   const hosts = hostNames(trace);
   const lineOf = lineIn(marked);
   const events = vectorClocks(trace).map(({ host, clock }, index) => {
     const known = clock.flatMap((time, other) => (time > 0 ? [`${JSON.stringify(hosts[other])}:${time}`] : []));
     return `${lineOf(index)}\n${hosts[host]} {${known.join(',')}}`;
   });
-  const label = inOneLine([kata, invariant, seed !== undefined && `seed ${seed}`].filter(Boolean).join(', '));
+  const label = inOneLine([kata, rule, seed !== undefined && `seed ${seed}`].filter(Boolean).join(', '));
   return `${parser}\n${delimiter}\n=== ${label} ===\n${events.join('\n')}\n`;
 }
 

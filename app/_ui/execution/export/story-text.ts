@@ -4,20 +4,18 @@
  */
 import { ofKata } from '#content/words/lookup.ts';
 import { counted } from '#contract/text/counted.ts';
-import { linesOf } from '../story/fold.ts';
+import { linesOf, type Line } from '../story/fold.ts';
 import { gapBefore } from '../story/gaps.ts';
-import type { Line } from '../story/lines.ts';
-import { momentOf } from '../story/moment-of.ts';
-import { namesOf } from '../story/names.ts';
+import { momentOf, namesOf } from '../story/names.ts';
 import { tellingOf } from '../story/telling.ts';
 import { causeNumber, citedParts } from '../story/citations.ts';
-import { type Shown, upToTheBreak } from '../story/execution.ts';
+import { type Shown, withoutLaterEvents } from '../story/execution.ts';
 import type { ExportedExecution } from './execution-file.ts';
 import { inOneLine } from './in-one-line.ts';
 
 export function storyText(execution: ExportedExecution): string {
-  const { kata, invariant, message, suite, seed, violatedAt } = execution;
-  const title = inOneLine(invariant ? `${kata}: ${invariant}` : kata);
+  const { kata, invariant: rule, message, suite, seed, violatedAt } = execution;
+  const title = inOneLine(rule ? `${kata}: ${rule}` : kata);
   const source = seed === undefined ? `Suite ${suite}` : `Suite ${suite}, seed ${seed}`;
   return [
     title,
@@ -50,7 +48,7 @@ interface Row {
 
 /** Stops at the violation if the kata hides later events. */
 function story(execution: ExportedExecution): string[] {
-  const shown = upToTheBreak(ofKata(execution.kata, execution));
+  const shown = withoutLaterEvents(ofKata(execution.kata, execution));
   const left = execution.trace.events.length - shown.trace.events.length;
   const later = left > 0 ? ['', `${counted(left, 'event')} after the violation omitted.`] : [];
   return [...aligned(rowsOf(shown, execution.invariant)), ...later];

@@ -13,7 +13,7 @@ import { penOf } from '../diagram/svg/pen.ts';
 import { type Direction, measuresOf } from '../diagram/shapes/sizes.ts';
 import { within } from '../diagram/layout/window.ts';
 import { linesOf } from '../story/fold.ts';
-import { type Shown, upToTheBreak } from '../story/execution.ts';
+import { type Shown, withoutLaterEvents } from '../story/execution.ts';
 import type { ExportedExecution } from './execution-file.ts';
 
 /** How the viewer shows the execution. */
@@ -46,7 +46,7 @@ export function withWholeDrawing<T>(
   lengthMax: number,
   take: (svg: SVGSVGElement, sheet: Sheet) => T,
 ): T {
-  const shown = upToTheBreak(ofKata(execution.kata, execution));
+  const shown = withoutLaterEvents(ofKata(execution.kata, execution));
   const layout = layoutOf(shown, direction, execution.invariant);
   const to = endOf(layout, shown, lengthMax);
   const from = Math.max(0, to - lengthMax);

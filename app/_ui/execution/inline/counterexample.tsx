@@ -8,8 +8,7 @@ import { SpaceTime } from '../diagram/space-time.tsx';
 import { sceneOf } from '../story/scene.ts';
 import { EventTable } from './event-table.tsx';
 import { Fold } from '#ui/controls/fold.tsx';
-import { type Told, upToTheBreak } from '../story/up-to.ts';
-import { leftOut } from '#ui/verdict/words.ts';
+import { upToTheBreak, leftOut, type Told } from '../story/trim.ts';
 
 interface ExecutionProps {
   name: string;

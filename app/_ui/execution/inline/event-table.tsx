@@ -7,7 +7,7 @@ import type { Relation } from '../story/happened-before.ts';
 import { sceneOf } from '../story/scene.ts';
 import { CauseNumber } from '../story/cause-number.tsx';
 import { causeNumber } from '../story/citations.ts';
-import { RelationSign, relationWords } from './relation-sign.tsx';
+import { RelationSign, relationWords } from '../diagram/relation-sign.tsx';
 
 interface EventTableProps {
   trace: Trace;

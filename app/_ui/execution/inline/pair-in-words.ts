@@ -2,8 +2,7 @@
 import { capitalised } from '#content/words/reading.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { type Causality, causalPast } from '../story/happened-before.ts';
-import { momentOf } from '../story/moment-of.ts';
-import { namesOf } from '../story/names.ts';
+import { momentOf, namesOf } from '../story/names.ts';
 
 /** Empty if either is a network event. */
 export function pairInWords(trace: Trace, direct: Causality, one: number, another: number): string {

@@ -6,10 +6,10 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { describeEvent } from '../story/describe.ts';
 import type { Causality, Relation } from '../story/happened-before.ts';
-import { momentOf } from '../story/moment-of.ts';
+import { momentOf } from '../story/names.ts';
 import { pairInWords } from './pair-in-words.ts';
-import { RelationSign } from './relation-sign.tsx';
-import { count } from '#ui/verdict/words.ts';
+import { RelationKey } from '../diagram/relation-sign.tsx';
+import { grouped } from '#contract/text/counted.ts';
 
 interface RelationsToldProps {
   trace: Trace;
@@ -43,20 +43,11 @@ export function RelationsTold({ trace, direct, relations, event, held, other }: 
         {held && <span className="text-ink-3"> · pinned</span>}
       </p>
       <p className="flex flex-wrap gap-x-3">
-        <Count relation="past" words={`${count(number('past'))} before it`} />
-        <Count relation="future" words={`${count(number('future'))} after it`} />
-        <Count relation="concurrent" words={`${count(number('concurrent'))} concurrent`} />
+        <RelationKey relation="past" words={`${grouped(number('past'))} before it`} />
+        <RelationKey relation="future" words={`${grouped(number('future'))} after it`} />
+        <RelationKey relation="concurrent" words={`${grouped(number('concurrent'))} concurrent`} />
       </p>
       {other !== null && <p className="mt-1 text-ink">{visibleText(pairInWords(trace, direct, event, other))}</p>}
     </>
-  );
-}
-
-function Count({ relation, words }: { relation: Relation; words: string }) {
-  return (
-    <span className="inline-flex items-center gap-1.5">
-      <RelationSign relation={relation} />
-      {words}
-    </span>
   );
 }

@@ -1,7 +1,7 @@
 'use client';
 /** A game's keys. `useKeys` would take Enter and the arrows from a focused control, and knows no Shift with a digit. */
-import { useEffectEvent, useLayoutEffect } from 'react';
 import { isWriting, shortcutOf, type KeyPress } from '#ui/keyboard/shortcut.ts';
+import { useKeyDown } from '#ui/keyboard/use-key-down.ts';
 
 const names = [...'abcdefghijklmnopqrstuvwxyz+=', 'Enter', 'Escape', 'ArrowUp', 'ArrowDown', 'ArrowRight'];
 
@@ -27,16 +27,11 @@ function isTaken({ target }: KeyboardEvent, key: string): boolean {
 }
 
 export function useGameKeys(onKey: (key: string) => void): void {
-  const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
-    if (event.defaultPrevented || isWriting(event.target) || document.querySelector('dialog[open]')) return;
+  useKeyDown('bubble', (event) => {
+    if (event.defaultPrevented || isWriting(event.target)) return;
     const key = gameKeyOf(event);
     if (!key || isTaken(event, key)) return;
     event.preventDefault();
     if (!event.repeat || ['ArrowUp', 'ArrowDown', 'U'].includes(key)) onKey(key);
   });
-  useLayoutEffect(() => {
-    const listener = (event: KeyboardEvent) => onKeyDown(event);
-    window.addEventListener('keydown', listener);
-    return () => window.removeEventListener('keydown', listener);
-  }, []);
 }

@@ -6,8 +6,7 @@ import { spanInWords } from '#content/words/spans.ts';
 import type { Telling } from '#content/words/telling.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { momentOf } from './moment-of.ts';
-import { namesOf } from './names.ts';
+import { momentOf, namesOf } from './names.ts';
 import { tellingOf } from './telling.ts';
 
 interface Narrator {

@@ -1,4 +1,4 @@
-/** What the viewer opens, shows and exports of a verdict's executions. */
+/** What the viewer opens and shows of a verdict's executions. */
 import { findKata } from '#content/catalogue.ts';
 import { wordsOf } from '#content/words/lookup.ts';
 import { crashName, type Execution } from '#contract/verdict/execution.ts';
@@ -37,7 +37,7 @@ export function shownOf(execution: Execution): Shown {
 }
 
 /** Drops the events after the violation and its causes, if the kata's words end at the violation. */
-export function upToTheBreak(shown: Shown): Shown {
+export function withoutLaterEvents(shown: Shown): Shown {
   const { trace, causes, violatedAt } = shown;
   const last = Math.max(violatedAt ?? Infinity, ...causes);
   if (last >= trace.events.length - 1 || !wordsOf(trace).endsAtViolation) return shown;

@@ -6,6 +6,7 @@ import { openSpans, type Span } from '#content/words/open-spans.ts';
 import { typeInLine } from '#content/words/spelling.ts';
 import type { Flight } from '#content/words/tables.ts';
 import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
+import { bisect } from './bisect.ts';
 
 /** Nobody reads more than this. */
 const mostShown = 40;
@@ -62,18 +63,8 @@ function lastOut(
   const arrival = received.get(id);
   if (arrival !== undefined && arrival > from) return arrival - 1;
   if (arrives?.length === 0) return from;
-  return Math.max(from, lastAt(events, arrives?.at(-1) ?? events[from]!.at + longest));
-}
-
-/** The last event at or before that time. Events are in time order. */
-function lastAt(events: Trace['events'], at: number): number {
-  let [low, high] = [0, events.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (events[middle]!.at <= at) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
+  const end = arrives?.at(-1) ?? events[from]!.at + longest;
+  return Math.max(from, bisect(events, ({ at }) => at <= end) - 1);
 }
 
 /** Infinite if no message arrived at all, because nothing then suggests that any was lost. */

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { localEvent, traceOf } from '#content/words/testing/traces.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import { linesOf } from './fold.ts';
-import type { Line } from './lines.ts';
+import { linesOf, type Line } from './fold.ts';
 
 const state = (role: string): TraceEvent['state'] => ({ currentTerm: 1, votedFor: 0, state: role });
 const start = (node: number, role: string): TraceEvent => ({ at: 0, node, kind: 'start', state: state(role) });

@@ -3,8 +3,13 @@ import { wordsOf } from '#content/words/lookup.ts';
 import { eventsAfterCutChanges } from '#content/words/partitions.ts';
 import { before } from '#content/words/scene.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import type { Line } from './lines.ts';
 import { sceneOf } from './scene.ts';
+
+/** One line of the list and one row of the diagram: an event, or a folded run of events that changed nothing. */
+export type Line =
+  | { kind: 'event'; index: number }
+  /** Events `first` to `last`, except those with their own line. `what` names them: "24 heartbeats". */
+  | { kind: 'fold'; first: number; last: number; events: number; what: string };
 
 /** `kept` holds the indices that never fold, such as the cited events. */
 export function linesOf(trace: Trace, kept: ReadonlySet<number>): Line[] {

@@ -1,11 +1,12 @@
 /** Describes the events that the judge had no room to keep, at the point where the story resumes. */
 import { inLine } from '#content/words/reading.ts';
 import type { Omitted, Trace } from '#contract/verdict/trace.ts';
-import type { Line } from './lines.ts';
+import type { Line } from './fold.ts';
+import { counted, grouped } from '#contract/text/counted.ts';
 
 /** "2,455 more calls of get", "5,681 more events". */
 export const gapInWords = ({ events, what }: Omitted): string =>
-  what === undefined ? `${events.toLocaleString('en-US')} more ${events === 1 ? 'event' : 'events'}` : inLine(what, 40);
+  what === undefined ? counted(events, 'more event') : inLine(what, 40);
 
 /** What is missing between a line and the one before it; null if nothing is. Several gaps count as one. */
 export function gapBefore({ omitted }: Trace, lines: readonly Line[], place: number): string | null {
@@ -22,7 +23,7 @@ const lastOf = (line: Line | undefined): number => (!line ? -1 : line.kind === '
 export function gapNotes({ omitted = [] }: Trace, index: number): string[] {
   const missing = sumOf(omitted.filter(({ before }) => before <= index));
   if (missing === 0) return [];
-  const events = missing === 1 ? '1 earlier event is' : `${missing.toLocaleString('en-US')} earlier events are`;
+  const events = missing === 1 ? '1 earlier event is' : `${grouped(missing)} earlier events are`;
   return [`${events} omitted, so some state may be missing here, such as a pending call.`];
 }
 

@@ -50,9 +50,9 @@ function anything(random: Random, depth = 3): never {
   const value = [null, true, random.below(5), -1e308, 0.1 + random.below(9), random.pick(texts)][kind];
   if (kind < 6) return value as never;
   if (kind === 6) return Array.from({ length: random.below(20) }, () => anything(random, depth - 1)) as never;
-  return record(random, depth - 1) as never;
+  return fieldsOf(random, depth - 1) as never;
 }
-const record = (random: Random, depth = 3): Record<string, never> =>
+const fieldsOf = (random: Random, depth = 3): Record<string, never> =>
   Object.fromEntries(Array.from({ length: random.below(9) }, () => [random.pick(names), anything(random, depth)]));
 
 function hostileTrace(random: Random): Trace {
@@ -70,8 +70,8 @@ function hostileTrace(random: Random): Trace {
     kind: random.pick(eventKinds),
     ...(random.below(2) ? { message: message() } : {}),
     ...(random.below(2) ? { sent: [message(), message()] } : {}),
-    state: record(random),
-    ...(random.below(2) ? { ledger: record(random) } : {}),
+    state: fieldsOf(random),
+    ...(random.below(2) ? { ledger: fieldsOf(random) } : {}),
     ...(random.below(3) ? {} : { console: random.pick(texts), timers: [random.below(99)] }),
   }));
   const lanes = random.pick([

@@ -1,8 +1,9 @@
-/** Names a trace's lanes in its kata's words. */
+/** Names a trace's lanes and moments in its kata's words. */
 import { wordsOf } from '#content/words/lookup.ts';
 import type { Names } from '#content/words/scene.ts';
 import { clip } from '#content/words/reading.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
+import { moment } from '#content/words/time.ts';
 
 export function namesOf(trace: Trace): Names {
   const { laneNoun: noun, laneName, laneInText } = wordsOf(trace);
@@ -20,3 +21,6 @@ export function namesOf(trace: Trace): Names {
     id,
   };
 }
+
+/** When an event happened, in its kata's unit: "168 ms", "tick 4". */
+export const momentOf = (trace: Trace, index: number): string => moment(trace.events[index]!.at, wordsOf(trace).time);

@@ -1,10 +1,11 @@
 'use client';
 /** What the viewer's bar shows during an attempt: the way back to the code, which Esc takes too. */
 import { ChevronLeft } from 'lucide-react';
-import { useEffectEvent, useLayoutEffect, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { icon } from '#ui/signs/icon.ts';
 import { isShortcut } from '#ui/keyboard/shortcut.ts';
+import { useKeyDown } from '#ui/keyboard/use-key-down.ts';
 
 export interface AttemptFrame {
   /** The time left. */
@@ -13,18 +14,13 @@ export interface AttemptFrame {
 }
 
 /** Escape closes these first. */
-const inFront = 'dialog[open], .disclosure > [aria-expanded=true], .viewer[data-full], [data-own-keys]:focus-within';
+const inFront = '.disclosure > [aria-expanded=true], .viewer[data-full], [data-own-keys]:focus-within';
 
 export function BackToCode({ onBack }: Pick<AttemptFrame, 'onBack'>) {
-  const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
+  // A menu has already closed when the key bubbles this far.
+  useKeyDown('capture', (event) => {
     if (isShortcut(event, 'Escape') && !event.repeat && !document.querySelector(inFront)) onBack();
   });
-  useLayoutEffect(() => {
-    const listener = (event: KeyboardEvent) => onKeyDown(event);
-    // In the capture phase, because a menu has already closed when the key bubbles this far.
-    window.addEventListener('keydown', listener, true);
-    return () => window.removeEventListener('keydown', listener, true);
-  }, []);
   return (
     <Button
       className="flex-none max-wide:border-transparent max-wide:px-0"

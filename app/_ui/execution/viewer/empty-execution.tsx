@@ -20,9 +20,7 @@ export function EmptyExecution({ execution, rule, crumbs, attempt, path }: Empty
   const onCopy = path === null ? undefined : copyLink;
   return (
     <div className="app viewer">
-      <ViewerBar crumbs={crumbs} attempt={attempt} title="Execution" copied={copied} onCopy={onCopy}>
-        {null}
-      </ViewerBar>
+      <ViewerBar crumbs={crumbs} attempt={attempt} title="Execution" copied={copied} onCopy={onCopy} />
       <Claim execution={execution} rule={rule} onPick={() => undefined} />
       <main id="main" tabIndex={-1} className="grid flex-1 place-items-center outline-none">
         <div className="flex max-w-[30rem] items-center gap-5 p-4">

@@ -1,22 +1,16 @@
 'use client';
 /** Copies an address, and says for a moment whether that worked. */
-import { useCallback, useEffect, useState } from 'react';
+import { useCallback } from 'react';
 import { copyText } from '#ui/browser/copy-text.ts';
+import { useBriefOutcome } from '#ui/controls/use-brief-outcome.ts';
 
 export type Copied = 'no' | 'yes' | 'refused';
 
-const toldMs = 2500;
-
 export function useCopyLink(address: () => string): { copied: Copied; copyLink: () => void } {
-  const [copied, setCopied] = useState<Copied>('no');
-  useEffect(() => {
-    if (copied === 'no') return;
-    const timer = setTimeout(() => setCopied('no'), toldMs);
-    return () => clearTimeout(timer);
-  }, [copied]);
+  const [copied, setCopied] = useBriefOutcome<Copied>();
   const copyLink = useCallback(
     () => void copyText(address()).then((done) => setCopied(done ? 'yes' : 'refused')),
-    [address],
+    [address, setCopied],
   );
-  return { copied, copyLink };
+  return { copied: copied ?? 'no', copyLink };
 }

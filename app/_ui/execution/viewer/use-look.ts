@@ -2,7 +2,7 @@
 /** The viewer's display options: the direction of time, highlighted causes and full screen. */
 import { useCallback, useMemo, useState } from 'react';
 import type { Look } from '../export/whole-drawing.tsx';
-import { useFullScreen } from '#ui/browser/full-screen.ts';
+import { useFullScreen } from '#ui/browser/use-full-screen.ts';
 
 export interface ViewerLook extends Look {
   isFull: boolean;

@@ -1,30 +1,18 @@
 'use client';
 /** The viewer's keyboard shortcuts. Stepping keys repeat while held. */
-import { useLayoutEffect, useRef } from 'react';
 import { shortcutOf } from '#ui/keyboard/shortcut.ts';
-
-export type Keys = Readonly<Record<string, (() => void) | undefined>>;
+import { type Keys, useKeyDown } from '#ui/keyboard/use-key-down.ts';
 
 /** `steps` repeat while held, and `once` fire once per press. Key names are as in shortcut.ts. */
 export function useViewerKeys(steps: Keys, once: Keys): void {
-  const latest = useRef({ steps, once });
-  useLayoutEffect(() => {
-    latest.current = { steps, once };
+  useKeyDown('bubble', (event) => {
+    const key = shortcutOf(event, Object.keys({ ...steps, ...once }));
+    if (!key || event.defaultPrevented || isTaken(event, key)) return;
+    const does = steps[key] ?? (event.repeat ? undefined : once[key]);
+    if (!does) return;
+    event.preventDefault();
+    does();
   });
-  // Listens before the first paint, so that a visible page never drops a key.
-  useLayoutEffect(() => {
-    const onKeyDown = (event: KeyboardEvent) => {
-      const { steps, once } = latest.current;
-      const key = shortcutOf(event, Object.keys({ ...steps, ...once }));
-      if (!key || event.defaultPrevented || isTaken(event, key) || document.querySelector('dialog[open]')) return;
-      const does = steps[key] ?? (event.repeat ? undefined : once[key]);
-      if (!does) return;
-      event.preventDefault();
-      does();
-    };
-    window.addEventListener('keydown', onKeyDown);
-    return () => window.removeEventListener('keydown', onKeyDown);
-  }, []);
 }
 
 /** Whether a key belongs to the element that has the focus. */

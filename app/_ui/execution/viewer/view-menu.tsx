@@ -7,9 +7,9 @@ import { Check, Menu, SlidersHorizontal } from 'lucide-react';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { Disclosure, panelItem } from '#ui/controls/disclosure.tsx';
-import { type Exported, ExportList } from '../export/export-list.tsx';
+import { ExportList, type Exported, type ExportOutcome } from '../export/export-list.tsx';
 import { ExportMenu, MenuFace } from '../export/export-menu.tsx';
-import { useExportOutcome } from '../export/use-export-outcome.ts';
+import { useBriefOutcome } from '#ui/controls/use-brief-outcome.ts';
 import type { ViewerLook } from './use-look.ts';
 import type { Moves } from './stepping/use-stepping.ts';
 
@@ -21,7 +21,7 @@ interface ViewMenuProps {
 }
 
 export function ViewMenu({ look, moves, exported }: ViewMenuProps) {
-  const [outcome, setOutcome] = useExportOutcome();
+  const [outcome, setOutcome] = useBriefOutcome<ExportOutcome>();
   const views = [
     { title: 'Highlight causes', key: 'C', on: look.cone, toggle: look.toggleCauses },
     { title: 'Horizontal timeline', key: 'T', on: look.direction === 'right', toggle: look.turn },

@@ -7,6 +7,7 @@ import { icon, smallIcon } from '#ui/signs/icon.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Brand } from '#ui/shell/brand.tsx';
 import { type AttemptFrame, BackToCode } from './attempt-frame.tsx';
+import type { Copied } from './use-copy-link.ts';
 
 export interface Crumb {
   title: string;
@@ -20,15 +21,22 @@ interface ViewerBarProps {
   title: string;
   /** Replaces the breadcrumbs. */
   attempt?: AttemptFrame;
-  copied: 'no' | 'yes' | 'refused';
+  copied: Copied;
   /** Undefined if the execution has no address. */
   onCopy: (() => void) | undefined;
   /** The bar's other controls. */
-  children: ReactNode;
+  children?: ReactNode;
 }
+
+const copyFaces = {
+  no: { Glyph: Link2, words: 'Copy link to this step' },
+  yes: { Glyph: Check, words: 'Link copied' },
+  refused: { Glyph: X, words: 'Not copied: use the address bar' },
+};
 
 export const ViewerBar = memo(function ViewerBar(props: ViewerBarProps) {
   const { crumbs, title, attempt, copied, onCopy, children } = props;
+  const { Glyph, words } = copyFaces[copied];
   return (
     <header className="topbar viewer-bar">
       {attempt ? (
@@ -43,19 +51,9 @@ export const ViewerBar = memo(function ViewerBar(props: ViewerBarProps) {
       {children}
       {onCopy && (
         <Button className="copy-link" title="Copy link, L" onClick={onCopy}>
-          {copied === 'no' ? (
-            <Link2 {...smallIcon} />
-          ) : copied === 'yes' ? (
-            <Check {...smallIcon} />
-          ) : (
-            <X {...smallIcon} />
-          )}
+          <Glyph {...smallIcon} />
           <span className="max-wide:sr-only" aria-live="polite">
-            {copied === 'no'
-              ? 'Copy link to this step'
-              : copied === 'yes'
-                ? 'Link copied'
-                : 'Not copied: use the address bar'}
+            {words}
           </span>
         </Button>
       )}

@@ -4,15 +4,15 @@ import { Activity, memo, useCallback, useMemo, useState } from 'react';
 import { ofKata } from '#content/words/lookup.ts';
 import type { Execution } from '#contract/verdict/execution.ts';
 import { Picture } from '../diagram/picture.tsx';
-import { count } from '#ui/verdict/words.ts';
+import { grouped } from '#contract/text/counted.ts';
 import { Announcer } from './stepping/announcer.tsx';
 import type { AttemptFrame } from './attempt-frame.tsx';
 import { CallTable } from './panes/call-table.tsx';
 import { Claim, type RuleShown } from './claim.tsx';
 import { CommentsButton, CommentsPane, type StepComments, useCommentsPane } from './panes/comments.tsx';
 import { EmptyExecution } from './empty-execution.tsx';
-import { shownOf, upToTheBreak } from '../story/execution.ts';
-import { takenAlong } from '../export/execution-file.ts';
+import { shownOf, withoutLaterEvents } from '../story/execution.ts';
+import { exportOf } from '../export/execution-file.ts';
 import { narrationOf } from './stepping/narration.ts';
 import { type Front, Peek } from './stepping/peek.tsx';
 import { storyOf } from './stepping/shown-lines.ts';
@@ -86,15 +86,15 @@ function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
   const commenting = pane.isOpen && !isFull;
   const first = wanted ?? (comments?.openFirst ? 'comments' : 'picture');
   const front = first === 'comments' && !commenting ? 'picture' : first;
-  const drawn = useMemo(() => (extent === 'short' ? upToTheBreak(shown) : shown), [shown, extent]);
+  const drawn = useMemo(() => (extent === 'short' ? withoutLaterEvents(shown) : shown), [shown, extent]);
   const menus = useMemo(() => {
-    const taken = suite === null ? null : takenAlong(execution, { kata, part, suite });
+    const exported = suite === null ? null : exportOf(execution, { kata, part, suite });
     return (
       <>
         <ViewMenu
           look={look}
           moves={moves}
-          exported={taken && { execution: taken, look, name: taken.invariant ?? 'crash' }}
+          exported={exported && { execution: exported, look, name: exported.invariant ?? 'crash' }}
         />
         {comments && <CommentsButton comments={comments} pane={pane} className="max-wide:hidden" />}
       </>
@@ -166,7 +166,7 @@ function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
         {comments && pane.isOpen && <CommentsPane {...{ comments, pane, narration }} step={cursor} onStep={moves.to} />}
         <section className="pane viewer-state" aria-label="Node state">
           <div className="pane-head">
-            <h2 className="grow">{`After step ${count(place + 1)}, at ${narration.when(cursor)}`}</h2>
+            <h2 className="grow">{`After step ${grouped(place + 1)}, at ${narration.when(cursor)}`}</h2>
           </div>
           <StatePane shown={shown} event={cursor} />
         </section>

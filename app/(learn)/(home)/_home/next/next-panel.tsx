@@ -5,7 +5,7 @@ import type { Violation } from '#contract/verdict/verdict.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { exchange } from '#ui/execution/diagram/exchange.ts';
 import { SpaceTimeThumbnail } from '#ui/execution/diagram/thumbnail.tsx';
-import { Seal } from '#ui/standing/seal.tsx';
+import { Seal } from '#ui/standing/ring.tsx';
 import type { NextStep } from './next-step.ts';
 import { nextWords } from './next-words.tsx';
 

@@ -5,7 +5,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { CheckedRecord, RecordEntry } from '#server/record/queries.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { Brand } from '#ui/shell/brand.tsx';
-import { Seal } from '#ui/standing/seal.tsx';
+import { Seal } from '#ui/standing/ring.tsx';
 import { EntryHashes, EntryLine } from './entry-line.tsx';
 import { whatWasAsked, whoAssessed, whoIssued } from './plain-words.ts';
 import { PrintButton } from '#ui/controls/print-button.tsx';

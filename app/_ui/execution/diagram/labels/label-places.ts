@@ -63,17 +63,9 @@ export function* candidates(
       const { at, off, x1, x2 } = anchor;
       const half = extent.x / 2;
       const within = (x: number) => Math.min(x2 - half, Math.max(x1 + half, x));
+      const aside = [0, 28, 60].flatMap((out) => [off + half + out, -off - half - out]);
       for (const down of [4, 10, 16, 24, 32, 42, 54])
-        for (const x of [
-          0,
-          off + half,
-          -off - half,
-          off + half + 28,
-          -off - half - 28,
-          off + half + 60,
-          -off - half - 60,
-        ])
-          yield { x: within(at.x + x), y: at.y + down + extent.y / 2, side: 1 };
+        for (const x of [0, ...aside]) yield { x: within(at.x + x), y: at.y + down + extent.y / 2, side: 1 };
       return;
     }
     case 'along': {

@@ -3,6 +3,7 @@
  * Returns the events that need more room above them to clear the line: that event, or the next one.
  */
 import type { Marks } from '../shapes/picture-marks.ts';
+import { bisect } from '#ui/execution/story/bisect.ts';
 
 /** Pixels between a line and the middle of an event. */
 const clear = 6;
@@ -11,7 +12,7 @@ export function piercedBy({ messages, events }: Pick<Marks, 'messages' | 'events
   const pierced = new Set<number>();
   for (const { from, to, send, receive } of messages) {
     const [left, right] = [Math.min(from.x, to.x), Math.max(from.x, to.x)];
-    for (let place = firstBelow(events, from.y - clear); place < events.length; place++) {
+    for (let place = bisect(events, ({ y }) => y < from.y - clear); place < events.length; place++) {
       const { x, y, index } = events[place]!;
       if (y > to.y + clear) break;
       if (index === send || index === receive || x <= left + 1 || x >= right - 1) continue;
@@ -20,15 +21,4 @@ export function piercedBy({ messages, events }: Pick<Marks, 'messages' | 'events
     }
   }
   return [...pierced];
-}
-
-/** Events are in time order. */
-function firstBelow(events: readonly { y: number }[], least: number): number {
-  let [low, high] = [0, events.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (events[middle]!.y < least) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

@@ -2,6 +2,7 @@
 import type { Point } from '../shapes/geometry.ts';
 import type { SpaceTimeLayout } from './layout.ts';
 import type { MessageLine } from '../shapes/message-line.ts';
+import { bisect } from '#ui/execution/story/bisect.ts';
 
 export interface Stop {
   /** Pixels along the time axis: `y` for the event, `edge` for the start of the veil. */
@@ -36,11 +37,6 @@ export function flightsAt(messages: readonly MessageLine[], { edge }: Stop, inde
 
 /** Marks are in trace order. */
 function markOf(events: SpaceTimeLayout['events'], index: number): Point | undefined {
-  let [low, high] = [0, events.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (events[middle]!.index < index) low = middle + 1;
-    else high = middle;
-  }
-  return events[low]?.index === index ? events[low] : undefined;
+  const mark = events[bisect(events, (one) => one.index < index)];
+  return mark?.index === index ? mark : undefined;
 }

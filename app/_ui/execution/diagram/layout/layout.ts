@@ -8,7 +8,7 @@ import { wordsOf } from '#content/words/lookup.ts';
 import { playedByJudge } from '#content/words/lanes.ts';
 import type { Telling } from '#content/words/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import type { Line } from '#ui/execution/story/lines.ts';
+import type { Line } from '#ui/execution/story/fold.ts';
 import { tellingOf } from '#ui/execution/story/telling.ts';
 import { pastOf } from '../shapes/cone.ts';
 import { causality } from '#ui/execution/story/happened-before.ts';
@@ -17,7 +17,7 @@ import type { Label } from '../labels/labels.ts';
 import { placesOf } from '../shapes/lane-order.ts';
 import type { Marks, Plan, SpaceTimeOptions } from '../shapes/picture-marks.ts';
 import { type Direction, type Measures, measuresOf, type Size } from '../shapes/sizes.ts';
-import { placeWords } from '../labels/speaking.ts';
+import { placeWords } from '../labels/place-words.ts';
 import { textWidth } from '../shapes/text-width.ts';
 import { onTheAxis, spansHours, type Tick, ticksOf } from '../shapes/ticks.ts';
 

@@ -55,16 +55,8 @@ export function legendOf(layout: SpaceTimeLayout, width: number): Legend {
 }
 
 /** In reading order: lanes, their backgrounds, events, messages. */
-function signsIn({
-  lanes,
-  cone,
-  events,
-  rivals,
-  messages,
-  cuts,
-  bars,
-  legendWords: own,
-}: SpaceTimeLayout): [Sign, string][] {
+function signsIn(layout: SpaceTimeLayout): [Sign, string][] {
+  const { lanes, cone, events, rivals, messages, cuts, bars, legendWords: own } = layout;
   const records = lanes.flatMap((lane) => lane.records);
   const looks = new Set([...lanes.flatMap(({ strokes }) => strokes), ...records].map(({ look }) => look));
   const fates = new Set(messages.map(({ fate }) => fate));

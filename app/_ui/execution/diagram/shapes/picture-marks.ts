@@ -2,7 +2,7 @@
 import type { DiagramWords, Rivals } from '#content/words/diagram-words.ts';
 import type { Telling } from '#content/words/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import type { Line } from '#ui/execution/story/lines.ts';
+import type { Line } from '#ui/execution/story/fold.ts';
 import { type Bar, layoutBars } from './bars.ts';
 import { coneStrokes } from './cone.ts';
 import { type CutBand, layoutCuts } from './cuts.ts';

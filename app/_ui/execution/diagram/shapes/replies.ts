@@ -28,13 +28,8 @@ export function repliesAfterRequests(
     if (send !== undefined || receive === undefined) continue;
     const asked = open.get(wayOf(message.to, message.from));
     const earlier = asked?.filter((one) => one.send! < receive && one.fate !== 'lost') ?? [];
-    const request =
-      earlier[
-        requestAmong(
-          message,
-          earlier.map((one) => one.message),
-        )
-      ];
+    const requests = earlier.map((one) => one.message);
+    const request = earlier[requestAmong(message, requests)];
     if (!request) continue;
     const latest = request.from.y + (to.y - request.from.y) * arrival;
     const arrives = (moved.get(request) ?? request).to.y;

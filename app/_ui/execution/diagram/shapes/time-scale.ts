@@ -6,6 +6,7 @@
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { gapInWords } from '#ui/execution/story/gaps.ts';
 import type { Causality } from '#ui/execution/story/happened-before.ts';
+import { bisect } from '#ui/execution/story/bisect.ts';
 
 export interface Break {
   y: number;
@@ -76,22 +77,12 @@ export function timeScale(trace: Trace, causes: Causality, options: TimeScaleOpt
     if (causes[i]) lastOn.set(event.node, y);
     ys.push(y);
   });
-  const next = (moment: number) => firstFrom(trace, moment);
+  const next = (moment: number) => bisect(events, ({ at }) => at < moment);
   return { ys, breaks, next, at: (moment) => between(trace, ys, next(moment), moment, row / usual) };
 }
 
 const missesAnswer = ({ kind, node }: TraceEvent, { message, sent }: TraceEvent): boolean =>
   kind === 'timer' && message?.from === node && sent?.[0]?.arrives?.length === 0;
-
-function firstFrom({ events }: Trace, moment: number): number {
-  let [low, high] = [0, events.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (events[middle]!.at < moment) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
 
 /** Interpolates between event `next` and the one before it. Beyond the ends, time runs at its typical rate. */
 function between({ events }: Trace, ys: readonly number[], next: number, moment: number, perUnit: number): number {

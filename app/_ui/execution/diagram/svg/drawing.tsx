@@ -1,6 +1,4 @@
 /** Draws a layout's marks from back to front. It has no state: `relations` says what the reader points at. */
-import { BarMark } from './bar-mark.tsx';
-import { CutMark } from './cut-mark.tsx';
 import { EventMark } from './event-mark.tsx';
 import { round } from '../shapes/geometry.ts';
 import type { Relation } from '#ui/execution/story/happened-before.ts';
@@ -8,10 +6,13 @@ import { LaneMark } from './lane-mark.tsx';
 import type { SpaceTimeLayout } from '../layout/layout.ts';
 import type { MessageLine } from '../shapes/message-line.ts';
 import { type Emphasis, MessageMark } from './message-mark.tsx';
-import { type Pen, penOf } from './pen.ts';
+import { penOf, across, type Pen } from './pen.ts';
 import { textWidth } from '../shapes/text-width.ts';
 import { hairlineOf } from '../shapes/ticks.ts';
 import { Words } from './words-mark.tsx';
+import { type Bar, barHalf } from '../shapes/bars.ts';
+import type { Stretch } from '../shapes/lanes.ts';
+import type { CutBand } from '../shapes/cuts.ts';
 
 export interface DrawingProps {
   layout: SpaceTimeLayout;
@@ -103,18 +104,16 @@ function Rule({ layout: { rule, measures }, pen }: Part) {
   if (!rule) return null;
   const { x1, x2, y, text } = rule;
   const turned = pen.direction === 'right';
-  const flag = turned ? { x: 0, y: 0 } : { x: 0, y: y - 9 };
   const half = Math.max(14, textWidth(text, 11) / 2 + 5);
-  const [from, to] = [pen.at({ x: x1, y }), pen.at({ x: x2, y })];
   return (
     <>
-      <path className="rule" d={`M${from.x} ${from.y}L${to.x} ${to.y}`} />
+      <path className="rule" d={pen.line({ x: x1, y }, { x: x2, y })} />
       {measures.axis > 0 && (
         <g aria-hidden="true">
           {turned ? (
-            <rect className="flag" x={round(y - half)} y={flag.y} width={round(half * 2)} height="18" />
+            <rect className="flag" x={round(y - half)} y={0} width={round(half * 2)} height="18" />
           ) : (
-            <path className="flag" d={`M0 ${round(flag.y)}h${round(x1 - 6)}l6 9l-6 9h${round(6 - x1)}z`} />
+            <path className="flag" d={`M0 ${round(y - 9)}h${round(x1 - 6)}l6 9l-6 9h${round(6 - x1)}z`} />
           )}
           <text className="flag-text" x={turned ? round(y) : round((x1 - 4) / 2)} y={turned ? 13 : round(y + 4)}>
             {text}
@@ -146,4 +145,30 @@ function emphasisOf(line: MessageLine, relations?: readonly (Relation | null)[])
   if (received === 'past' || received === 'self') return 'past';
   const sent = line.send === undefined ? null : relations[line.send];
   return sent === 'self' || sent === 'future' ? 'future' : 'faded';
+}
+
+/** A lease or a session: solid while its holder can count on it, hollow otherwise, with a notch for each renewal. */
+export function BarMark({ bar, pen }: { bar: Bar; pen: Pen }) {
+  const [left, right] = [bar.x - barHalf, bar.x + barHalf];
+  const box = ({ y1, y2 }: Stretch) =>
+    `${pen.path({ x: left, y: y1 }, { x: right, y: y1 }, { x: right, y: y2 }, { x: left, y: y2 })}Z`;
+  const notches = bar.renewals.map((y) => across({ x: bar.x, y }, barHalf + 2));
+  return (
+    <g data-bar={bar.name}>
+      <path className="span" d={box(bar)} />
+      <path className="span span-safe" d={bar.safe.map(box).join('')} />
+      <path className="renewal" d={notches.map(({ from, to }) => pen.line(from, to)).join('')} />
+    </g>
+  );
+}
+
+/** A partition: a band between the lanes that it divides, with a cut edge. */
+export function CutMark({ cut, pen }: { cut: CutBand; pen: Pen }) {
+  const [a, b] = [pen.at({ x: cut.x1, y: cut.y1 }), pen.at({ x: cut.x2, y: cut.y2 })];
+  return (
+    <g>
+      <rect className="partition" x={a.x} y={a.y} width={Math.max(0, b.x - a.x)} height={Math.max(0, b.y - a.y)} />
+      <path className="cut" d={pen.line({ x: cut.edge, y: cut.y1 }, { x: cut.edge, y: cut.y2 })} />
+    </g>
+  );
 }

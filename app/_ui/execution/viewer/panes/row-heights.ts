@@ -1,3 +1,5 @@
+import { bisect } from '#ui/execution/story/bisect.ts';
+
 /** The row heights of a long list: measured for rows that have been drawn, and estimated for the rest. */
 export class RowHeights {
   private readonly heights: Float64Array;
@@ -23,14 +25,8 @@ export class RowHeights {
 
   /** The row at a position, clamped to the first and last rows. */
   rowAt(top: number): number {
-    const tops = this.all();
-    let [low, high] = [0, this.heights.length - 1];
-    while (low < high) {
-      const middle = (low + high + 1) >> 1;
-      if (tops[middle]! <= top) low = middle;
-      else high = middle - 1;
-    }
-    return Math.max(0, low);
+    const begun = bisect(this.all(), (rowTop) => rowTop <= top);
+    return Math.max(0, Math.min(begun, this.heights.length) - 1);
   }
 
   private all(): Float64Array {

@@ -2,12 +2,11 @@
 /** The state after the current event: tables, messages in flight, and console output. */
 import { Info } from 'lucide-react';
 import { memo, useMemo } from 'react';
-import type { Flight } from '#content/words/tables.ts';
+import type { Flight, StatePart } from '#content/words/tables.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { stateReaderOf } from '#ui/execution/story/state.ts';
 import type { Shown } from '#ui/execution/story/execution.ts';
 import { StateTable } from './state-table.tsx';
-import { tablesOf } from './state-tables.ts';
 
 export const StatePane = memo(function StatePane({ shown, event }: { shown: Shown; event: number }) {
   const read = useMemo(() => stateReaderOf(shown.trace, shown), [shown]);
@@ -60,4 +59,30 @@ function Flights({ flights }: { flights: readonly Flight[] }) {
       )}
     </>
   );
+}
+
+/** More nodes than this do not fit side by side, so they become rows. */
+const besideMost = 3;
+/** The most fields that fit side by side in a transposed table. */
+const fieldsMost = 4;
+
+/** Parts with the same columns share a table. */
+export function tablesOf(parts: readonly StatePart[]): StatePart[][] {
+  const tables: StatePart[][] = [];
+  for (const part of parts.map(turnedIfWide)) {
+    const table = tables.at(-1);
+    if (table?.[0]!.columns.join('\n') === part.columns.join('\n')) table.push(part);
+    else tables.push([part]);
+  }
+  return tables;
+}
+
+function turnedIfWide(part: StatePart): StatePart {
+  const { title, columns, rows } = part;
+  if (columns.length <= besideMost || rows.length > fieldsMost) return part;
+  return {
+    title,
+    columns: rows.map(({ name }) => name),
+    rows: columns.map((name, column) => ({ name, cells: rows.map(({ cells }) => cells[column] ?? { text: '' }) })),
+  };
 }

@@ -4,7 +4,7 @@ import { ChevronRight } from 'lucide-react';
 import { memo, type MouseEvent } from 'react';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { gapBefore } from '#ui/execution/story/gaps.ts';
-import type { Line } from '#ui/execution/story/lines.ts';
+import type { Line } from '#ui/execution/story/fold.ts';
 import { CauseNumber } from '#ui/execution/story/cause-number.tsx';
 import { CommentMark, hasComments } from './comments.tsx';
 import type { Narration } from '../stepping/narration.ts';

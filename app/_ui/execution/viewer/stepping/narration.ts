@@ -2,8 +2,7 @@
 import type { Names } from '#content/words/scene.ts';
 import type { Telling } from '#content/words/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { momentOf } from '#ui/execution/story/moment-of.ts';
-import { namesOf } from '#ui/execution/story/names.ts';
+import { momentOf, namesOf } from '#ui/execution/story/names.ts';
 import { tellingOf } from '#ui/execution/story/telling.ts';
 import { causeNumber } from '#ui/execution/story/citations.ts';
 import type { Shown } from '#ui/execution/story/execution.ts';

@@ -3,7 +3,7 @@
  * cited ones get a mark.
  */
 import { memo } from 'react';
-import type { Line } from '#ui/execution/story/lines.ts';
+import type { Line } from '#ui/execution/story/fold.ts';
 import type { Narration } from './narration.ts';
 import { eventOf } from './steps.ts';
 

@@ -3,8 +3,7 @@ import type { CallRow } from '#content/words/kata-words.ts';
 import { wordsOf } from '#content/words/lookup.ts';
 import { pastOf } from '#ui/execution/diagram/shapes/cone.ts';
 import { causality } from '#ui/execution/story/happened-before.ts';
-import { linesOf } from '#ui/execution/story/fold.ts';
-import type { Line } from '#ui/execution/story/lines.ts';
+import { linesOf, type Line } from '#ui/execution/story/fold.ts';
 import type { Shown } from '#ui/execution/story/execution.ts';
 
 /** `short` means the violation's causes, or the calls in a kata of calls. */

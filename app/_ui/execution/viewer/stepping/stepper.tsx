@@ -8,8 +8,8 @@ import { memo, type ReactNode } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { DiamondX } from '#ui/signs/diamond-x.ts';
 import { icon } from '#ui/signs/icon.ts';
-import type { Line } from '#ui/execution/story/lines.ts';
-import { count } from '#ui/verdict/words.ts';
+import type { Line } from '#ui/execution/story/fold.ts';
+import { grouped } from '#contract/text/counted.ts';
 import type { Narration } from './narration.ts';
 import { Rail } from './rail.tsx';
 import type { Moves } from './use-stepping.ts';
@@ -31,47 +31,22 @@ export const Stepper = memo(function Stepper(props: StepperProps) {
   const broken = cursor === violatedAt;
   const last = lines.length - 1;
   const step = `Step ${place + 1} of ${lines.length}`;
+  const buttons = [
+    { label: 'Go to start', title: 'Go to start, Home', Glyph: SkipBack, off: place <= 0, go: moves.start },
+    { label: 'Back one step', title: 'Back, ←', Glyph: ChevronLeft, off: place <= 0, go: () => moves.by(-1) },
+    { label: 'Forward one step', title: 'Forward, →', Glyph: ChevronRight, off: place >= last, go: () => moves.by(1) },
+    ...(violatedAt === undefined
+      ? []
+      : [{ label: 'Go to violation', title: 'Go to violation, V', Glyph: DiamondX, off: broken, go: moves.violation }]),
+  ];
   return (
     <footer className="stepper">
       <div className="stepper-buttons">
-        <Button
-          size="square"
-          aria-label="Go to start"
-          title="Go to start, Home"
-          aria-disabled={place <= 0}
-          onClick={moves.start}
-        >
-          <SkipBack {...icon} />
-        </Button>
-        <Button
-          size="square"
-          aria-label="Back one step"
-          title="Back, ←"
-          aria-disabled={place <= 0}
-          onClick={() => moves.by(-1)}
-        >
-          <ChevronLeft {...icon} />
-        </Button>
-        <Button
-          size="square"
-          aria-label="Forward one step"
-          title="Forward, →"
-          aria-disabled={place >= last}
-          onClick={() => moves.by(1)}
-        >
-          <ChevronRight {...icon} />
-        </Button>
-        {violatedAt !== undefined && (
-          <Button
-            size="square"
-            aria-label="Go to violation"
-            title="Go to violation, V"
-            aria-disabled={broken}
-            onClick={moves.violation}
-          >
-            <DiamondX {...icon} />
+        {buttons.map(({ label, title, Glyph, off, go }) => (
+          <Button key={label} size="square" aria-label={label} title={title} aria-disabled={off} onClick={go}>
+            <Glyph {...icon} />
           </Button>
-        )}
+        ))}
         {children}
       </div>
       <div className="scrub">
@@ -88,7 +63,7 @@ export const Stepper = memo(function Stepper(props: StepperProps) {
         />
       </div>
       <p className="step-n" aria-hidden="true">
-        <b>{count(place + 1)}</b> of {count(lines.length)}
+        <b>{grouped(place + 1)}</b> of {grouped(lines.length)}
       </p>
       <KeyHints violation={violatedAt !== undefined} />
     </footer>

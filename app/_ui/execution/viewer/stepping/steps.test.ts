@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { paidTwice } from '#content/katas/idempotent-payments/words/testing/paid-twice.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import type { Line } from '#ui/execution/story/lines.ts';
+import type { Line } from '#ui/execution/story/fold.ts';
 import { alongLane, isShown, laneOfDigit, latestOnLane, nextOfMessage, placeOf } from './steps.ts';
 
 const message = { id: 7, from: 0, to: 1 };

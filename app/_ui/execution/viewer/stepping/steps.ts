@@ -2,22 +2,15 @@
 import { wordsOf } from '#content/words/lookup.ts';
 import { messagesSent } from '#content/words/passages.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import type { Line } from '#ui/execution/story/lines.ts';
+import type { Line } from '#ui/execution/story/fold.ts';
+import { bisect } from '#ui/execution/story/bisect.ts';
 
 /** A line's current event. For a fold, that is its last. */
 export const eventOf = (line: Line): number => (line.kind === 'event' ? line.index : line.last);
 
 /** The index of the line that shows an event, or else of the nearest line before it; −1 if there is none. */
-export function placeOf(lines: readonly Line[], event: number): number {
-  let [low, high] = [0, lines.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    const line = lines[middle]!;
-    if ((line.kind === 'event' ? line.index : line.first) <= event) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
-}
+export const placeOf = (lines: readonly Line[], event: number): number =>
+  bisect(lines, (line) => (line.kind === 'event' ? line.index : line.first) <= event) - 1;
 
 /** Whether an event has a line, alone or with others. */
 export function isShown(lines: readonly Line[], event: number): boolean {

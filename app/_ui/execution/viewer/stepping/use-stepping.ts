@@ -3,7 +3,7 @@
  * Tracks the current event and which events are shown. The returned `moves` never change, so they cause no re-render.
  */
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { Line } from '#ui/execution/story/lines.ts';
+import type { Line } from '#ui/execution/story/fold.ts';
 import { allLines, type Extent, shortLines, type Story } from './shown-lines.ts';
 import { alongLane, eventOf, isShown, laneOfDigit, latestOnLane, nextOfMessage, placeOf } from './steps.ts';
 

@@ -5,7 +5,7 @@ import type { PlayableLevel } from '#contract/game/level.ts';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
 import { Goal } from '#ui/execution/steering/goal.tsx';
 import { Trouble } from '#ui/execution/steering/notes.tsx';
-import { useFullScreen } from '#ui/browser/full-screen.ts';
+import { useFullScreen } from '#ui/browser/use-full-screen.ts';
 import { LevelGame } from './level-game.tsx';
 import { type ShownLevel, Trail } from './level-links.tsx';
 import { type Answer, fetchPuzzle } from './level-routes.ts';

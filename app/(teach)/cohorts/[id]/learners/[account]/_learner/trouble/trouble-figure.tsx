@@ -4,7 +4,7 @@ import { useMemo, useState, type ReactNode } from 'react';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { SpaceTime } from '#ui/execution/diagram/space-time.tsx';
 import { CitedSentence } from '#ui/execution/story/cited-sentence.tsx';
-import { upToTheBreak } from '#ui/execution/story/up-to.ts';
+import { upToTheBreak } from '#ui/execution/story/trim.ts';
 
 interface TroubleFigureProps {
   /** Null if no rule was broken. */

@@ -12,7 +12,7 @@ import { legendOf } from '#ui/execution/diagram/layout/legend.ts';
 import { PinnedHeads } from '#ui/execution/diagram/svg/pinned-heads.tsx';
 import { soFar } from '#ui/execution/diagram/layout/so-far.ts';
 import { useBox } from '#ui/browser/use-box.ts';
-import type { Told } from '#ui/execution/story/up-to.ts';
+import type { Told } from '#ui/execution/story/trim.ts';
 import type { Frame } from './frames.ts';
 
 /** The width that a diagram is designed for, and the narrowest that is legible, in pixels. */

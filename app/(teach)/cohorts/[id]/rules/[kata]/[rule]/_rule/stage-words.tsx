@@ -1,8 +1,8 @@
 /** The text beside the diagram: the latest event, the question to the class, or what broke the rule. */
 import { visibleText } from '#content/words/visible-text.ts';
 import { describeEvent, outcomeOf } from '#ui/execution/story/describe.ts';
-import { momentOf } from '#ui/execution/story/moment-of.ts';
-import type { Told } from '#ui/execution/story/up-to.ts';
+import { momentOf } from '#ui/execution/story/names.ts';
+import type { Told } from '#ui/execution/story/trim.ts';
 import type { Frame } from './frames.ts';
 import { CauseNumber } from '#ui/execution/story/cause-number.tsx';
 import { citedParts } from '#ui/execution/story/citations.ts';

@@ -12,7 +12,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { icon } from '#ui/signs/icon.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { useKeys } from '#ui/keyboard/use-keys.ts';
-import { upToTheBreak } from '#ui/execution/story/up-to.ts';
+import { upToTheBreak } from '#ui/execution/story/trim.ts';
 import { framesOf } from './frames.ts';
 import { StagePicture } from './stage-picture.tsx';
 import { StageWords } from './stage-words.tsx';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { traceOf } from '#content/words/testing/traces.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import { upToTheBreak, withoutIdleTimers } from './up-to.ts';
+import { leftOut, upToTheBreak, withoutIdleTimers } from './trim.ts';
 
 const timer = { node: 0, kind: 'timer', state: { currentTerm: 1 } } as const;
 const event = (at: number, rest?: Partial<TraceEvent>): TraceEvent => ({ ...timer, at, ...rest });
@@ -58,4 +58,10 @@ test('a story omits timers that changed nothing, and renumbers its causes', () =
 test('a timer that sent something or changed the disk is not idle', () => {
   const busy = { nodes: 1, events: [event(0), event(1, { sent: [arriving] }), event(2, { ledger: { disk: null } })] };
   expect(withoutIdleTimers(busy)).toEqual({ trace: busy, idle: 0 });
+});
+
+test('a trimmed counterexample counts the events that it omits', () => {
+  expect(leftOut(0, 2)).toBe('2 after the violation');
+  expect(leftOut(1, 0)).toBe('1 idle timer');
+  expect(leftOut(140, 1)).toBe('140 idle timers and 1 event after the violation');
 });

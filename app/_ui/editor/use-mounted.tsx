@@ -1,5 +1,6 @@
 /** Loads the editor lazily, mounts one of its views in a container, and disposes of the view on unmount. */
 import { useEffect, useRef, useState, type RefObject } from 'react';
+import { Button } from '../controls/button.tsx';
 
 type Mount<Options, Handle> = (container: HTMLElement, options: Options) => Handle;
 
@@ -48,3 +49,11 @@ export function useMounted<Options, Handle extends { dispose(): void }>(
   };
   return { container, state, retry };
 }
+
+export const NotLoaded = ({ children, retry }: { children: string; retry(): void }) => (
+  <p className="note note-ochre relative m-4" role="alert">
+    <span>
+      <b>{children}</b> Your work is safe. <Button onClick={retry}>Try again</Button>
+    </span>
+  </p>
+);

@@ -1,4 +1,4 @@
-/** The shortcuts, as the `?` sheet lists them. `where` is the part of the site in which each works. */
+/** The shortcuts, as the `?` sheet lists them, by the part of the site in which they work. */
 import { mainPages } from './destinations.ts';
 
 export interface KeyHelp {

@@ -16,3 +16,12 @@ export function RelationSign({ relation }: { relation: Relation }) {
     </svg>
   );
 }
+
+export function RelationKey({ relation, words }: { relation: Relation; words: string }) {
+  return (
+    <span className="inline-flex items-center gap-1.5">
+      <RelationSign relation={relation} />
+      {words}
+    </span>
+  );
+}

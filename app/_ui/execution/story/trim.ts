@@ -6,6 +6,7 @@ import { wordsOf } from '#content/words/lookup.ts';
 import { omittedAmong } from '#contract/verdict/omitted.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
+import { counted, grouped } from '#contract/text/counted.ts';
 
 export interface Told extends Pick<Counterexample, 'trace' | 'causes' | 'cited' | 'violatedAt'> {
   /** Messages that arrive only after its last event. */
@@ -60,3 +61,10 @@ function idleTimers(trace: Trace): ReadonlySet<number> {
 }
 
 const standing = ({ state, ledger }: TraceEvent): string => JSON.stringify([state, ledger]);
+
+/** "3 idle timers and 2 events after the violation" */
+export function leftOut(idle: number, after: number): string {
+  const timers = idle > 0 ? [counted(idle, 'idle timer')] : [];
+  const later = after > 0 ? [`${idle > 0 ? counted(after, 'event') : grouped(after)} after the violation`] : [];
+  return [...timers, ...later].join(' and ');
+}

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fileName } from './save-file.ts';
+import { fileName } from './export-list.tsx';
 
 it.each([
   ['raft-election single-leader-per-term', 'raft-election-single-leader-per-term.svg'],

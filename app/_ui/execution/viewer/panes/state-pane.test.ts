@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { StatePart } from '#content/words/tables.ts';
-import { tablesOf } from './state-tables.ts';
+import { tablesOf } from './state-pane.tsx';
 
 const part = (title: string, nodes: number, fields: readonly string[]): StatePart => ({
   title,

@@ -1,5 +1,5 @@
 /** Tells an operator that the disk is filling up, while there is time to do something about it. */
-import { fillingWords, type Disk } from './disk-words.ts';
+import { fillingWords, type Disk } from '#ui/text/disk-words.ts';
 
 export function DiskNotice({ disk }: { disk: Disk | null }) {
   if (!disk?.filling) return null;

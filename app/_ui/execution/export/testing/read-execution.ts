@@ -2,9 +2,7 @@
 import { z } from 'zod';
 import { traceSchema } from '#contract/verdict/trace.ts';
 import { counterexampleSchema, violationSchema } from '#contract/verdict/verdict.ts';
-import { type ExportedExecution, format, version } from './execution-file.ts';
-import { fileText } from './file-text.ts';
-import { isCutOff } from './is-cut-off.ts';
+import { type ExportedExecution, format, version } from '../execution-file.ts';
 
 export type ReadExecution = { kind: 'read'; execution: ExportedExecution } | { kind: 'refused'; reason: string };
 
@@ -63,4 +61,33 @@ function parsed(text: string): unknown {
 /** "This file is damaged at trace.events[3].kind: …" */
 function firstIssue({ issues: [issue] }: z.ZodError): string {
   return `This file is damaged at ${z.core.toDotPath(issue!.path)}: ${issue!.message}.`;
+}
+
+/** Decodes UTF-8 or UTF-16, with or without a byte order mark. Returns null for anything else. */
+export function fileText(bytes: Uint8Array): string | null {
+  try {
+    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
+  } catch {
+    return null;
+  }
+}
+
+/** JSON begins with an ASCII character, which UTF-16 pairs with a zero byte. */
+function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
+  if ((first === 0xff && second === 0xfe) || second === 0) return 'utf-16le';
+  return (first === 0xfe && second === 0xff) || first === 0 ? 'utf-16be' : 'utf-8';
+}
+
+/** Whether a text is a truncated JSON document: one of its strings, arrays or objects never ends. */
+export function isCutOff(text: string): boolean {
+  let depth = 0;
+  let inString = false;
+  for (let i = 0; i < text.length; i++) {
+    const char = text[i]!;
+    if (inString && char === '\\') i++;
+    else if (char === '"') inString = !inString;
+    else if (!inString && '{['.includes(char)) depth++;
+    else if (!inString && '}]'.includes(char)) depth--;
+  }
+  return inString || depth > 0;
 }

@@ -1,13 +1,11 @@
 'use client';
-/** Remembers the result of the last export for a moment. */
+/** Remembers for a moment how an action went, so that its button can say so. */
 import { useEffect, useState } from 'react';
-
-export type ExportOutcome = 'Saved' | 'Copied' | 'Not saved' | 'Not copied';
 
 const toldMs = 2500;
 
-export function useExportOutcome() {
-  const [outcome, setOutcome] = useState<ExportOutcome | null>(null);
+export function useBriefOutcome<Outcome extends string>() {
+  const [outcome, setOutcome] = useState<Outcome | null>(null);
   useEffect(() => {
     if (outcome === null) return;
     const timer = setTimeout(() => setOutcome(null), toldMs);

@@ -1,0 +1,10 @@
+/** Counts the leading items that pass `isBefore`, by binary search. No item may pass after one has failed. */
+export function bisect<Item>(items: ArrayLike<Item>, isBefore: (item: Item) => boolean): number {
+  let [low, high] = [0, items.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (isBefore(items[middle]!)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
