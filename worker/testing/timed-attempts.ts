@@ -6,7 +6,7 @@ import { saveDraft } from '#server/draft/save.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import { start } from '#server/attempt/start.ts';
-import { handIn } from '#server/submission/submit.ts';
+import { submitJob } from '#server/submission/submit.ts';
 import { someActor } from '#server/testing/database.ts';
 import type { Actor } from '#server/session/actor.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
@@ -64,7 +64,7 @@ export async function save(
 }
 
 export const submit = (actor: Actor, at: Date, source: string) =>
-  withClock(at, () => handIn('submission', actor, { kata, language: 'typescript', source }));
+  withClock(at, () => submitJob('submission', actor, { kata, language: 'typescript', source }));
 export const submissionsOf = (attemptId: string) =>
   database().submission.findMany({ where: { attemptId }, orderBy: [{ createdAt: 'asc' }, { id: 'asc' }] });
 export const text = ({ source }: { source: Uint8Array }): string => Buffer.from(source).toString();
