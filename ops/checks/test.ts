@@ -84,7 +84,7 @@ async function checks(): Promise<void> {
     script('Python’s types, lint and format', 'ops/checks/check-python.ts'),
     ...((await canCheckGo()) ? [script('gofmt and go vet', 'ops/checks/check-go.ts')] : []),
     tool('format', 'oxfmt', '--check'),
-    script('dependency rules', 'node_modules/.bin/depcruise', '--config', '.dependency-cruiser.mjs', ...cruised),
+    script('import rules', 'ops/checks/imports/check-imports.ts', ...cruised),
     script('unused code', 'node_modules/.bin/knip', '--no-config-hints'),
   ])
     if (!(await holds(() => runStep({ ...check, yields: true }, log)))) total.failed += 1;
