@@ -16,6 +16,7 @@ import { SignOn } from './_installation/sign-on.tsx';
 import { Storage } from './_installation/storage.tsx';
 import { summaryWords } from './_installation/warning-words.ts';
 import { Walls } from './_installation/walls.tsx';
+import './_installation/installation.css';
 
 export const metadata: Metadata = { title: 'Installation' };
 

@@ -11,6 +11,7 @@ import { countOf, filterMenus } from './_queue/filter-menus.ts';
 import { Choices } from './_queue/filter.tsx';
 import { NothingWaits } from './_queue/nothing-waits.tsx';
 import { selectQueueFacts } from './_queue/select-queue-facts.ts';
+import './reviews.css';
 
 export const metadata: Metadata = { title: 'Reviews' };
 

@@ -6,6 +6,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { InstructorNote } from '#contract/teaching/announcements.ts';
 import { icon } from '../signs/icon.ts';
 import { PlainText } from '../text/plain-text.tsx';
+import './announcement.css';
 
 /** The notes for the verdict below it. */
 export const InstructorNotes = createContext<readonly InstructorNote[]>([]);

@@ -6,6 +6,7 @@ import type { Notice } from '#contract/teaching/announcements.ts';
 import { icon } from '../signs/icon.ts';
 import { Moment } from '../time/moment.tsx';
 import { PlainText } from '../text/plain-text.tsx';
+import './announcement.css';
 
 interface NoticeLineProps {
   /** The cohort's name. */

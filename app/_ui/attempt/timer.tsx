@@ -6,6 +6,7 @@ import type { PageClock } from './server-clock.ts';
 import { grantedText } from './mode-words.ts';
 import { timingOf, type PageAttempt, type Timing } from './page-attempt.ts';
 import { useCountdown } from './use-countdown.ts';
+import './timer.css';
 
 interface RuleProps {
   attempt: PageAttempt;

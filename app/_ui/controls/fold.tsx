@@ -2,6 +2,7 @@
 import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { smallIcon } from '../signs/icon.ts';
+import './fold.css';
 
 interface FoldProps {
   title: string;

@@ -1,6 +1,7 @@
 'use client';
 /** A tooltip that opens on hover, focus or touch. Escape or a click elsewhere closes it. */
 import { type ComponentProps, type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import './tip.css';
 
 interface TipProps extends Omit<ComponentProps<'button'>, 'children'> {
   /** The tooltip's content. */

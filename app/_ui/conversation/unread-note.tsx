@@ -8,6 +8,7 @@ import { icon } from '../signs/icon.ts';
 import { Link } from '../controls/link.tsx';
 import { WithCode } from '../text/with-code.tsx';
 import { placeInKata } from './words.ts';
+import './unread-note.css';
 
 interface UnreadNoteProps {
   unread: UnreadComment;

@@ -11,6 +11,7 @@ import type { PageClock } from '../attempt/server-clock.ts';
 import { timingOf, type PageAttempt, type Timing } from '../attempt/page-attempt.ts';
 import { useCountdown } from '../attempt/use-countdown.ts';
 import { troubleOf } from '../draft/draft-sync.ts';
+import './desk.css';
 
 interface OfflineBarProps {
   draft: DraftState;

@@ -6,6 +6,7 @@
 import { loadEditor } from './load-editor.ts';
 import type { SourceOptions } from './mount/mount-source.ts';
 import { NotLoaded, useMounted } from './use-mounted.tsx';
+import './source-view.css';
 
 /** The line height, and the padding above and below plus a scrollbar. Both must match appearance.ts. */
 const linePx = 20;

@@ -3,6 +3,7 @@ import { ChevronDown } from 'lucide-react';
 import Form from 'next/form';
 import { Button } from '../controls/button.tsx';
 import { smallIcon } from '../signs/icon.ts';
+import './compare.css';
 
 export interface Choice {
   /** As it appears in the URL. */

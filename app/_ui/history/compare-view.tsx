@@ -10,6 +10,7 @@ import { smallIcon } from '../signs/icon.ts';
 import { Link } from '../controls/link.tsx';
 import { PrintedText } from '../text/printed-text.tsx';
 import { isShortcut } from '../keyboard/shortcut.ts';
+import './compare.css';
 
 export interface ComparedSide {
   name: string;

@@ -7,6 +7,7 @@ import type { ReactNode } from 'react';
 import { LedgerHead } from '../controls/ledger-head.tsx';
 import { useAwake } from '../browser/use-awake.ts';
 import { byDay, timeOfDay } from './days.ts';
+import './day-table.css';
 
 export interface DayRow {
   id: string;

@@ -11,6 +11,7 @@ import { spanText, pauseText } from './time-words.ts';
 import { TimelineSign } from './timeline-sign.tsx';
 import type { TimelineItem } from './timeline-item.ts';
 import { type Gap, gapsBetween, inTimeOrder, mark } from './timeline-layout.ts';
+import './timeline.css';
 
 interface TimelineProps {
   items: readonly TimelineItem[];

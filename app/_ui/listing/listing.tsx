@@ -3,6 +3,7 @@
 import type { Ref } from 'react';
 import type { Language } from '#contract/language/languages.ts';
 import { Coloured, hangingIndent, useColours } from './coloured.tsx';
+import './listing.css';
 
 interface ListingProps {
   /** The whole file: colours depend on what comes before the excerpt. */

@@ -3,6 +3,7 @@
  * glyphs.
  */
 import type { RequirementStanding, RequirementState } from '#content/standing/standing.ts';
+import './standing.css';
 
 /** Draws the node at `x`, `y`, in the enclosing SVG's units. */
 export function RequirementNode({

@@ -26,6 +26,7 @@ import { ViolationView, Pointers } from './violation-view.tsx';
 import { headingOf, seconds, stagesOf, summarisePassed, summariseUnfinished } from './words.ts';
 import { NotesOn } from '../announcement/notes-on.tsx';
 import { withCode } from '../execution/story/cited-sentence.tsx';
+import './verdict.css';
 
 export interface VerdictViewProps extends LineLinks {
   /** The submission's id, for the links to its executions. */

@@ -19,6 +19,7 @@ import { incidentGroups } from './_choose/incident-groups.ts';
 import { IncidentList } from './_choose/incident-list.tsx';
 import { incidentRow, ownRow } from './_choose/incident-rows.ts';
 import { OpenAnalysis } from './_choose/open-analysis.tsx';
+import './_choose/choose.css';
 
 const slug = 'outage-postmortem';
 

@@ -1,6 +1,7 @@
 /** The fifteen concepts' names, each with its shortcut. */
 import type { ConceptId } from '#content/concepts/concept.ts';
 import { keyOfConcept } from './concept-keys.ts';
+import './choices.css';
 
 interface ChoicesProps {
   concepts: readonly { id: ConceptId; name: string }[];

@@ -5,6 +5,7 @@ import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { RequirementStatus } from '#ui/standing/requirement-state.tsx';
 import { EvidenceRow } from './evidence-row.tsx';
+import './evidence.css';
 
 /** A few uncounted entries are enough here, because the history lists them all. */
 const shownUncountedMax = 4;

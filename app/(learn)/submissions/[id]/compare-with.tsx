@@ -8,6 +8,7 @@ import { momentLabel } from '#ui/time/moment-label.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { outcomes } from '#ui/signs/status.tsx';
+import '#ui/history/compare.css';
 
 type Other = Pick<SubmissionRow, 'id' | 'createdAt' | 'shown' | 'summary'>;
 

@@ -15,6 +15,7 @@ import type { Picked } from '../_conversation/commented-source.tsx';
 import { askedLine, blamedLine, sourceLines } from '../_conversation/source-lines.ts';
 import { useDiscussion } from '../_conversation/use-discussion.ts';
 import { SourceSection } from './source-section.tsx';
+import './submission-view.css';
 
 interface SubmissionViewProps {
   /** Holds the shown part of the source. */

@@ -12,6 +12,7 @@ import { initialsOf } from '#ui/shell/initials.ts';
 import { Status } from '#ui/signs/status.tsx';
 import { CommentForm } from './comment-form.tsx';
 import { writesIn, type Talk } from './use-discussion.ts';
+import './conversation.css';
 
 interface ThreadProps {
   talk: Talk;

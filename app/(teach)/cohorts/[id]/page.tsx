@@ -21,6 +21,7 @@ import { LiveCohort } from '../_cohort/live-cohort.tsx';
 import { packRows } from '../_board/packed-rows.ts';
 import { selectSide } from '../_activity/select-side.ts';
 import { EmptyRing } from '#ui/signs/empty-ring.tsx';
+import './cohort.css';
 
 interface CohortPageProps {
   params: Promise<{ id: string }>;

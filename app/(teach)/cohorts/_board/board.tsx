@@ -22,6 +22,7 @@ import { columnsIn, countShown, queryOf, rowsOf } from './board-view.ts';
 import { moveInGrid } from './grid-keys.ts';
 import { unpackRows } from './packed-rows.ts';
 import { useBoardView } from './use-board-view.ts';
+import './board.css';
 
 /** The server renders this many rows, which fill a laptop's window. The browser renders the rest. */
 const firstRows = 25;

@@ -18,6 +18,7 @@ import { useReview, type ReviewState } from './use-review.ts';
 import { useRouter } from 'next/navigation';
 import { useKeys } from '#ui/keyboard/use-keys.ts';
 import type { QueueView } from '../_queue/queue-view.ts';
+import '../reviews.css';
 
 const closed = 'This review is closed. It was completed elsewhere, or the author has submitted a newer version.';
 

@@ -11,6 +11,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { FromMemoryDialog } from './from-memory-dialog.tsx';
 import { modeNames, type Offer } from '../mode-words.ts';
+import './start.css';
 
 /** How the form reaches the server without scripts. */
 interface StartPost {

@@ -10,6 +10,7 @@ import { icon } from '#ui/signs/icon.ts';
 import { Link } from '#ui/controls/link.tsx';
 import type { Person } from '#ui/shell/account-menu.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
+import './start.css';
 
 interface StartLayoutProps {
   person: Person;

@@ -1,5 +1,5 @@
 /** Draws the table that a kata's words make of a trace. */
-import { Fragment, type ReactNode, useMemo } from 'react';
+import { Fragment, useMemo, type ReactNode } from 'react';
 import { wordsOf } from '#content/words/lookup.ts';
 import type { TableCell, TableColumn, TraceTable } from '#content/words/tables.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
@@ -8,6 +8,7 @@ import { sceneOf } from '../story/scene.ts';
 import { CauseNumber } from '../story/cause-number.tsx';
 import { causeNumber } from '../story/citations.ts';
 import { RelationSign, relationWords } from '../diagram/relation-sign.tsx';
+import './event-table.css';
 
 interface EventTableProps {
   trace: Trace;

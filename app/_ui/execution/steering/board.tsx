@@ -14,6 +14,7 @@ import { Groups } from './offers.tsx';
 import { ProgramPane, WholeSource, type Program } from './program.tsx';
 import { useGameKeys } from './use-game-keys.ts';
 import type { PlayedGame } from './use-game.ts';
+import './board.css';
 
 interface BoardProps {
   game: PlayedGame;

@@ -8,6 +8,7 @@ import { labelOf } from './labels.ts';
 import { bendOf, coneOf, type Layout, ticketMargin } from './layout.ts';
 import { Arrow, LostLine, MoveLine, pathOf, Sign, Words } from './signs.tsx';
 import type { Act } from './use-game.ts';
+import '../diagram/diagram.css';
 
 interface DiagramProps {
   state: GameState;

@@ -8,6 +8,7 @@ import { canMove, type GameState, usualOffer } from './game-state.ts';
 import { LaneState } from './lane-state.tsx';
 import { columnsOf, layOut } from './layout.ts';
 import { LaneOffers, type Playing } from './offers.tsx';
+import './execution.css';
 
 export function ExecutionPane({ state, breach, act }: Playing & { breach: Breach | undefined }) {
   const { position, before, won } = state;

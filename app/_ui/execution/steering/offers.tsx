@@ -4,6 +4,7 @@ import type { Flight, Group, Offer } from '#contract/game/steering.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { type GameState, hasLikeLanes, offerFor, usualOffer } from './game-state.ts';
 import type { Act } from './use-game.ts';
+import './offers.css';
 
 export interface Playing {
   state: GameState;

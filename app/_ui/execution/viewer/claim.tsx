@@ -47,7 +47,7 @@ function headOf(execution: Execution, rule: RuleShown | null) {
                 <WithCode>{rule.title}</WithCode>
               </span>
             ) : (
-              <span className="invariant" translate="no">
+              <span className="rule-id" translate="no">
                 {invariant}
               </span>
             )}

@@ -29,6 +29,7 @@ import { useStepping } from './stepping/use-stepping.ts';
 import { useViewerKeys } from './use-viewer-keys.ts';
 import { ViewMenu } from './view-menu.tsx';
 import { type Crumb, ViewerBar } from './viewer-bar.tsx';
+import './viewer.css';
 
 export interface ViewerProps {
   execution: Execution;

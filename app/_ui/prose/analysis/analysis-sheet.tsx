@@ -11,6 +11,7 @@ import { PaintedText } from './painted-text.tsx';
 import { ProseText } from '../prose-text.tsx';
 import { RemarkNote, type Remark } from '../remark-note.tsx';
 import { lineOfAnswer } from '../writing-text.tsx';
+import '../writing.css';
 
 export interface AnalysisSheetHandle {
   /** Cites a concept in the last answer edited. Returns that question's number, from 1. */

@@ -12,6 +12,7 @@ import { ConceptMenu } from './concept-menu.tsx';
 import { findConcepts } from './find-concepts.ts';
 import { PaintedText } from './painted-text.tsx';
 import { askedAt, chipBefore, insertedChip, keptText, shownText, type Asked } from './shown-citations.ts';
+import './answer-field.css';
 
 export interface AnswerFieldHandle {
   /** Cites a concept at the caret's current or last position. */

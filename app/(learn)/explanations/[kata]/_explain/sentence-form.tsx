@@ -21,6 +21,7 @@ import { textShape } from '#ui/prose/drafting/prose-shape.ts';
 import { useStandaloneWriting } from '#ui/prose/drafting/use-standalone-writing.ts';
 import { Status } from '#ui/signs/status.tsx';
 import { useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
+import '#ui/prose/writing.css';
 
 interface SentenceFormProps {
   account: string;

@@ -33,6 +33,7 @@ import { argumentOf } from './editor/use-solution.ts';
 import { useTexts } from './texts/use-texts.tsx';
 import { VerdictPane } from './jobs/verdict-pane.tsx';
 import type { WorkbenchProps } from './props/workbench-props.ts';
+import './workbench.css';
 
 /** Remounts for each attempt, so that no state carries over to the next. */
 export function Workbench(props: WorkbenchProps) {

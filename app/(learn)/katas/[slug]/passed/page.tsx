@@ -14,6 +14,7 @@ import { OtherSolutions } from './_passed/other-solutions.tsx';
 import { PassedHead } from './_passed/passed-head.tsx';
 import { Refused } from './_passed/refused.tsx';
 import { SolutionsHead } from './_passed/solutions-head.tsx';
+import './_passed/passed.css';
 
 interface PassedPageProps {
   params: Promise<{ slug: string }>;

@@ -9,6 +9,7 @@ import { Seal } from '#ui/standing/ring.tsx';
 import { EntryHashes, EntryLine } from './entry-line.tsx';
 import { whatWasAsked, whoAssessed, whoIssued } from './plain-words.ts';
 import { PrintButton } from '#ui/controls/print-button.tsx';
+import './record-sheet.css';
 
 const day = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'UTC' });
 const minute = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeStyle: 'short', timeZone: 'UTC' });

@@ -5,14 +5,15 @@ import type { Relation } from '#ui/execution/story/happened-before.ts';
 import { LaneMark } from './lane-mark.tsx';
 import type { SpaceTimeLayout } from '../layout/layout.ts';
 import type { MessageLine } from '../shapes/message-line.ts';
-import { type Emphasis, MessageMark } from './message-mark.tsx';
+import { MessageMark, type Emphasis } from './message-mark.tsx';
 import { penOf, across, type Pen } from './pen.ts';
 import { textWidth } from '../shapes/text-width.ts';
 import { hairlineOf } from '../shapes/ticks.ts';
 import { Words } from './words-mark.tsx';
-import { type Bar, barHalf } from '../shapes/bars.ts';
+import { barHalf, type Bar } from '../shapes/bars.ts';
 import type { Stretch } from '../shapes/lanes.ts';
 import type { CutBand } from '../shapes/cuts.ts';
+import '../diagram.css';
 
 export interface DrawingProps {
   layout: SpaceTimeLayout;

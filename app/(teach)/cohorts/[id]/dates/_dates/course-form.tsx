@@ -15,6 +15,7 @@ import { KataTerms } from './kata-terms.tsx';
 import { LanguagesField, type ListedLanguage } from './languages-field.tsx';
 import { useEdits } from './use-edits.ts';
 import { ZoneField } from './zone-field.tsx';
+import './course-form.css';
 
 interface CourseFormProps {
   cohort: string;

@@ -12,6 +12,7 @@ import { Held } from '#ui/signs/status.tsx';
 import { ChoiceTable, type ChoiceRow } from './choice-table.tsx';
 import { useSending } from './use-sending.ts';
 import { counted } from '#contract/text/counted.ts';
+import './choice-form.css';
 
 type Row = Pick<ChoiceRow, 'ticked' | 'analysedBy'>;
 

@@ -13,6 +13,8 @@ import { NothingWaits } from '#app/(teach)/reviews/_queue/nothing-waits.tsx';
 import { AcceptedNote } from './accepted-note.tsx';
 import { Sentences } from './sentences.tsx';
 import { useAcceptance, type Acceptance, type ShownPage } from './use-acceptance.ts';
+import '#app/(teach)/reviews/reviews.css';
+import '#ui/prose/writing.css';
 
 interface ExplanationsProps {
   /** The kata's. */

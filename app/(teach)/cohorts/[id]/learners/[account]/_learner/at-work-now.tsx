@@ -56,7 +56,7 @@ export function AtWorkNow({ attempts, name, grants, saves, serverMs }: AtWorkNow
   return (
     <section aria-label="Working now" className="grid gap-2 print:hidden">
       {attempts.map(({ attempt, title, mode, number, startedMs, deadlineMs, savedMs, granted }) => (
-        <div key={attempt} className="at-work" data-attempt={attempt}>
+        <div key={attempt} className="at-work-now" data-attempt={attempt}>
           {deadlineMs !== null && <TimeBar {...{ startedMs, deadlineMs, nowMs }} />}
           <p className="grow">
             <b>Working on {title}</b>{' '}

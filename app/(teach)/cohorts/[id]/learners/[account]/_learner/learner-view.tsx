@@ -22,6 +22,7 @@ import { TextsPanel } from './texts-panel.tsx';
 import { TroubleView } from './trouble/trouble-view.tsx';
 import { VariantsPanel } from './variants-panel.tsx';
 import { WinsPanel } from './wins-panel.tsx';
+import './learner-view.css';
 
 interface LearnerViewProps {
   place: LearnerPlace;

@@ -21,6 +21,7 @@ import { RuleNote } from './_rule/rule-note.tsx';
 import { selectOptionalAsked, type RulePageProps } from './_rule/select-asked.ts';
 import { TriesChart } from './_rule/tries-chart.tsx';
 import { EmptyRing } from '#ui/signs/empty-ring.tsx';
+import './rule.css';
 
 export async function generateMetadata(props: RulePageProps): Promise<Metadata> {
   const asked = await selectOptionalAsked(props);

@@ -17,6 +17,7 @@ import { framesOf } from './frames.ts';
 import { StagePicture } from './stage-picture.tsx';
 import { StageWords } from './stage-words.tsx';
 import { useFullScreen } from './use-full-screen.ts';
+import './stage.css';
 
 interface StageProps {
   rule: RuleWords;
