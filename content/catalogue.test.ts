@@ -33,8 +33,8 @@ test.each(['coming', 'open'] as const)('a new kata that is %s changes no one’s
   const later = await standardWith({ ...findKata('logical-clocks')!, slug: 'newcomer', status, required: false });
   expect(later.standingOf(completed).met).toBe(5);
   for (let done = 0; done <= completed.length; done++) {
-    const records = completed.slice(0, done);
-    expect(later.standingOf(records)).toEqual(standingOf(records));
+    const work = completed.slice(0, done);
+    expect(later.standingOf(work)).toEqual(standingOf(work));
   }
 });
 

@@ -13,7 +13,7 @@ const work = (over: Partial<SavedWork> = {}): SavedWork => ({
   untouched: { typescript: 'starter', javascript: 'js starter' },
   ...over,
 });
-const submission = { language: 'typescript' as const, source: 'handed in', createdAt: at(5) };
+const submission = { language: 'typescript' as const, source: 'submitted', createdAt: at(5) };
 
 describe('unsubmitted code', () => {
   it('the last draft is submitted', () => {
@@ -25,8 +25,8 @@ describe('unsubmitted code', () => {
     ['nothing was saved', { draft: null }],
     ['nobody touched the starter', { draft: { ...draft, source: 'starter' } }],
     ['the editor is empty', { draft: { ...draft, source: ' \n' } }],
-    ['it was handed in already', { submission: { ...submission, source: 'draft' } }],
-    ['something newer was handed in', { submission: { ...submission, createdAt: at(11) } }],
+    ['it was submitted already', { submission: { ...submission, source: 'draft' } }],
+    ['something newer was submitted', { submission: { ...submission, createdAt: at(11) } }],
     ['the kata is prose', { draft: { ...draft, language: null } }],
   ])('nothing is submitted if %s', (_why, over) => {
     expect(leftToSubmit(code, work(over)).code).toBeNull();
@@ -52,8 +52,8 @@ describe('unsubmitted prose', () => {
   it.each([
     ['is blank', { draft: { ...draft, prose: { argument: ' \n' } } }],
     ['was never begun', { draft: { ...draft, prose: {} } }],
-    ['was handed in already', { writing: { prose, createdAt: at(5) } }],
-    ['was handed in since', { writing: { prose: { argument: 'Newer' }, createdAt: at(11) } }],
+    ['was submitted already', { writing: { prose, createdAt: at(5) } }],
+    ['was submitted since', { writing: { prose: { argument: 'Newer' }, createdAt: at(11) } }],
   ])('prose is not submitted if it %s', (_why, over) => {
     expect(leftToSubmit(argument, { ...written, ...over }).prose).toBeNull();
   });

@@ -22,7 +22,7 @@ export const conceptIds = [
 
 export type ConceptId = (typeof conceptIds)[number];
 
-/** Parses outside input: a form, a record or a citation. */
+/** Parses outside input: a form, a row or a citation. */
 export const conceptId = z.enum(conceptIds);
 
 export const isConceptId = (id: string): id is ConceptId => conceptIds.some((known) => known === id);

@@ -50,9 +50,9 @@ export function courseOf(stored: StoredCourse): Course {
 export const hasPoints = ({ katas }: Course): boolean => katas.some(({ points }) => points !== usualTerms.points);
 
 /** Drops code in other languages and analyses of other incidents. */
-export const inCourse = (records: readonly WorkItem[], course: Course): WorkItem[] =>
-  records.filter((record) =>
-    record.kind === 'submission'
-      ? (course.languages?.includes(record.language) ?? true)
-      : record.incident === null || (course.incidents?.includes(record.incident) ?? true),
+export const inCourse = (work: readonly WorkItem[], course: Course): WorkItem[] =>
+  work.filter((item) =>
+    item.kind === 'submission'
+      ? (course.languages?.includes(item.language) ?? true)
+      : item.incident === null || (course.incidents?.includes(item.incident) ?? true),
   );

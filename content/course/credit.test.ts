@@ -19,9 +19,9 @@ const [payments, outage] = ['idempotent-payments', 'outage-postmortem'];
 const untouched: StoredCourse = { languages: [], incidents: [], assignments: [] };
 const dayMs = 86_400_000;
 
-function creditFor(kata: string, records: WorkItem[], more: Partial<StoredCourse> = {}) {
+function creditFor(kata: string, work: WorkItem[], more: Partial<StoredCourse> = {}) {
   const assignments = [{ ...usualTerms, kata, isSet: true, points: 20 }];
-  return creditsOf(records, courseOf({ ...untouched, assignments, ...more })).find((one) => one.kata === kata)!;
+  return creditsOf(work, courseOf({ ...untouched, assignments, ...more })).find((one) => one.kata === kata)!;
 }
 
 const explained = (kata: string) => explanation(kata, { review: accepted, at: new Date(0) });
@@ -65,8 +65,8 @@ test('a learner meets clocks with the pass that completes the pair, not with a f
 test('a learner meets payments with the first long enough argument of the passing attempt', () => {
   const sitting = attempt(payments, 'timed');
   const texts = [argument(sitting, { words: 3, at: into(sitting, 12) }), argument(sitting, { at: into(sitting, 15) })];
-  const records = [submission(sitting), ...texts, argument(sitting), explained(payments)];
-  expect(creditFor(payments, records).metMs).toBe(into(sitting, 15).getTime());
+  const work = [submission(sitting), ...texts, argument(sitting), explained(payments)];
+  expect(creditFor(payments, work).metMs).toBe(into(sitting, 15).getTime());
 });
 
 test('the outage kata needs accepted analyses of two of the cohort’s incidents', () => {
@@ -91,8 +91,8 @@ test('a learner who submitted in time never becomes late through a review', () =
 test('a learner stays late after the work is done, until an instructor excuses it', () => {
   const pass = submission(attempt(raft, 'timed'));
   const dueMs = pass.at.getTime() - dayMs;
-  const lateness = (records: WorkItem[], nowMs: number, excused = false) =>
-    latenessOf(partsOf(creditFor(raft, records)), { dueMs, excused }, nowMs);
+  const lateness = (work: WorkItem[], nowMs: number, excused = false) =>
+    latenessOf(partsOf(creditFor(raft, work)), { dueMs, excused }, nowMs);
   expect(lateness([explained(raft)], dueMs + 59_999)).toBe('not-late');
   expect(lateness([explained(raft)], dueMs + 60_000)).toBe('overdue');
   expect(lateness([explained(raft), pass], dueMs + 30 * dayMs)).toBe('late');

@@ -25,14 +25,14 @@ export interface Tried {
 /** What a learner has done and is doing. */
 export interface Activity {
   /** Their passes with a clock and their texts, as a cohort counts them. */
-  records: readonly WorkItem[];
+  work: readonly WorkItem[];
   katas: readonly Tried[];
   open: readonly OpenAttempt[];
   /** When their work last reached the server. Null if they haven't started. */
   seenAt: Date | null;
 }
 
-/** Its `records`, `katas` and `open` hold only work that belongs to the course. */
+/** Its `work`, `katas` and `open` hold only work that belongs to the course. */
 export interface Measured extends Activity {
   /** One for each of the syllabus's requirements, and then one for each optional variant. */
   standings: readonly RequirementStanding[];
@@ -45,11 +45,11 @@ export interface Measured extends Activity {
 export function measure(activity: Activity, syllabus: Syllabus, locked: readonly string[], at: Date): Measured {
   const { course, isStandard, requirements } = syllabus;
   const belongs = ({ kata }: { kata: string }): boolean => isStandard || course.katas.some((set) => set.kata === kata);
-  const { records, standings, credits } = assess(activity.records, syllabus);
+  const { work, standings, credits } = assess(activity.work, syllabus);
   const counted = standings.slice(0, requirements.length);
   const isDone = ({ kata, triedAt }: Tried): boolean => {
     const own = counted.find(({ requirement }) => kataOf(requirement) === kata);
-    return own ? !isOwed(own) : isSetAside(triedAt, at) || passesThatCount(records, kata).length > 0;
+    return own ? !isOwed(own) : isSetAside(triedAt, at) || passesThatCount(work, kata).length > 0;
   };
   const katas = activity.katas
     .filter(belongs)
@@ -58,7 +58,7 @@ export function measure(activity: Activity, syllabus: Syllabus, locked: readonly
   const [open, seenAt] = [activity.open.filter(belongs), activity.seenAt];
   const left = counted.some((standing) => canAdvance(standing, locked));
   return {
-    records,
+    work,
     katas,
     open,
     seenAt,
@@ -70,9 +70,9 @@ export function measure(activity: Activity, syllabus: Syllabus, locked: readonly
 
 /** The part that does not depend on the time. */
 const assess = remembered((all: readonly WorkItem[], { course, requirements, optional }: Syllabus) => {
-  const records = inCourse(all, course);
-  const standings = [...requirements, ...optional].map((requirement) => standingOn(requirement, records, catalogue));
-  return { records, standings, credits: creditsOf(records, course) };
+  const work = inCourse(all, course);
+  const standings = [...requirements, ...optional].map((requirement) => standingOn(requirement, work, catalogue));
+  return { work, standings, credits: creditsOf(work, course) };
 });
 
 /** Drops the tries in other languages than the course's. Null if none remain. */

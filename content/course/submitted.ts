@@ -9,16 +9,16 @@ import type { KataRequirement } from '../kata-definition/requirement.ts';
 import type { WorkItem, WritingItem } from '../standing/work.ts';
 import type { AttemptEvidence, Evidence } from '../standing/standing.ts';
 
-export type SubmitAnswer =
+export type Submitted =
   /** `in-review`: a review could make it `met`. `returned`: the learner must revise a text first. In ms since 1970. */
   { kind: 'met' | 'in-review' | 'returned'; atMs: number } | { kind: 'open' };
 
-type Records = readonly WorkItem[];
+type Work = readonly WorkItem[];
 
 /** These functions take `Infinity` to mean "not yet", so that `Math.min` and `Math.max` combine moments. */
 const never = Infinity;
 
-const submitted = (atMs: number, kind: Exclude<SubmitAnswer['kind'], 'open'> = 'met'): SubmitAnswer =>
+const submitted = (atMs: number, kind: Exclude<Submitted['kind'], 'open'> = 'met'): Submitted =>
   atMs < never ? { kind, atMs } : { kind: 'open' };
 
 /** How far the reviews have got with texts of which `need` must be accepted. */
@@ -30,9 +30,9 @@ function reviewed(evidence: readonly Evidence[], need: number) {
 }
 
 /** Mirrors `progressTowards` in standing/demands.ts, which says whether a demand is met but not since when. */
-export function workOf(records: Records, kata: string, demand: KataRequirement['demand']): SubmitAnswer {
-  if (demand === 'two-analyses') return twoAnalyses(records, kata);
-  const passes = attemptsOf(records, kata).filter(({ counting }) => counting.kind === 'counts');
+export function workOf(work: Work, kata: string, demand: KataRequirement['demand']): Submitted {
+  if (demand === 'two-analyses') return twoAnalyses(work, kata);
+  const passes = attemptsOf(work, kata).filter(({ counting }) => counting.kind === 'counts');
   const wholeMs = Math.min(...passes.filter(isWhole).map(passedMs));
   switch (demand) {
     case 'pass':
@@ -42,18 +42,18 @@ export function workOf(records: Records, kata: string, demand: KataRequirement['
       return submitted(Math.max(wholeMs, rememberedMs, second(passes.map(passedMs))));
     }
     case 'pass-with-argument':
-      return submitted(Math.min(...passes.map((pass) => Math.max(passedMs(pass), arguedMs(records, pass)))));
+      return submitted(Math.min(...passes.map((pass) => Math.max(passedMs(pass), arguedMs(work, pass)))));
   }
 }
 
-export function sentenceOf(records: Records, kata: string): SubmitAnswer {
-  const versions = textsOf(records, 'explanation').filter((text) => text.kata === kata);
+export function sentenceOf(work: Work, kata: string): Submitted {
+  const versions = textsOf(work, 'explanation').filter((text) => text.kata === kata);
   return submitted(firstMs(versions), reviewed(explanationsOf(versions, [kata]), 1));
 }
 
-function twoAnalyses(records: Records, kata: string): SubmitAnswer {
-  const texts = textsOf(records, 'analysis');
-  const evidence = analysesOf(records, kata);
+function twoAnalyses(work: Work, kata: string): Submitted {
+  const texts = textsOf(work, 'analysis');
+  const evidence = analysesOf(work, kata);
   const inTime = evidence
     .filter(
       ({ counting }) => counting.kind !== 'does-not-count' || ['returned', 'same-incident'].includes(counting.why),
@@ -65,9 +65,9 @@ function twoAnalyses(records: Records, kata: string): SubmitAnswer {
   return submitted(second(perIncident.map(firstMs)), reviewed(evidence, 2));
 }
 
-const arguedMs = (records: Records, { attempt }: AttemptEvidence): number =>
+const arguedMs = (work: Work, { attempt }: AttemptEvidence): number =>
   earliestMs(
-    records.filter(
+    work.filter(
       (one) =>
         one.kind === 'argument' &&
         one.attempt?.id === attempt.id &&
@@ -76,11 +76,11 @@ const arguedMs = (records: Records, { attempt }: AttemptEvidence): number =>
     ),
   );
 
-const textsOf = (records: Records, kind: WritingItem['kind']): WritingItem[] =>
-  records.filter((record): record is WritingItem => record.kind === kind);
+const textsOf = (work: Work, kind: WritingItem['kind']): WritingItem[] =>
+  work.filter((item): item is WritingItem => item.kind === kind);
 
 const passedMs = ({ submission }: AttemptEvidence): number => submission.at.getTime();
-const earliestMs = (records: Records): number => Math.min(...records.map(({ at }) => at.getTime()));
+const earliestMs = (work: Work): number => Math.min(...work.map(({ at }) => at.getTime()));
 const firstMs = (versions: readonly WritingItem[]): number =>
   earliestMs(versions.filter(({ review }) => review.kind !== 'incomplete'));
 const second = (momentsMs: readonly number[]): number => momentsMs.toSorted((one, other) => one - other)[1] ?? never;

@@ -1,5 +1,5 @@
 /**
- * A kata's public record. Browsers receive it and `grade` loads it, so it holds plain data and no secrets. The suite,
+ * A kata's public definition. Browsers receive it and `grade` loads it, so it holds plain data and no secrets. The suite,
  * solutions, mutants and rubrics live beside it, and it never imports them.
  */
 import type { Language } from '#contract/language/languages.ts';
@@ -46,7 +46,7 @@ export interface Kata {
   /** Its rubric is `explanation` in the kata's rubric-key.ts. A required kata must have both. */
   explanation?: ExplanationTask;
   /**
-   * Whether the completion standard covers it. Standings are recomputed from records, so turning this on takes
+   * Whether the completion standard covers it. Standings are recomputed from learners' work, so turning this on takes
    * completion away from everyone who has it: see docs/adding-a-kata.md.
    */
   required: boolean;

@@ -7,7 +7,7 @@ export interface Requirement {
   /** Records of completion and export columns store it, so never change or reuse one. Numbers leave no gaps. */
   number: number;
   demand: Demand;
-  /** The katas whose records may be evidence. Only `explanations` has more than one. */
+  /** The katas whose work may be evidence. Only `explanations` has more than one. */
   katas: readonly string[];
   /** A few words, for lists. */
   title: string;
@@ -28,7 +28,7 @@ export interface BonusDistinction {
   /** Unique among all katas. */
   id: string;
   /** The id of a rule that the suite lists with `bonus: true`. */
-  invariant: string;
+  rule: string;
   title: string;
   /** What it takes, in one sentence. */
   text: string;

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Language } from '#contract/language/languages.ts';
 import { judgedKatas } from '../catalogue.ts';
 import { promptFaults } from '../testing/prompt-faults.ts';
-import { guestsOf } from '../testing/solutions.ts';
+import { furtherLanguagesOf } from '../testing/solutions.ts';
 import { readKataTexts, textsIn } from './read-kata.ts';
 import { readRules, ruleIn } from './read-rules.ts';
 import { readTable } from './read-vocabulary.ts';
@@ -14,50 +14,49 @@ const javaScript =
 /** The words of those that another language has too. */
 const shared: Partial<Record<Language, string[]>> = { go: ['`true`', '`false`', '`from`', '`to`'] };
 
-describe.each(judgedKatas.flatMap((kata) => guestsOf(kata).map((language) => ({ slug: kata.slug, language }))))(
-  '$slug in $language',
-  async ({ slug, language }) => {
-    const folder = join(import.meta.dirname, '../katas', slug);
-    const texts = await readKataTexts(slug);
-    const worded = textsIn(language, slug, texts);
-    const rules = (await readRules())[slug]!;
-    const javaScriptIn = (text: string) =>
-      (text.match(javaScript) ?? []).filter((word) => !shared[language]?.includes(word));
+describe.each(
+  judgedKatas.flatMap((kata) => furtherLanguagesOf(kata).map((language) => ({ slug: kata.slug, language }))),
+)('$slug in $language', async ({ slug, language }) => {
+  const folder = join(import.meta.dirname, '../katas', slug);
+  const texts = await readKataTexts(slug);
+  const worded = textsIn(language, slug, texts);
+  const rules = (await readRules())[slug]!;
+  const javaScriptIn = (text: string) =>
+    (text.match(javaScript) ?? []).filter((word) => !shared[language]?.includes(word));
 
-    test('the prompt and the hints use no JavaScript terms', () => {
-      expect(javaScriptIn([worded.prompt, ...worded.hints].join('\n'))).toEqual([]);
-    });
+  test('the prompt and the hints use no JavaScript terms', () => {
+    expect(javaScriptIn([worded.prompt, ...worded.hints].join('\n'))).toEqual([]);
+  });
 
-    test('the rules use no JavaScript terms', () => {
-      const words = rules
-        .map((rule) => ruleIn(language, slug, rule))
-        .flatMap(({ title, explanation, source }) => [title, explanation, source])
-        .join('\n');
-      expect(javaScriptIn(words)).toEqual([]);
-    });
+  test('the rules use no JavaScript terms', () => {
+    const words = rules
+      .map((rule) => ruleIn(language, slug, rule))
+      .flatMap(({ title, explanation, source }) => [title, explanation, source])
+      .join('\n');
+    expect(javaScriptIn(words)).toEqual([]);
+  });
 
-    test('the prompt keeps its markers and its budget of words', () => {
-      expect(
-        promptFaults(
-          { ...texts, ...worded },
-          rules.map(({ id }) => id),
-        ),
-      ).toEqual([]);
-    });
+  test('the prompt keeps its markers and its budget of words', () => {
+    expect(
+      promptFaults(
+        { ...texts, ...worded },
+        rules.map(({ id }) => id),
+      ),
+    ).toEqual([]);
+  });
 
-    test('the contract has every name in the table', () => {
-      const declared = texts.contracts[language]!.match(/\w+/g);
-      for (const name of Object.values(readTable(folder, language).names))
-        expect(declared).toEqual(expect.arrayContaining(name.match(/\w+/g)!));
-    });
+  test('the contract has every name in the table', () => {
+    const declared = texts.contracts[language]!.match(/\w+/g);
+    for (const name of Object.values(readTable(folder, language).names))
+      expect(declared).toEqual(expect.arrayContaining(name.match(/\w+/g)!));
+  });
 
-    test('the prompt or a hint has every phrase that the table rewords', () => {
-      for (const phrase of Object.keys(readTable(folder, language).texts))
-        expect([texts.prompt, ...texts.hints].join('\n')).toContain(phrase);
-    });
+  test('the prompt or a hint has every phrase that the table rewords', () => {
+    for (const phrase of Object.keys(readTable(folder, language).texts))
+      expect([texts.prompt, ...texts.hints].join('\n')).toContain(phrase);
+  });
 
-    test('TypeScript’s texts stay as they are written', () => {
-      expect(textsIn('typescript', slug, texts)).toEqual({ prompt: texts.prompt, hints: texts.hints });
-    });
-  },
-);
+  test('TypeScript’s texts stay as they are written', () => {
+    expect(textsIn('typescript', slug, texts)).toEqual({ prompt: texts.prompt, hints: texts.hints });
+  });
+});

@@ -5,7 +5,7 @@ import { fileNameIn, type Language } from '#contract/language/languages.ts';
 import { judgedKatas as katas } from '../catalogue.ts';
 import { readKataTexts } from './read-kata.ts';
 import { readTable } from './read-vocabulary.ts';
-import { type EngineKind, engineOf, isGuest } from '../testing/solutions.ts';
+import { type EngineKind, engineOf, isFurtherLanguage } from '../testing/solutions.ts';
 import { typeProblems } from '../testing/type-problems.ts';
 
 /** Each match's first group that is set is an exported name. */
@@ -22,7 +22,7 @@ test.each(katas)(
   async ({ slug, languages }) => {
     const { contracts, signatures } = await readKataTexts(slug);
     const files = languages
-      .filter((language) => !isGuest(language))
+      .filter((language) => !isFurtherLanguage(language))
       .map((language) => [fileNameIn(language, 'memory'), signatures[language] ?? ''] as const);
     expect(typeProblems(slug, contracts.typescript!, files)).toEqual([]);
   },
@@ -46,8 +46,8 @@ test.each(katas)(
 
 test.each(katas)('the signatures of $slug explain nothing', async ({ slug, languages }) => {
   const { signatures } = await readKataTexts(slug);
-  for (const language of languages.filter(isGuest)) expect(signatures[language]).not.toMatch(/#|"""|\/[/*]/);
-  for (const language of languages.filter((one) => !isGuest(one))) {
+  for (const language of languages.filter(isFurtherLanguage)) expect(signatures[language]).not.toMatch(/#|"""|\/[/*]/);
+  for (const language of languages.filter((one) => !isFurtherLanguage(one))) {
     const comments = [...signatures[language]!.matchAll(/\/\*\*?([\s\S]*?)\*\/|\/\/(.*)/g)].map(
       ([, block, line]) => block ?? line!,
     );

@@ -5,6 +5,7 @@ import { findStory } from './stories/stories.ts';
 
 /** The parts of an answer that accuracy needs. */
 export interface PickedAnswer {
+  /** The story's id, under the name of its column. */
   vignette: string;
   picked: readonly string[];
   /** ms since 1970. */
@@ -12,8 +13,8 @@ export interface PickedAnswer {
 }
 
 /**
- * Returns all fifteen concepts in glossary order, including those never asked. If a vignette shows two, each counts
- * separately. An answer with too many picks names no concept, and answers to a removed vignette are ignored.
+ * Returns all fifteen concepts in glossary order, including those never asked. If a story shows two, each counts
+ * separately. An answer with too many picks names no concept, and answers to a removed story are ignored.
  */
 export function accuracyByConcept(answers: readonly PickedAnswer[]): ConceptAccuracy[] {
   const tried = new Map<ConceptId, boolean[]>(conceptIds.map((id) => [id, []]));

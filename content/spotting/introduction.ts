@@ -10,7 +10,7 @@ import { stories } from './stories/stories.ts';
 /** The minimum number of stories between two that show the same concept, while others remain. */
 const apartMin = 6;
 /**
- * How far a concept may be ahead of the least seen one. Without a lead, the last vignette of each round would give
+ * How far a concept may be ahead of the least seen one. Without a lead, the last story of each round would give
  * itself away.
  */
 const leadMax = 1;
@@ -18,7 +18,7 @@ const leadMax = 1;
 export const introduction: readonly string[] = introductionOf(stories);
 
 /**
- * Returns the ids of `all`, shuffled and then spread out. The shuffle hashes only the id, so a new vignette hardly
+ * Returns the ids of `all`, shuffled and then spread out. The shuffle hashes only the id, so a new story hardly
  * moves the others.
  */
 export function introductionOf(all: readonly SpottingStory[]): string[] {

@@ -70,8 +70,8 @@ test('a repeated pick counts once, and an unknown id is wrong', () => {
 });
 
 test('every pick in every story is judged with a reason', () => {
-  for (const vignette of stories) {
-    expect(judgeSpotting(vignette, vignette.concepts).right).toBe(true);
-    for (const { why } of judgeSpotting(vignette, conceptIds).wrong) expect(why).toMatch(/^[A-Z“].*[.?]$/);
+  for (const story of stories) {
+    expect(judgeSpotting(story, story.concepts).right).toBe(true);
+    for (const { why } of judgeSpotting(story, conceptIds).wrong) expect(why).toMatch(/^[A-Z“].*[.?]$/);
   }
 });

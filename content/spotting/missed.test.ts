@@ -28,9 +28,9 @@ it('a story’s two concepts are counted separately', () => {
 });
 
 it('a cohort’s misses agree with its learners’ own accuracy', () => {
-  const answers = stories.flatMap((vignette, index) => [
-    { vignette: vignette.id, picked: [...vignette.concepts], answeredAt: index },
-    { vignette: vignette.id, picked: [vignette.tempting[index % vignette.tempting.length]!.id], answeredAt: index },
+  const answers = stories.flatMap((story, index) => [
+    { vignette: story.id, picked: [...story.concepts], answeredAt: index },
+    { vignette: story.id, picked: [story.tempting[index % story.tempting.length]!.id], answeredAt: index },
   ]);
   const accuracy = accuracyByConcept(answers);
   for (const { concept, answers: asked, missed } of missedConcepts(

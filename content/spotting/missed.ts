@@ -3,8 +3,9 @@ import type { MissedConcept } from '../concepts/spotting-results.ts';
 import { conceptIds, isConceptId, type ConceptId } from '../concepts/concept.ts';
 import { findStory } from './stories/stories.ts';
 
-/** One answer to one vignette, with how often it was given and by which learners. */
+/** One answer to one story, with how often it was given and by which learners. */
 export interface AlikeAnswers {
+  /** The story's id, under the name of its column. */
   vignette: string;
   picked: readonly string[];
   answers: number;
@@ -13,7 +14,7 @@ export interface AlikeAnswers {
 }
 
 /**
- * Returns the most missed concepts first, leaving out those never asked. It counts as accuracy.ts does: a vignette's
+ * Returns the most missed concepts first, leaving out those never asked. It counts as accuracy.ts does: a story's
  * two concepts count separately, and an answer with too many picks names none.
  */
 export function missedConcepts(alike: readonly AlikeAnswers[]): MissedConcept[] {

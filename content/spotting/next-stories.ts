@@ -5,6 +5,7 @@ import { stories } from './stories/stories.ts';
 
 /** The parts of an answer that repetition needs. */
 export interface SpottingAnswer {
+  /** The story's id, under the name of its column. */
   vignette: string;
   right: boolean;
   /** ms since 1970. */
@@ -58,7 +59,7 @@ export function nextStories(answers: readonly SpottingAnswer[], now: number): Ne
   ];
 }
 
-/** When the next vignette falls due after `now`, in ms since 1970. Undefined if none is waiting. */
+/** When the next story falls due after `now`, in ms since 1970. Undefined if none is waiting. */
 export function nextReturn(answers: readonly SpottingAnswer[], now: number): number | undefined {
   const waiting = [...plans(answers, now).values()].flatMap((plan) =>
     plan.kind === 'scheduled' && !plan.due ? [plan.dueAt] : [],
@@ -66,7 +67,7 @@ export function nextReturn(answers: readonly SpottingAnswer[], now: number): num
   return waiting.length > 0 ? Math.min(...waiting) : undefined;
 }
 
-/** By vignette, in the order of introduction. */
+/** By story, in the order of introduction. */
 function plans(answers: readonly SpottingAnswer[], now: number): Map<string, Repetition> {
   const known = new Set(stories.map(({ id }) => id));
   const byStory = Map.groupBy(

@@ -8,9 +8,9 @@ import type { Standing } from './standing.ts';
 /** An argument counts without a review, so a self-assessment of one gives an instructor nothing to confirm. */
 export const needsInstructor = (kind: WritingItem['kind']): boolean => kind !== 'argument';
 
-/** A learner's records as their cohorts see them. Apply the standard to these to get the cohort's count. */
-export const forCohort = (records: readonly WorkItem[]): WorkItem[] =>
-  records.map((record) => (record.kind === 'submission' ? record : { ...record, review: cohortReview(record) }));
+/** A learner's work as their cohorts see it. Apply the standard to this to get the cohort's count. */
+export const forCohort = (work: readonly WorkItem[]): WorkItem[] =>
+  work.map((item) => (item.kind === 'submission' ? item : { ...item, review: cohortReview(item) }));
 
 /** Whether a cohort counts less towards any requirement than the learner's own standing does. */
 export const countsLess = (cohort: Standing, own: Standing): boolean =>

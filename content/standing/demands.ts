@@ -1,4 +1,4 @@
-/** Measures a learner's records against each kind of demand that a requirement can make. Pure. */
+/** Measures a learner's work against each kind of demand that a requirement can make. Pure. */
 import type { Kata } from '../kata-definition/kata.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
 import { analysesOf, attemptsOf, attemptsWithArgument, explanationsOf, isWhole } from './evidence.ts';
@@ -11,37 +11,37 @@ interface Progress extends Pick<RequirementStanding, 'have' | 'need' | 'evidence
   missing: () => string;
 }
 
-type Records = readonly WorkItem[];
+type Work = readonly WorkItem[];
 
 /** `katas` supplies the titles that `missing` names. */
-export function progressTowards(requirement: Requirement, records: Records, katas: readonly Kata[]): Progress {
+export function progressTowards(requirement: Requirement, work: Work, katas: readonly Kata[]): Progress {
   const kata = requirement.katas[0]!;
   switch (requirement.demand) {
     case 'pass':
-      return onePass(records, kata);
+      return onePass(work, kata);
     case 'two-passes-one-from-memory':
-      return twoPasses(records, kata);
+      return twoPasses(work, kata);
     case 'pass-with-argument':
-      return passWithArgument(records, kata);
+      return passWithArgument(work, kata);
     case 'two-analyses':
-      return twoAnalyses(records, kata);
+      return twoAnalyses(work, kata);
     case 'explanations':
-      return explanations(records, requirement.katas, katas);
+      return explanations(work, requirement.katas, katas);
   }
 }
 
 const thatCount = <T extends Evidence>(evidence: readonly T[]): T[] =>
   evidence.filter(({ counting }) => counting.kind === 'counts');
 
-function onePass(records: Records, kata: string): Progress {
-  const evidence = attemptsOf(records, kata);
+function onePass(work: Work, kata: string): Progress {
+  const evidence = attemptsOf(work, kata);
   const missing = () => 'Pass it once within the time limit.';
   return { have: Math.min(thatCount(evidence).filter(isWhole).length, 1), need: 1, evidence, missing };
 }
 
 /** A pass from memory may cover only a part of the kata, so one of the two must be whole. */
-function twoPasses(records: Records, kata: string): Progress {
-  const evidence = attemptsOf(records, kata);
+function twoPasses(work: Work, kata: string): Progress {
+  const evidence = attemptsOf(work, kata);
   const passes = thatCount(evidence);
   const remembered = passes.some(({ attempt }) => attempt.mode === 'from-memory');
   const whole = passes.some(isWhole);
@@ -54,9 +54,9 @@ function twoPasses(records: Records, kata: string): Progress {
 }
 
 /** The pass and the argument count as two parts, and must come from the same attempt. */
-function passWithArgument(records: Records, kata: string): Progress {
-  const evidence = attemptsWithArgument(records, kata);
-  const passed = thatCount(attemptsOf(records, kata));
+function passWithArgument(work: Work, kata: string): Progress {
+  const evidence = attemptsWithArgument(work, kata);
+  const passed = thatCount(attemptsOf(work, kata));
   const parts = thatCount(evidence).length > 0 ? 2 : passed.length > 0 ? 1 : 0;
   const missing = () => {
     if (parts === 0) return 'Pass it within the time limit and submit your argument in the same attempt.';
@@ -67,8 +67,8 @@ function passWithArgument(records: Records, kata: string): Progress {
   return { have: parts, need: 2, evidence, missing };
 }
 
-function twoAnalyses(records: Records, kata: string): Progress {
-  const evidence = analysesOf(records, kata);
+function twoAnalyses(work: Work, kata: string): Progress {
+  const evidence = analysesOf(work, kata);
   const accepted = thatCount(evidence).length;
   const missing = () => {
     const waiting = evidence.filter(({ counting }) => counting.kind === 'waits').length;
@@ -81,8 +81,8 @@ function twoAnalyses(records: Records, kata: string): Progress {
 
 const withAnd = new Intl.ListFormat('en-GB');
 
-function explanations(records: Records, slugs: readonly string[], katas: readonly Kata[]): Progress {
-  const evidence = explanationsOf(records, slugs);
+function explanations(work: Work, slugs: readonly string[], katas: readonly Kata[]): Progress {
+  const evidence = explanationsOf(work, slugs);
   const missing = () => {
     const left = evidence.filter(({ counting }) => counting.kind === 'does-not-count');
     if (left.length === 0) return `Your written work is awaiting ${awaited(evidence)}.`;

@@ -7,8 +7,7 @@ import type { Mode } from '#contract/attempt/attempt.ts';
 import type { AttemptItem, WorkItem } from './work.ts';
 import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/work-items.ts';
 
-const distinction = (id: string, ...records: WorkItem[]) =>
-  distinctionsOf(records, allOpen).find((one) => one.id === id)!;
+const distinction = (id: string, ...work: WorkItem[]) => distinctionsOf(work, allOpen).find((one) => one.id === id)!;
 const pass = (kata: string, more: Parameters<typeof submission>[1] = {}) => submission(attempt(kata, 'timed'), more);
 const analysed = (incident: string) =>
   analysis(attempt('outage-postmortem', 'timed', { incident }), { review: accepted });
@@ -57,8 +56,8 @@ describe('Fluent', () => {
   });
   it('Fluent names a kata’s open variants, until one of them is passed', () => {
     const [raft, etcd] = ['raft-election', 'election-on-etcd'].map((slug) => allOpen.find((one) => one.slug === slug)!);
-    const offered = (records: WorkItem[], katas: Kata[] = allOpen) =>
-      secondWayFor(records, raft!, katas)?.variants.map(({ shortTitle }) => shortTitle);
+    const offered = (work: WorkItem[], katas: Kata[] = allOpen) =>
+      secondWayFor(work, raft!, katas)?.variants.map(({ shortTitle }) => shortTitle);
     const onlyEtcd = allOpen.map((kata) => (kata === etcd ? kata : { ...kata, status: 'coming' as const }));
     expect(offered(everyKataTwice)).toEqual(['etcd', 'ZooKeeper']);
     expect(offered(everyKataTwice, onlyEtcd)).toEqual(['etcd']);
@@ -120,10 +119,10 @@ describe('a bonus', () => {
     expect(distinction('claim-recovery', onRedis).state).toEqual({ kind: 'open' });
   });
   it('a bonus is offered by any open kata that declares it, even an optional one', () => {
-    const distinctions = [{ id: 'tidy', invariant: 'no-waste', title: 'Tidy', text: 'Nothing is wasted.' }];
+    const distinctions = [{ id: 'tidy', rule: 'no-waste', title: 'Tidy', text: 'Nothing is wasted.' }];
     const kata = { ...allOpen[0]!, required: false, distinctions };
-    const records = [pass(kata.slug, { bonus: ['no-waste'] })];
-    const tidy = (katas: Kata[]) => distinctionsOf(records, katas).find(({ id }) => id === 'tidy');
+    const work = [pass(kata.slug, { bonus: ['no-waste'] })];
+    const tidy = (katas: Kata[]) => distinctionsOf(work, katas).find(({ id }) => id === 'tidy');
     expect(tidy([kata])).toMatchObject({ title: 'Tidy', state: { kind: 'earned' } });
     expect(tidy([{ ...kata, status: 'coming' }])).toBeUndefined();
   });

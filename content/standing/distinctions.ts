@@ -7,30 +7,27 @@ import type { WorkItem, SubmissionItem } from './work.ts';
 import type { Distinction } from './standing.ts';
 
 /** Fluent comes first, if it is on offer, then each open kata's own distinctions. */
-export function distinctionsOf(records: readonly WorkItem[], katas: readonly Kata[]): Distinction[] {
+export function distinctionsOf(work: readonly WorkItem[], katas: readonly Kata[]): Distinction[] {
   const open = katas.filter(({ status }) => status === 'open');
-  return [
-    ...(canBeFluent(katas) ? [fluency(records, katas)] : []),
-    ...open.flatMap((kata) => bonusesOf(records, kata)),
-  ];
+  return [...(canBeFluent(katas) ? [fluency(work, katas)] : []), ...open.flatMap((kata) => bonusesOf(work, kata))];
 }
 
-const bonusesOf = (records: readonly WorkItem[], { slug, distinctions = [] }: Kata): Distinction[] =>
-  distinctions.map(({ id, invariant, title, text }) => {
-    const submission = inTime(records, slug).find(({ bonus }) => bonus.includes(invariant));
+const bonusesOf = (work: readonly WorkItem[], { slug, distinctions = [] }: Kata): Distinction[] =>
+  distinctions.map(({ id, rule, title, text }) => {
+    const submission = inTime(work, slug).find(({ bonus }) => bonus.includes(rule));
     return { id, title, text, state: submission ? { kind: 'earned', submission } : { kind: 'open' } };
   });
 
 /** Every pass that counts, not just each attempt's first: a later pass in the same attempt may earn the bonus. */
-const inTime = (records: readonly WorkItem[], kata: string): SubmissionItem[] =>
-  records
-    .filter((record): record is SubmissionItem => record.kind === 'submission' && record.kata === kata)
-    .filter((record) => attemptsOf([record], kata)[0]?.counting.kind === 'counts' && record.part === null)
+const inTime = (work: readonly WorkItem[], kata: string): SubmissionItem[] =>
+  work
+    .filter((item): item is SubmissionItem => item.kind === 'submission' && item.kata === kata)
+    .filter((item) => attemptsOf([item], kata)[0]?.counting.kind === 'counts' && item.part === null)
     .toSorted((a, b) => a.at.getTime() - b.at.getTime());
 
 /** The families of languages in which the kata has a pass that counts. */
-const familiesPassed = (records: readonly WorkItem[], kata: string): Set<string> =>
-  new Set(inTime(records, kata).map(({ language }) => languageTraits[language].family));
+const familiesPassed = (work: readonly WorkItem[], kata: string): Set<string> =>
+  new Set(inTime(work, kata).map(({ language }) => languageTraits[language].family));
 
 /** What one more pass could differ in. At least one of the two is on offer. */
 export interface SecondWay {
@@ -40,18 +37,18 @@ export interface SecondWay {
 }
 
 /** How one more pass brings Fluent closer. Null unless the kata is required, and passed in exactly one way. */
-export function secondWayFor(records: readonly WorkItem[], kata: Kata, katas: readonly Kata[]): SecondWay | null {
-  if (!kata.required || waysPassed(records, kata, katas) !== 1) return null;
-  const passed = familiesPassed(records, kata.slug);
+export function secondWayFor(work: readonly WorkItem[], kata: Kata, katas: readonly Kata[]): SecondWay | null {
+  if (!kata.required || waysPassed(work, kata, katas) !== 1) return null;
+  const passed = familiesPassed(work, kata.slug);
   const language = kata.languages.find((one) => !passed.has(languageTraits[one].family)) ?? null;
   const variants = variantsOf(kata, katas).filter(({ status }) => status === 'open');
   return language === null && variants.length === 0 ? null : { language, variants };
 }
 
 /** Counts the kata's languages and its variants that have a pass. Variants count only once the kata itself has one. */
-function waysPassed(records: readonly WorkItem[], kata: Kata, katas: readonly Kata[]): number {
-  const languages = familiesPassed(records, kata.slug).size;
-  return languages && languages + variantsOf(kata, katas).filter(({ slug }) => inTime(records, slug).length > 0).length;
+function waysPassed(work: readonly WorkItem[], kata: Kata, katas: readonly Kata[]): number {
+  const languages = familiesPassed(work, kata.slug).size;
+  return languages && languages + variantsOf(kata, katas).filter(({ slug }) => inTime(work, slug).length > 0).length;
 }
 
 /** Fluency is offered only if every required coding kata has a second language or service to earn it in. */
@@ -67,17 +64,17 @@ const canBeFluent = (katas: readonly Kata[]): boolean =>
  * Needs two attempts that count in each required kata's family, one of them of the kata itself. For code, two passes
  * must differ in language or in service. TypeScript and JavaScript count as one.
  */
-function fluency(records: readonly WorkItem[], katas: readonly Kata[]): Distinction {
+function fluency(work: readonly WorkItem[], katas: readonly Kata[]): Distinction {
   const timesOf = ({ slug, languages }: Kata): number =>
     languages.length > 0
-      ? passesThatCount(records, slug).length
-      : analysesOf(records, slug).filter(({ counting }) => counting.kind === 'counts').length;
+      ? passesThatCount(work, slug).length
+      : analysesOf(work, slug).filter(({ counting }) => counting.kind === 'counts').length;
   const isRepeated = (kata: Kata): boolean =>
     timesOf(kata) > 0 && kataFamily(kata, katas).reduce((sum, one) => sum + timesOf(one), 0) >= 2;
   const required = katas.filter((kata) => kata.required);
   const code = required.filter(({ languages }) => languages.length > 0);
   const twice = required.filter(isRepeated).length;
-  const inTwoWays = code.filter((kata) => waysPassed(records, kata, katas) >= 2).length;
+  const inTwoWays = code.filter((kata) => waysPassed(work, kata, katas) >= 2).length;
   return {
     id: 'fluent',
     title: 'Fluent',

@@ -1,5 +1,5 @@
 /**
- * Turns a learner's records into evidence: which records count towards a requirement, and why the others don't. Pure.
+ * Turns a learner's work into evidence: which items count towards a requirement, and why the others don't. Pure.
  */
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
@@ -56,14 +56,12 @@ function countingOfSubmission({ attempt, at, outcome }: SubmissionItem): Countin
 }
 
 /** One piece of evidence per attempt of the kata that has a submission. Two passes in one attempt count once. */
-export function attemptsOf(records: readonly WorkItem[], kata: string): AttemptEvidence[] {
-  const submissions = records.filter(
-    (record): record is SubmissionItem => record.kind === 'submission' && record.kata === kata,
-  );
+export function attemptsOf(work: readonly WorkItem[], kata: string): AttemptEvidence[] {
+  const submissions = work.filter((item): item is SubmissionItem => item.kind === 'submission' && item.kata === kata);
   if (submissions.length === 0) return [];
   return sorted(
-    [...Map.groupBy(submissions, ({ attempt }) => attempt.id).values()].map((handedIn) => {
-      const inOrder = inTimeOrder(handedIn);
+    [...Map.groupBy(submissions, ({ attempt }) => attempt.id).values()].map((submitted) => {
+      const inOrder = inTimeOrder(submitted);
       // Only the attempt and the time decide whether a pass counts, so if the first doesn't, no later one does.
       const submission = inOrder.find(({ outcome }) => outcome === 'passed') ?? inOrder.at(-1)!;
       const counting = countingOfSubmission(submission);
@@ -73,14 +71,14 @@ export function attemptsOf(records: readonly WorkItem[], kata: string): AttemptE
 }
 
 /** The attempts of the kata whose whole pass counts, fastest first. */
-export const passesThatCount = (records: readonly WorkItem[], kata: string): AttemptEvidence[] =>
-  attemptsOf(records, kata).filter((one) => one.counting.kind === 'counts' && isWhole(one));
+export const passesThatCount = (work: readonly WorkItem[], kata: string): AttemptEvidence[] =>
+  attemptsOf(work, kata).filter((one) => one.counting.kind === 'counts' && isWhole(one));
 
 /** Like `attemptsOf`, but a pass counts only if the same attempt submitted an argument in time. */
-export function attemptsWithArgument(records: readonly WorkItem[], kata: string): AttemptEvidence[] {
-  const written = records.filter((record): record is WritingItem => record.kind === 'argument' && record.kata === kata);
+export function attemptsWithArgument(work: readonly WorkItem[], kata: string): AttemptEvidence[] {
+  const written = work.filter((item): item is WritingItem => item.kind === 'argument' && item.kata === kata);
   return sorted(
-    attemptsOf(records, kata).map((evidence) => {
+    attemptsOf(work, kata).map((evidence) => {
       const own = inTimeOrder(written.filter(({ attempt }) => attempt?.id === evidence.attempt.id));
       const timely = own.filter(({ at }) => arrivedInTime(evidence.attempt.deadlineAt, at));
       const argument =
@@ -105,15 +103,15 @@ function countingOfArgument(attempt: AttemptItem, argument: WritingItem | null):
  * One piece of evidence per attempt on an incident. The first complete version decides whether it was in time. A
  * revision of returned work belongs to the same attempt and has no deadline.
  */
-export function analysesOf(records: readonly WorkItem[], kata: string): AnalysisEvidence[] {
-  const written = records.filter(
-    (record): record is WritingItem & { attempt: AttemptItem; incident: string } =>
-      record.kind === 'analysis' && record.kata === kata && record.attempt !== null && record.incident !== null,
+export function analysesOf(work: readonly WorkItem[], kata: string): AnalysisEvidence[] {
+  const written = work.filter(
+    (item): item is WritingItem & { attempt: AttemptItem; incident: string } =>
+      item.kind === 'analysis' && item.kata === kata && item.attempt !== null && item.incident !== null,
   );
   if (written.length === 0) return [];
   const perAttempt = [...Map.groupBy(written, ({ attempt, incident }) => `${attempt.id} ${incident}`).values()].map(
-    (handedIn): AnalysisEvidence => {
-      const inOrder = inTimeOrder(handedIn);
+    (submitted): AnalysisEvidence => {
+      const inOrder = inTimeOrder(submitted);
       const first = inOrder.find(({ review }) => review.kind !== 'incomplete') ?? inOrder[0]!;
       const writing = best(inOrder);
       const bar = barOf(first.attempt, first.at);
@@ -140,10 +138,10 @@ export function analysesOf(records: readonly WorkItem[], kata: string): Analysis
 }
 
 /** One piece of evidence per kata, even if nothing was written, in the order of `katas`. */
-export const explanationsOf = (records: readonly WorkItem[], katas: readonly string[]): ExplanationEvidence[] =>
+export const explanationsOf = (work: readonly WorkItem[], katas: readonly string[]): ExplanationEvidence[] =>
   katas.map((kata) => {
     const written = inTimeOrder(
-      records.filter((record): record is WritingItem => record.kind === 'explanation' && record.kata === kata),
+      work.filter((item): item is WritingItem => item.kind === 'explanation' && item.kata === kata),
     );
     if (written.length === 0) return { kind: 'explanation', counting: not('not-written'), kata, writing: null };
     const writing = best(written);
@@ -177,8 +175,7 @@ const sorted = <T extends Exclude<Evidence, ExplanationEvidence>>(evidence: T[])
 const usedMsOf = (evidence: Exclude<Evidence, ExplanationEvidence>): number =>
   evidence.kind === 'attempt' ? evidence.submission.usedMs : evidence.usedMs;
 
-const inTimeOrder = <T extends WorkItem>(records: T[]): T[] =>
-  sortedBy(records, (a, b) => a.at.getTime() - b.at.getTime());
+const inTimeOrder = <T extends WorkItem>(work: T[]): T[] => sortedBy(work, (a, b) => a.at.getTime() - b.at.getTime());
 
 /** A cohort's page sorts tens of thousands of lists, most with one item, and even those cost an allocation or two. */
 const sortedBy = <T>(items: T[], compare: (a: T, b: T) => number): T[] =>

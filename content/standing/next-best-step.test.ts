@@ -14,7 +14,7 @@ import {
   submission,
 } from '../testing/work-items.ts';
 
-const next = (...records: WorkItem[]) => standingOf(records, allOpen).next;
+const next = (...work: WorkItem[]) => standingOf(work, allOpen).next;
 const pass = (kata: string, mode: 'timed' | 'from-memory' = 'timed') => submission(attempt(kata, mode));
 const paid = () => {
   const started = attempt('idempotent-payments', 'timed');

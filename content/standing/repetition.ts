@@ -1,6 +1,6 @@
 /**
  * Schedules repetitions as a pure function of past results. It stores no cards, so a regraded verdict or a corrected
- * record changes the schedule without any bookkeeping. The memory model is FSRS 6 (open-spaced-repetition) with its
+ * item changes the schedule without any bookkeeping. The memory model is FSRS 6 (open-spaced-repetition) with its
  * published weights, 90% retention and no random fuzz, so the same results always give the same day.
  */
 import { createEmptyCard, fsrs, Rating, type FSRS, type Grade } from 'ts-fsrs';

@@ -25,15 +25,15 @@ const [clocks, raft, payments, postmortem] = [
   'outage-postmortem',
 ];
 
-const requirement = (number: 1 | 2 | 3 | 4 | 5, ...records: WorkItem[]) =>
-  standingOf(records, allOpen).requirements[number - 1]!;
-const state = (number: 1 | 2 | 3 | 4 | 5, ...records: WorkItem[]) => {
-  const { state, have, need } = requirement(number, ...records);
+const requirement = (number: 1 | 2 | 3 | 4 | 5, ...work: WorkItem[]) =>
+  standingOf(work, allOpen).requirements[number - 1]!;
+const state = (number: 1 | 2 | 3 | 4 | 5, ...work: WorkItem[]) => {
+  const { state, have, need } = requirement(number, ...work);
   return `${state}, ${have} of ${need}`;
 };
 /** Why each piece of evidence does not count, or that it does. */
-const countings = (number: 1 | 2 | 3 | 4 | 5, ...records: WorkItem[]) =>
-  requirement(number, ...records).evidence.map(({ counting }) =>
+const countings = (number: 1 | 2 | 3 | 4 | 5, ...work: WorkItem[]) =>
+  requirement(number, ...work).evidence.map(({ counting }) =>
     counting.kind === 'does-not-count' ? counting.why : counting.kind,
   );
 const passed = (kata: string, mode: 'timed' | 'from-memory' | 'practice' = 'timed') => submission(attempt(kata, mode));
@@ -328,8 +328,8 @@ it('a standing counts met requirements and waiting prose', () => {
 
 it('a standing does not depend on the order of the learner’s work', () => {
   const started = attempt(payments, 'timed');
-  const records = [passed(clocks), passed(clocks, 'from-memory'), passed(raft), submission(started), argument(started)];
-  expect(standingOf(records.toReversed(), allOpen)).toEqual(standingOf(records, allOpen));
+  const work = [passed(clocks), passed(clocks, 'from-memory'), passed(raft), submission(started), argument(started)];
+  expect(standingOf(work.toReversed(), allOpen)).toEqual(standingOf(work, allOpen));
 });
 
 it.each(['passed', 'failed', 'queued'] as const)(

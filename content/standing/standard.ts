@@ -32,28 +32,26 @@ export const standard: readonly Requirement[] = [...kataRequirements, everyExpla
   (a, b) => a.number - b.number,
 );
 
-/** A learner's standing on one requirement. `records` may be in any order, and need only each attempt's first pass. */
+/** A learner's standing on one requirement. `work` may be in any order, and needs only each attempt's first pass. */
 export function standingOn(
   requirement: Requirement,
-  records: readonly WorkItem[],
+  work: readonly WorkItem[],
   katas: readonly Kata[],
 ): RequirementStanding {
-  const { have, need, evidence, missing } = progressTowards(requirement, records, katas);
+  const { have, need, evidence, missing } = progressTowards(requirement, work, katas);
   const waits = evidence.some(({ counting }) => counting.kind === 'waits');
   const state = have >= need ? 'met' : waits ? 'in-review' : have > 0 ? 'partly' : 'open';
   return { requirement, state, have, need, evidence, missing: state === 'met' ? null : missing() };
 }
 
 /** A learner's standing on each requirement of the standard. */
-export const requirementsOf = (
-  records: readonly WorkItem[],
-  katas: readonly Kata[] = catalogue,
-): RequirementStanding[] => standard.map((requirement) => standingOn(requirement, records, katas));
+export const requirementsOf = (work: readonly WorkItem[], katas: readonly Kata[] = catalogue): RequirementStanding[] =>
+  standard.map((requirement) => standingOn(requirement, work, katas));
 
 /** A learner's whole standing. `katas` says which katas they can start today. */
-export function standingOf(records: readonly WorkItem[], katas: readonly Kata[] = catalogue): Standing {
-  const requirements = requirementsOf(records, katas);
-  const distinctions = distinctionsOf(records, katas);
+export function standingOf(work: readonly WorkItem[], katas: readonly Kata[] = catalogue): Standing {
+  const requirements = requirementsOf(work, katas);
+  const distinctions = distinctionsOf(work, katas);
   const waiting = requirements.flatMap(({ evidence }) => evidence.filter(({ counting }) => counting.kind === 'waits'));
   return {
     requirements,

@@ -34,20 +34,20 @@ function someHistory(seed: number): WorkItem[] {
 }
 
 /** Fluent without variants: every required kata twice, and its code in two of JavaScript, Python and Go. */
-const isFluentByLanguage = (records: readonly WorkItem[]): boolean =>
+const isFluentByLanguage = (work: readonly WorkItem[]): boolean =>
   requiredKatas.every((kata) => {
-    const counted = [...attemptsOf(records, kata), ...analysesOf(records, kata)].filter(
+    const counted = [...attemptsOf(work, kata), ...analysesOf(work, kata)].filter(
       (one) => one.counting.kind === 'counts' && isWhole(one),
     );
-    const families = records
-      .flatMap((record) => attemptsOf([record], kata))
+    const families = work
+      .flatMap((item) => attemptsOf([item], kata))
       .filter(({ counting }) => counting.kind === 'counts')
       .map(({ submission }) => (submission.language === 'typescript' ? 'javascript' : submission.language));
     return counted.length >= 2 && (kata === 'outage-postmortem' || new Set(families).size >= 2);
   });
 
-const isFluent = (records: readonly WorkItem[]): boolean =>
-  standingOf(records, allOpen).distinctions.find(({ id }) => id === 'fluent')!.state.kind === 'earned';
+const isFluent = (work: readonly WorkItem[]): boolean =>
+  standingOf(work, allOpen).distinctions.find(({ id }) => id === 'fluent')!.state.kind === 'earned';
 
 const histories = Array.from({ length: 200 }, (_, seed) => {
   const all = someHistory(seed);

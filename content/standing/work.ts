@@ -42,7 +42,7 @@ export interface SubmissionItem {
   /** The suite's content hash, and below it the hash of every event. Both are empty until judged. */
   suite: string;
   traceHash: string;
-  /** Ids of the bonus invariants that held. */
+  /** Ids of the bonus rules that held. */
   bonus: readonly string[];
   /** How much of its text arrived at once (arrival.ts). Null if it was submitted before this was recorded. */
   pastedPercent: number | null;
@@ -65,7 +65,7 @@ export type ReviewState =
   | ({ kind: 'accepted'; laterReturn?: Assessed } & Assessed)
   | ({ kind: 'returned' } & Assessed);
 
-/** Submitted prose. Each revision is a record of its own. */
+/** Submitted prose. Each revision is an item of its own. */
 export interface WritingItem {
   kind: 'analysis' | 'argument' | 'explanation';
   id: string;

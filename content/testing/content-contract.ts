@@ -18,7 +18,7 @@ import { readKataTexts } from '../kata-files/read-kata.ts';
 import { expectationsFor, type ExpectTypical, timeout } from './expectations.ts';
 import { testLanguageOf } from './language-contract.ts';
 import { mutantsOf, sampleOf } from './mutants.ts';
-import { guestsOf, isGuest, solutionsOf } from './solutions.ts';
+import { furtherLanguagesOf, isFurtherLanguage, solutionsOf } from './solutions.ts';
 import { typeProblems } from './type-problems.ts';
 
 const katas = join(import.meta.dirname, '../katas');
@@ -56,7 +56,7 @@ function testTextsOf({ slug }: Kata): void {
 async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): Promise<void> {
   const { slug } = kata;
   const expected = expectationsFor(kata, expectTypical);
-  const languages = kata.languages.filter((language) => !isGuest(language));
+  const languages = kata.languages.filter((language) => !isFurtherLanguage(language));
   const solutions = solutionsOf(slug);
   const mutants = await mutantsOf(slug);
 
@@ -80,8 +80,8 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
   });
 
   test('the kata awards distinctions only for bonus rules that its suite has', async () => {
-    for (const { invariant } of kata.distinctions ?? [])
-      expect(await findRule(slug, invariant), invariant).toMatchObject({ bonus: true });
+    for (const { rule } of kata.distinctions ?? [])
+      expect(await findRule(slug, rule), rule).toMatchObject({ bonus: true });
   });
 
   test('starters and solutions type-check against the contract, as in the editor', timeout, () => {
@@ -125,5 +125,5 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     expect(await judge.run({ kata: slug, language, source })).toMatchObject({ kind: 'ran', complaints: [] });
   });
 
-  for (const language of guestsOf(kata)) await testLanguageOf(kata, language, expected);
+  for (const language of furtherLanguagesOf(kata)) await testLanguageOf(kata, language, expected);
 }

@@ -16,7 +16,7 @@ import { killsEarly } from './kills-early.ts';
 import { troubleSeeing, troubleSeeingSample } from './legible.ts';
 import { wrongMarks } from './marks.ts';
 import type { Mutant } from './mutants.ts';
-import { guestsOf, isGuest, type Program } from './solutions.ts';
+import { furtherLanguagesOf, isFurtherLanguage, type Program } from './solutions.ts';
 
 export const timeout = { timeout: 300_000 };
 const otherSeed = 7301;
@@ -74,7 +74,7 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
 
   /** Two fifths of the schedules include all the directed ones, which come first. */
   const schedulesIn = (language: Language): number =>
-    isGuest(language) && !isFull ? Math.ceil((2 * kata.schedules) / 5) : kata.schedules;
+    isFurtherLanguage(language) && !isFull ? Math.ceil((2 * kata.schedules) / 5) : kata.schedules;
 
   /** Judges with the submission's default seed and, at full depth, with `seeds`. */
   async function judgeWith({ language, source }: Program, seeds: readonly number[], compared: boolean) {
@@ -83,7 +83,7 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
     if (isFull && compared) expect(bytesOf(await elsewhere.grade(request))).toBe(bytesOf(verdicts[0]!));
     for (const seed of byDepth([], seeds)) verdicts.push(await judge.grade({ ...request, seed }));
     for (const verdict of verdicts) expectTrueMarks(verdict);
-    for (const reader of isGuest(language) ? [language] : guestsOf(kata)) {
+    for (const reader of isFurtherLanguage(language) ? [language] : furtherLanguagesOf(kata)) {
       const found = verdicts.flatMap((verdict) => javaScriptIn(verdict, judged.wordings?.[reader]));
       expect(found, `JavaScript’s words, which words/${reader}.json must replace`).toEqual([]);
     }
@@ -132,7 +132,7 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
     const { file, language, invariant: named } = mutant;
     // A kata has so many mutants in JavaScript that a third seed would take too long.
     const isVariant = kata.variantOf !== undefined;
-    const seeds = isGuest(language) || isVariant ? [2, otherSeed] : [otherSeed];
+    const seeds = isFurtherLanguage(language) || isVariant ? [2, otherSeed] : [otherSeed];
     for (const verdict of await judgeWith(mutant, seeds, compared || isVariant)) {
       expect(outcomeOf(verdict)).toMatch(/^failed/);
       const killing = verdict.kind === 'failed' && verdict.violations.find(({ invariant }) => invariant === named);

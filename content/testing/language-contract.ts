@@ -1,5 +1,5 @@
 /**
- * The content contract's part for a language that speaks the guest protocol. Its verdicts cost seconds, so `npm test`
+ * The content contract's part for a language that speaks the program protocol. Its verdicts cost seconds, so `npm test`
  * judges only the twin and the first mutant.
  */
 import { describe, expect, test } from 'vitest';

@@ -15,10 +15,11 @@ export type EngineKind = EngineChoice['kind'];
 
 export const engineOf = (language: Language): EngineKind => languageTraits[language].engine.kind;
 
-/** Whether the language speaks the guest protocol. It then has names of its own, and its verdicts cost seconds. */
-export const isGuest = (language: Language): boolean => engineOf(language) !== 'javascript';
+/** Whether the language speaks the program protocol. It then has names of its own, and its verdicts cost seconds. */
+export const isFurtherLanguage = (language: Language): boolean => engineOf(language) !== 'javascript';
 
-export const guestsOf = ({ languages }: Pick<Kata, 'languages'>): Language[] => languages.filter(isGuest);
+export const furtherLanguagesOf = ({ languages }: Pick<Kata, 'languages'>): Language[] =>
+  languages.filter(isFurtherLanguage);
 
 /** The solutions that one engine runs, sorted by file. */
 export function solutionsOf(slug: string, engine: EngineKind = 'javascript'): Program[] {

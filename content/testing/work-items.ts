@@ -1,4 +1,4 @@
-/** Builds records for tests of the standing: attempts, and the work submitted in them. */
+/** Builds the inputs for tests of the standing: attempts, and the work submitted in them. */
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { catalogue } from '../catalogue.ts';
 import type { AttemptItem, ReviewState, Reviewer, SubmissionItem, WritingItem } from '../standing/work.ts';
@@ -6,7 +6,7 @@ import type { AttemptItem, ReviewState, Reviewer, SubmissionItem, WritingItem } 
 const minuteMs = 60_000;
 const monday = Date.UTC(2026, 10, 23, 9);
 let made = 0;
-const nextId = () => `record-${++made}`;
+const nextId = () => `item-${++made}`;
 
 /** The catalogue with every kata open, including those that are still coming. */
 export const allOpen = catalogue.map((kata) => ({ ...kata, status: 'open' as const }));

@@ -36,7 +36,7 @@ export const kata: Kata = {
   distinctions: [
     {
       id: 'claim-recovery',
-      invariant: 'stale-claim-recovered',
+      rule: 'stale-claim-recovered',
       title: 'Claim recovery after a crash',
       text: 'The handler takes over a claim left behind by a crash.',
     },

@@ -38,12 +38,12 @@ export const stories: readonly SpottingStory[] = [
   ...blastRadiusStories,
 ];
 
-const byId = new Map(stories.map((vignette) => [vignette.id, vignette]));
+const byId = new Map(stories.map((story) => [story.id, story]));
 
 /** Includes the answer. Undefined for an unknown id. */
 export const findStory = (id: string): SpottingStory | undefined => byId.get(id);
 
-/** The part of a vignette that a browser may receive before the learner answers. */
+/** The part of a story that a browser may receive before the learner answers. */
 export interface StoryQuestion {
   id: string;
   text: string;
@@ -53,7 +53,7 @@ export interface StoryQuestion {
 
 /** Returns only the question. Throws a RangeError for an unknown id. */
 export function questionFor(id: string): StoryQuestion {
-  const vignette = findStory(id);
-  if (!vignette) throw new RangeError(`there is no vignette ${JSON.stringify(id)}`);
-  return { id: vignette.id, text: vignette.text, picks: vignette.concepts.length };
+  const story = findStory(id);
+  if (!story) throw new RangeError(`there is no story ${JSON.stringify(id)}`);
+  return { id: story.id, text: story.text, picks: story.concepts.length };
 }

@@ -1,4 +1,4 @@
-/** The record of an execution: requests, calls, money and events. Only the judge can write it. */
+/** The history of an execution: requests, calls, money and events. Only the judge can write it. */
 import type { Call, Run } from './runs.ts';
 import type { Schedule } from './schedule.ts';
 import type { Entry } from './store-service.ts';

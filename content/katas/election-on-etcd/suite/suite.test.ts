@@ -1,4 +1,4 @@
-/** Tests the suite with in-process guests. content.test.ts judges the solutions and mutants in the sandbox. */
+/** Tests the suite with in-process programs. content.test.ts judges the solutions and mutants in the sandbox. */
 import { expect, test } from 'vitest';
 import { isFull } from '#contract/testing/depth.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';

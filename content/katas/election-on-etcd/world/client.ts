@@ -12,7 +12,7 @@ import { readers } from './arguments.ts';
 import type { Call, EtcdTypes } from './calls.ts';
 
 /** The longest that a broken watch goes unnoticed. */
-const watchPatienceMs = 3_000;
+const watchTimeoutMs = 3_000;
 
 const nothing = (): undefined => undefined;
 
@@ -45,7 +45,7 @@ export function clientOf(world: World<EtcdTypes>, process: Process<EtcdTypes>): 
       () => readers.watch(key, options, listener),
       (call) => {
         const broken = (): void => hear({ canceled: true, code: 'UNAVAILABLE' });
-        line = world.open(process, { hear, broken, patienceMs: watchPatienceMs });
+        line = world.open(process, { hear, broken, patienceMs: watchTimeoutMs });
         line.call({ name: 'watch', call, request, answered: nothing });
       },
       () => request,

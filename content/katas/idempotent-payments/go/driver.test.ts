@@ -105,10 +105,10 @@ describe('the line in a verdict @go', timeout, () => {
         'the Delete that releases its key',
       ],
     ]),
-  )('a verdict names the line %s', async (_, edit, culprit, invariant, words) => {
+  )('a verdict names the line %s', async (_, edit, culprit, rule, words) => {
     const request = edited(edit);
     const verdict = await judge.grade({ ...request, schedules: 40 });
-    expect(violationsOf(verdict).find((violation) => violation.invariant === invariant)).toMatchObject({
+    expect(violationsOf(verdict).find((violation) => violation.invariant === rule)).toMatchObject({
       message: expect.stringContaining(words) as unknown,
       line: lineOf(request.source, culprit),
     });

@@ -1,4 +1,4 @@
-/** Mutants whose table of failure modes is wrong: one bug each, with the invariant that must kill it. */
+/** Mutants whose table of failure modes is wrong: one bug each, with the rule that must kill it. */
 import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({

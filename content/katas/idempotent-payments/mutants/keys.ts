@@ -1,4 +1,4 @@
-/** Mutants that mishandle a key or its lifetime: one bug each, with the invariant that must kill it. */
+/** Mutants that mishandle a key or its lifetime: one bug each, with the rule that must kill it. */
 import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({

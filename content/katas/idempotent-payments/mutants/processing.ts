@@ -1,4 +1,4 @@
-/** Mutants that process a payment twice: one bug each, with the invariant that must kill it. */
+/** Mutants that process a payment twice: one bug each, with the rule that must kill it. */
 import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({

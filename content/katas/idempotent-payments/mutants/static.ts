@@ -1,4 +1,4 @@
-/** Mutants with an invalid table or an overlong handler: one bug each, with the invariant that must kill it. */
+/** Mutants with an invalid table or an overlong handler: one bug each, with the rule that must kill it. */
 import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({

@@ -1,4 +1,4 @@
-/** Mutants that go wrong while they wait or retry: one bug each, with the invariant that must kill it. */
+/** Mutants that go wrong while they wait or retry: one bug each, with the rule that must kill it. */
 import { type Edit, mutants } from '#content/testing/mutants.ts';
 
 const releases: Edit = [

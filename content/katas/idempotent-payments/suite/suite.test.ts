@@ -62,7 +62,7 @@ describe('unusual handlers', () => {
 });
 
 describe('a hostile or broken handler', () => {
-  const cases: Record<string, [handler: string, invariant: string]> = {
+  const cases: Record<string, [handler: string, rule: string]> = {
     'that never settles': ['() => new Promise(() => {})', 'every-request-answered'],
     'that throws before it promises anything': ["() => { throw new TypeError('no'); }", 'never-rejects'],
     'that rejects with nothing': ['async () => { throw undefined; }', 'never-rejects'],
@@ -101,9 +101,9 @@ describe('a hostile or broken handler', () => {
       'charged-with-a-claim',
     ],
   };
-  test.each(Object.entries(cases))('a handler %s is told so', async (_, [handler, invariant]) => {
+  test.each(Object.entries(cases))('a handler %s is told so', async (_, [handler, rule]) => {
     const broken = await brokenBy(submission(`export const handlePayment = ${handler};`), { schedules: 60 });
-    expect(broken.map((one) => one.split(':')[0])).toContain(invariant);
+    expect(broken.map((one) => one.split(':')[0])).toContain(rule);
   });
 
   test.each([

@@ -1,4 +1,4 @@
-/** Mistakes that are typical of Go: one bug each, with the invariant that must kill it. */
+/** Mistakes that are typical of Go: one bug each, with the rule that must kill it. */
 import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({

@@ -1,4 +1,4 @@
-/** Mutants that leave too little to chance: one bug each, with the invariant that must kill it. */
+/** Mutants that leave too little to chance: one bug each, with the rule that must kill it. */
 import { type Edit, mutants } from '#content/testing/mutants.ts';
 
 /** Edits that give a tick to a queued message whenever the condition holds. */

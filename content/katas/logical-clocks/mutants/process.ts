@@ -1,4 +1,4 @@
-/** Mutants that stamp events and messages wrongly: one bug each, with the invariant that must kill it. */
+/** Mutants that stamp events and messages wrongly: one bug each, with the rule that must kill it. */
 import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({

@@ -1,4 +1,4 @@
-/** Tests the suite in this process: hostile guests, odd but correct ones, and the wording of its findings. */
+/** Tests the suite in this process: hostile programs, odd but correct ones, and the wording of its findings. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';

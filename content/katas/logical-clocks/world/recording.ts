@@ -1,4 +1,4 @@
-/** The record of driving `Process`: each value as first read, and as reread at the end. */
+/** The history of driving `Process`: each value as first read, and as reread at the end. */
 import type { Trace } from '#contract/verdict/trace.ts';
 import { type ClockedEvent, drawEvents, drawHappening, type LedgerOf, plain } from './drawing.ts';
 import type { Happening } from './execution.ts';

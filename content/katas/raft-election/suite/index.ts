@@ -66,7 +66,7 @@ const rules: readonly Rule[] = [
 const liveness = [live.leaderElected, live.leaderStays, live.partitionMajorityElects];
 
 /** The player checks rules event by event, so the observation already holds their findings. */
-const asInvariant = (
+const asKitRule = (
   { id, title, explanation, source, harm }: Pick<Rule, 'id' | 'title' | 'explanation' | 'source' | 'harm'>,
   reached: (observed: Observed) => boolean,
 ) =>
@@ -81,8 +81,8 @@ const asInvariant = (
   });
 
 const judgedRules = [
-  ...rules.map((rule) => asInvariant(rule, ({ happened }) => isReached(rule, happened))),
-  ...liveness.map((rule) => asInvariant(rule, ({ reachedInCalm }) => reachedInCalm.includes(rule.id))),
+  ...rules.map((rule) => asKitRule(rule, ({ happened }) => isReached(rule, happened))),
+  ...liveness.map((rule) => asKitRule(rule, ({ reachedInCalm }) => reachedInCalm.includes(rule.id))),
 ];
 
 let usual = new Player(rules);

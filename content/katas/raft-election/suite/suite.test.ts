@@ -1,5 +1,5 @@
 /**
- * Tests the suite with in-process guests: its pinned hash, its answers to hostile nodes, and the size of its
+ * Tests the suite with in-process programs: its pinned hash, its answers to hostile nodes, and the size of its
  * counterexamples.
  */
 import { readFileSync } from 'node:fs';
@@ -26,10 +26,10 @@ function altered(part: string, replacement: string): string {
   return solution.replace(part, replacement);
 }
 
-function violationOf(source: string, invariant: string) {
+function violationOf(source: string, rule: string) {
   const result = judge(source);
   if (result.kind !== 'explored') throw new Error(`crashed: ${result.error}`);
-  const found = result.violations.find((violation) => violation.invariant === invariant);
+  const found = result.violations.find((violation) => violation.invariant === rule);
   if (!found) throw new Error(`not found: ${result.violations.map((violation) => violation.invariant).join()}`);
   return found;
 }

@@ -89,7 +89,7 @@ export const raft: Protocol<RaftMessage, RaftDisk> = {
         );
     }
   },
-  copyMessage: (message) => toGuest(message) as unknown as RaftMessage,
+  copyMessage: (message) => toProgram(message) as unknown as RaftMessage,
   readDisk(raw) {
     if (typeof raw !== 'object' || raw === null)
       throw new Misuse(`disk.save was called with ${described(raw)}, not { currentTerm, votedFor, log }.`);
@@ -118,7 +118,7 @@ export function grantsVote(sent: readonly { message: RaftMessage }[]): boolean {
 /**
  * A message in the contract's shape. Each delivery gets a fresh copy, so a node's changes to it affect no other node.
  */
-export function toGuest(message: RaftMessage): object {
+export function toProgram(message: RaftMessage): object {
   switch (message.type) {
     case 'RequestVote':
       return {

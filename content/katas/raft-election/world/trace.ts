@@ -3,7 +3,7 @@ import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts
 import { withEvents } from '#grader/kit/world/with-events.ts';
 import type { Flight, WorldSchedule } from '#grader/sim/world/schedule.ts';
 import { arrivalsOf, cutsOf, shownMs } from './links.ts';
-import { type RaftDisk, type RaftMessage, toGuest } from './protocol.ts';
+import { type RaftDisk, type RaftMessage, toProgram } from './protocol.ts';
 import type { Details, TurnOf } from './turn.ts';
 import { type Votes, votesAfter } from './votes-cast.ts';
 
@@ -45,7 +45,7 @@ const fieldIn = (complaint: string): string =>
 function traceEvent(event: TurnOf, votes: Votes, arrivals: ReadonlyMap<number, number[]>): TraceEvent {
   const { disk, received } = event;
   const message = (flight: Flight<RaftMessage, RaftDisk>): TraceMessage => {
-    const { type, ...body } = toGuest(flight.message) as { type: string };
+    const { type, ...body } = toProgram(flight.message) as { type: string };
     // A scripted peer's message has no fate: it arrives as soon as it is sent.
     const arrives = arrivals.get(flight.id) ?? (flight === received ? [shownMs(event.at)] : undefined);
     return { id: flight.id, from: flight.from, to: flight.to, type, body, ...(arrives && { arrives }) };

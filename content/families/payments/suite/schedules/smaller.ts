@@ -14,7 +14,7 @@ export function* smallerSchedules(schedule: Schedule): Generator<Schedule> {
     for (const plainer of plainerRequests(plan, index)) yield { ...schedule, requests: requests.with(index, plainer) };
 }
 
-/** One slow read uses up a handler's patience in fewer events than all its polls. */
+/** One slow read uses up a handler's time for waiting in fewer events than all its polls. */
 export function* withShorterWaits(schedule: Schedule, history: History | undefined): Generator<Schedule> {
   for (const { index, calls } of history?.runs ?? []) {
     if (!calls.some(({ verb }) => verb === 'sleep') || calls.some(({ slowed, repeats }) => slowed && !repeats))

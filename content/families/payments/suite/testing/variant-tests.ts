@@ -1,4 +1,4 @@
-/** What both variants' suites are tested for, with in-process guests. Their content tests use the sandbox. */
+/** What both variants' suites are tested for, with in-process programs. Their content tests use the sandbox. */
 import { expect, test } from 'vitest';
 import type { SessionResult } from '#contract/judge/judge-session.ts';
 import { isFull } from '#contract/testing/depth.ts';

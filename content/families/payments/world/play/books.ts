@@ -1,4 +1,4 @@
-/** The judge's own record of an execution in claims, answers and money, written down as it happens. */
+/** The judge's own account of an execution in claims, answers and money, written down as it happens. */
 import type { World } from '#grader/sim/service/world.ts';
 import type { BackEnd } from './back-end.ts';
 import { newCall, newRun, placeOf } from '../book-entries.ts';

@@ -29,7 +29,7 @@ export const spreadSeed = 1_113;
 const lonelySeed = 281;
 
 /** For each of those, a seed for `Math.random` that gives extreme or well-spread draws likewise. */
-const guestSeeds = new Map([
+const programSeeds = new Map([
   [extremeSeeds.high, 1_663_084_098],
   [extremeSeeds.low, 1_083_735_679],
   [spreadSeed, 1_178],
@@ -37,7 +37,7 @@ const guestSeeds = new Map([
 ]);
 
 /** It follows from the world's seed, which shrinking and replays keep. */
-export const programSeedOf = ({ world }: RaftSchedule): number | undefined => guestSeeds.get(world.seed);
+export const programSeedOf = ({ world }: RaftSchedule): number | undefined => programSeeds.get(world.seed);
 
 /**
  * A node that polls its clock is latest if its deadline falls just after a tick. So its timer is reset at every phase

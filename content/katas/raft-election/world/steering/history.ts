@@ -1,4 +1,4 @@
-/** The record of a steered execution. Each happening becomes one mark of the diagram, under the same index. */
+/** The history of a steered execution. Each happening becomes one mark of the diagram, under the same index. */
 import type { Flight, StepKind } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk, RaftMessage } from '../protocol.ts';
 import type { Role } from '../turn.ts';
