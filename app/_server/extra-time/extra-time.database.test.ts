@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import type { Actor } from '#server/session/actor.ts';
-import { grant } from '#server/attempt/grant.ts';
-import { selectOpenAttempt } from '#server/attempt/queries.ts';
+import type { Actor } from '../session/actor.ts';
+import { grant } from '../attempt/grant.ts';
+import { selectOpenAttempt } from '../attempt/queries.ts';
 import { withClock } from '#domain/clock.ts';
-import { database } from '#server/database.ts';
-import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { after, deadlineAt, kata, started, startedAt } from '#server/testing/attempt.ts';
-import { extraTimeSchema, setExtraTime } from '#server/extra-time/set-extra-time.ts';
+import { database } from '../database.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
+import { after, deadlineAt, kata, started, startedAt } from '../testing/attempt.ts';
+import { extraTimeSchema, setExtraTime } from './set-extra-time.ts';
 
 withServerDatabase();
 

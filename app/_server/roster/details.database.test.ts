@@ -1,17 +1,17 @@
 /** Student IDs and sections, and the link from a learner to their row, through which a gradebook reads them. */
 import { expect, it } from 'vitest';
-import { makeCohort } from '#server/cohort/cohorts.ts';
-import { joinCohort } from '#server/cohort/members.ts';
-import { database } from '#server/database.ts';
-import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { joinInvited } from '#server/roster/accept.ts';
-import { correctInvitation } from '#server/roster/correct-invitation.ts';
-import { importRoster } from '#server/roster/import-roster.ts';
-import { replaceLink, selectOptionalInvitation } from '#server/roster/invitation.ts';
-import { selectOptionalLinks } from '#server/export/invitation-links.ts';
-import { matchLearner } from '#server/roster/match-learner.ts';
-import { listPeople } from '#server/roster/queries.ts';
-import type { RosterRow } from './row.ts';
+import { makeCohort } from '../cohort/cohorts.ts';
+import { joinCohort } from '../cohort/members.ts';
+import { database } from '../database.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
+import { joinInvited } from './accept.ts';
+import { correctInvitation } from './correct-invitation.ts';
+import { importRoster } from './import-roster.ts';
+import { replaceLink, selectOptionalInvitation } from './invitation.ts';
+import { selectOptionalLinks } from '../export/invitation-links.ts';
+import { matchLearner } from './match-learner.ts';
+import { listPeople } from './queries.ts';
+import type { RosterRow } from '#contract/roster/row.ts';
 
 withServerDatabase();
 
