@@ -17,7 +17,7 @@ const minute = 60_000;
 const deadline = Date.UTC(2026, 10, 23, 19, 0);
 const at = (leftMs: number) => countdownAt(deadline, 60 * minute, deadline - leftMs);
 
-test('the server’s time advances by the monotonic clock, regardless of the local time of day', () => {
+test('the server’s time advances by the monotonic clock, not by the system time', () => {
   const clock = clockFrom(deadline, 5_000, 5_040);
   expect(serverNow(clock, 5_020)).toBe(deadline);
   expect(serverNow(clock, 65_020)).toBe(deadline + minute);
@@ -32,7 +32,7 @@ test('a second counts until it has passed, and overtime counts up', () => {
   expect(timerText(at(-3 * minute - 24_900))).toBe('+3:24');
 });
 
-test('the rule goes from full to empty, and never overflows if the clocks disagree', () => {
+test('the time bar goes from full to empty, and never overflows if the clocks disagree', () => {
   expect(at(60 * minute)).toMatchObject({ part: 1 });
   expect(at(61 * minute)).toMatchObject({ part: 1 });
   expect(at(15 * minute)).toMatchObject({ part: 0.25 });
@@ -42,12 +42,12 @@ test('granted minutes extend the total time', () => {
   expect(countdownAt(deadline, 70 * minute, deadline - 35 * minute)).toMatchObject({ part: 0.5, low: false });
 });
 
-test('time is low from five minutes on', () => {
+test('the timer warns during the last five minutes', () => {
   expect(at(5 * minute + 1)).toMatchObject({ low: false });
   expect(at(5 * minute)).toMatchObject({ low: true });
 });
 
-test('a machine that slept is noticed, and so is a time of day that was changed; a busy second is neither', () => {
+test('the clock notices a sleep or a changed system time, but ignores a busy second', () => {
   const before = { monotonicMs: 10_000, wallMs: 1_000_000 };
   expect(driftMs(before, { monotonicMs: 11_000, wallMs: 1_001_020 })).toBe(0);
   expect(driftMs(before, { monotonicMs: 71_000, wallMs: 1_061_000 })).toBe(0);
@@ -55,7 +55,7 @@ test('a machine that slept is noticed, and so is a time of day that was changed;
   expect(driftMs(before, { monotonicMs: 11_000, wallMs: 401_000 })).toBe(-600_000);
 });
 
-test('setting the time of day back returns only the time that an earlier jump took', () => {
+test('setting the system time back returns only the time that an earlier jump took', () => {
   expect(sleptAfter(0, 600_000)).toBe(600_000);
   expect(sleptAfter(600_000, 60_000)).toBe(660_000);
   expect(sleptAfter(600_000, -600_000)).toBe(0);
@@ -88,7 +88,7 @@ test('the time is announced once each at ten, five and one minute, and at the en
   ]);
 });
 
-test('only the latest announcement missed in a sleep is made, and none on the first reading', () => {
+test('the timer makes only the last announcement missed in a sleep, and none on opening', () => {
   expect(announcement(at(20 * minute), at(30_000), true)).toBe('1 minute left.');
   expect(announcement(null, at(4 * minute), true)).toBeNull();
   expect(announcement(at(30_000), at(-1), false)).toBe('Time is up.');
@@ -103,7 +103,7 @@ test('“5 minutes left” is withdrawn when time is granted, and when that minu
   expect(saidAfter('Time is up.', at(-1), at(30_000), false)).toBe('');
 });
 
-test('times are spoken in words', () => {
+test('a screen reader hears times in words', () => {
   expect(spokenText(38 * minute + 12_000)).toBe('38 minutes 12 seconds');
   expect(spokenText(minute)).toBe('1 minute');
   expect(spokenText(1_000)).toBe('1 second');

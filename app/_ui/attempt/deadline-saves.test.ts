@@ -52,19 +52,19 @@ function savesFrom(nowMs: number) {
   return { ...on, saves, stop };
 }
 
-test('saves right before the deadline, at it, and again within the grace, once each', async () => {
+test('the editor saves just before the deadline, at it, and once within the grace period', async () => {
   const { saves, pass } = savesFrom(deadline - 60_000);
   await pass(120_000);
   expect(saves).toEqual([-700, 0, 1500]);
 });
 
-test('moments that passed before the page opened are skipped', async () => {
+test('the editor skips deadline saves that were due before the page opened', async () => {
   const { saves, pass } = savesFrom(deadline + 2_000);
   await pass(60_000);
   expect(saves).toEqual([]);
 });
 
-test('woken within the grace it saves at once, and woken after it not at all', async () => {
+test('a machine that wakes within the grace period saves at once, but not after it', async () => {
   const within = savesFrom(deadline - 60_000);
   within.sleep(61_000);
   expect(within.saves).toEqual([1_000]);
@@ -76,7 +76,7 @@ test('woken within the grace it saves at once, and woken after it not at all', a
   expect(late.saves).toEqual([]);
 });
 
-test('ended, as when minutes were granted and another deadline is watched, it saves no more', async () => {
+test('the editor stops saving for a deadline that granted minutes have replaced', async () => {
   const { saves, pass, stop } = savesFrom(deadline - 60_000);
   stop();
   await pass(120_000);
@@ -129,7 +129,7 @@ test('a learner who types through the last second without a pause has all of it 
   expect(arrived.replaceAll('!', '')).toBe('.'.repeat(keysInTime));
 });
 
-test('even if the save at the deadline is lost', async () => {
+test('the last second’s typing is submitted even if the save at the deadline is lost', async () => {
   let lost = 0;
   const arrived = await typeThrough((sent) =>
     sent === 2 ? ((lost += 1), { kind: 'failed', trouble: { kind: 'unreachable' } }) : saved,

@@ -30,14 +30,14 @@ test('the clock follows the server even if this machine is an hour slow', () => 
   expect(clock.now()).toBe(start + 90_000);
 });
 
-test('a page that took seconds to arrive is put right by the first answer', async () => {
+test('the server’s first answer corrects the clock of a page that loaded slowly', async () => {
   const { at, clock } = machine();
   at.serverMs += 4_000;
   await clock.sync();
   expect(clock.now()).toBe(start + 4_000);
 });
 
-test('after a sleep in which the monotonic clock stood still, the server is asked by itself', async () => {
+test('the clock asks the server again after a sleep that stopped the monotonic clock', async () => {
   const { at, clock, pass } = machine();
   await clock.sync();
   pass(1_000);
@@ -49,7 +49,7 @@ test('after a sleep in which the monotonic clock stood still, the server is aske
   expect(clock.now()).toBe(start + 601_000);
 });
 
-test('changing the time of day makes no difference', async () => {
+test('changing the system time does not move the clock', async () => {
   const { at, clock, pass } = machine();
   await clock.sync();
   at.wallMs -= 86_400_000;
@@ -71,7 +71,7 @@ test('without an answer the clock keeps counting, and sends one request at a tim
   expect(clock.now()).toBe(start + 1_500);
 });
 
-test('offline, the first reading counts a sleep, even if the time of day is an hour wrong', async () => {
+test('an offline clock counts a sleep at once, even if the system time is an hour wrong', async () => {
   const { at, clock, pass } = machine();
   await clock.sync();
   at.reachable = false;
@@ -88,7 +88,7 @@ test('offline, the first reading counts a sleep, even if the time of day is an h
   expect(clock.now()).toBe(start + 722_000);
 });
 
-test('a machine whose monotonic clock runs on through its sleep loses nothing twice', async () => {
+test('a sleep counts only once if the monotonic clock runs through it', async () => {
   const { at, clock, pass } = machine();
   await clock.sync();
   at.reachable = false;
@@ -108,7 +108,7 @@ test('subscribers hear of a sleep, even offline', async () => {
   expect(told).toBe(1);
 });
 
-test('a time of day put forward while offline only seems to take time, until it is put back or the server answers', async () => {
+test('time lost to an offline clock change returns once it is undone or the server answers', async () => {
   const { at, clock } = machine();
   await clock.sync();
   at.reachable = false;

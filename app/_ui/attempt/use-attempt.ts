@@ -11,7 +11,7 @@ import { useEventStream } from '../browser/use-event-stream.ts';
 import type { EditorDraft } from '../draft/use-draft.ts';
 import { saveAtDeadline } from './deadline-saves.ts';
 import { useServerClock } from './use-countdown.ts';
-import { useEffect, useRefresh } from '../browser/use-refresh.ts';
+import { useRefresh } from '../browser/use-refresh.ts';
 
 type Answer = { kind: string; message?: string };
 /** The attempt that is now open: the requested one, or another that was already open. */

@@ -18,7 +18,7 @@ const work: NewestDraft['work'] = {
 };
 const read = (status: number, body: unknown) => readNewest(status, body, 'typescript');
 
-test('an attempt’s newest draft comes with the work in every language and how the attempt stands', () => {
+test('an attempt’s newest draft comes with its state and the work in every language', () => {
   const code = { ...draft, language: 'javascript', source: 'js', prose: null };
   expect(read(200, { draft: code, work, attempt })).toEqual({
     kind: 'known',
@@ -34,7 +34,7 @@ test('a standalone text is either a bare draft or already submitted', () => {
   expect(read(410, null)).toEqual({ kind: 'ended' });
 });
 
-test('a server in trouble may still answer; one that says no is not asked again', () => {
+test('the editor asks again after a server error, but not after a refusal', () => {
   for (const status of [429, 500, 502, 503]) expect(read(status, null)).toEqual({ kind: 'unanswered' });
   expect(read(200, { a: 'captive portal' })).toEqual({ kind: 'unanswered' });
   for (const status of [401, 403, 404]) expect(read(status, null)).toEqual({ kind: 'nothing', attempt: null });

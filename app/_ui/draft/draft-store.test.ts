@@ -78,7 +78,7 @@ const theirs = (source: string, tab = 'another') => ({
   theirs: { tab, revision: 9, savedAt: 9, content: { language: 'typescript' as const, source, prose: null } },
 });
 
-test('every change is kept in the browser at once and sent after a pause, from the revision before', async () => {
+test('the editor keeps every change in the browser at once, and sends it after a pause', async () => {
   const { store, sent, copies, type, answer } = await openEditor();
   type('a');
   type('ab');
@@ -162,7 +162,7 @@ test('work that was recovered after a crash is saved without a keystroke', async
   expect(sent).toMatchObject([{ base: 3 }]);
 });
 
-test('a browser that keeps nothing is said so', async () => {
+test('the editor reports a browser that cannot store its copy', async () => {
   const { store, type, storage } = await openEditor();
   storage.setItem = () => {
     throw new Error('The storage is full.');
@@ -171,7 +171,7 @@ test('a browser that keeps nothing is said so', async () => {
   expect(store.current().inBrowser).toBe(false);
 });
 
-test('nothing happens any more after the end', async () => {
+test('the editor never saves a discarded draft', async () => {
   const { store, sent, type } = await openEditor();
   type('a');
   store.discard();
@@ -207,7 +207,7 @@ test('a dead editor’s last save is no conflict for the editor that continues i
   expect(store.current().sync.kind).toBe('diverged');
 });
 
-test('unsaved text in another language is saved first, and the draft counts as saved only after both', async () => {
+test('the editor saves another language’s unsaved text first, and reports success after both', async () => {
   const { store, sent, type, answer } = await openEditor();
   store.writeSource('javascript', 'in the other language');
   type('here');
@@ -234,7 +234,7 @@ test('a flush ends once both languages are saved', async () => {
   expect(await flushed).toMatchObject({ kind: 'saved', known: { revision: 2 } });
 });
 
-test('if the other language turns out to be saved by another tab, this one is still saved', async () => {
+test('the editor still saves the current language if another tab saved the other one', async () => {
   const { store, sent, type, answer } = await openEditor();
   store.writeSource('javascript', 'the same');
   type('here');
@@ -247,7 +247,7 @@ test('if the other language turns out to be saved by another tab, this one is st
   expect(store.current().sync).toMatchObject({ kind: 'saved', known: { revision: 10 } });
 });
 
-test('the editor leaves as long as a busy server asks, but keeps every change in the browser', async () => {
+test('the editor waits as long as a busy server asks, but keeps every change in the browser', async () => {
   const { type, sent, copies, answer } = await openEditor();
   type('a');
   pass(1000);
@@ -288,7 +288,7 @@ const newest = (source: string): Newest => ({
   attempt: null,
 });
 
-describe('opening', () => {
+describe('an opening editor', () => {
   test('a stale page shows this browser’s last save at once, then opens with the server’s', async () => {
     const { store, tell } = openingEditor({ ...crashed, unsaved: false });
     expect(store.current()).toMatchObject({ stage: 'unopened', work: workOf('begun') });
@@ -367,7 +367,7 @@ describe('opening', () => {
   });
 });
 
-describe('leaving', () => {
+describe('a closing editor', () => {
   test('a page that closes while its editor opens touches no copy', async () => {
     const { detach, living, stored, tell } = openingEditor(crashed);
     detach();

@@ -49,14 +49,14 @@ test('text typed during a save does not count as saved', () => {
   expect(saveDueAt(state)).toBe(1_020 + pauseMs);
 });
 
-test('one save is on its way at a time', () => {
+test('only one save is in flight at a time', () => {
   const saving = after(clean, typed(0), sent(1_000));
   expect(saveDueAt(saving)).toBeNull();
   expect(after(saving, sent(1_001))).toBe(saving);
   expect(saveDueAt(after(saving, typed(2_000)))).toBeNull();
 });
 
-test('offline, it is tried again at longer and longer intervals, and at once when the way may be free', () => {
+test('an offline editor retries at growing intervals, and at once on reconnecting', () => {
   let state = after(clean, typed(0));
   const waits: number[] = [];
   for (let at = 10_000; waits.length < 7; at += 100_000) {
@@ -67,7 +67,7 @@ test('offline, it is tried again at longer and longer intervals, and at once whe
   expect(saveDueAt(after(state, { kind: 'try-now', at: 900_000 }))).toBe(900_000);
 });
 
-test('typing while offline stays offline, and the whole of it is saved in the end', () => {
+test('the editor saves everything typed offline once it reconnects', () => {
   const offline = after(clean, typed(0), sent(1_000), failed(1_500));
   const more = after(offline, typed(1_600));
   expect(more).toMatchObject({ kind: 'offline', unsaved: { firstAt: 0, lastAt: 1_600 } });
@@ -75,7 +75,7 @@ test('typing while offline stays offline, and the whole of it is saved in the en
   expect(after(more, sent(3_500), saved(4, 3_600))).toMatchObject({ kind: 'saved', known: { revision: 4 } });
 });
 
-test('the first failure after a success waits as little as the very first', () => {
+test('a successful save resets the retry interval', () => {
   const again = after(
     clean,
     typed(0),
@@ -107,18 +107,18 @@ test('during a comparison, a third revision replaces the second', () => {
   });
 });
 
-test('keeping the editor’s text saves it over theirs at once; theirs stays a revision of its own', () => {
+test('keeping this tab’s text saves it at once, on top of the other tab’s revision', () => {
   const state = after(clean, typed(0), sent(1_000), diverged, { kind: 'settled', base, saved: false, at: 5_000 });
   expect(state).toMatchObject({ kind: 'dirty', known: { revision: 5, savedAt: 950 } });
   expect(saveDueAt(state)).toBeLessThanOrEqual(5_000);
 });
 
-test('if both hold the same nothing needs to be saved', () => {
+test('two tabs with the same text need no further save', () => {
   const state = after(clean, typed(0), sent(1_000), diverged, { kind: 'settled', base, saved: true, at: 5_000 });
   expect(state).toEqual({ kind: 'clean', known: { revision: 5, savedAt: 950 } });
 });
 
-test('too large is kept in this browser until it is changed', () => {
+test('an oversized draft stays in the browser until it changes', () => {
   const large = after(clean, typed(0), sent(1_000), { kind: 'too-large', message: 'More than 256 KiB.' });
   expect(large).toMatchObject({ kind: 'too-large', message: 'More than 256 KiB.' });
   expect(isUnsaved(large)).toBe(true);
@@ -126,7 +126,7 @@ test('too large is kept in this browser until it is changed', () => {
   expect(saveDueAt(after(large, typed(9_000)))).toBe(9_000 + pauseMs);
 });
 
-test('an attempt that takes no more drafts ends the saving, and says whether something was left over', () => {
+test('an ended attempt stops the saving, and reports any unsaved changes', () => {
   expect(after(clean, typed(0), sent(1_000), { kind: 'ended' })).toMatchObject({
     kind: 'ended',
     unsaved: { firstAt: 0 },
@@ -141,7 +141,7 @@ test('an attempt that takes no more drafts ends the saving, and says whether som
   ]).toEqual([false, true, true]);
 });
 
-test('an editor with nothing of its own follows another tab; one with something does not', () => {
+test('an editor follows another tab only if it has no changes of its own', () => {
   const followed: DraftEvent = { kind: 'followed', revision: 7, savedAt: 1_200 };
   expect(after(clean, followed)).toEqual({ kind: 'clean', known: { revision: 7, savedAt: 1_200 } });
   expect(after(clean, { ...followed, revision: 3 })).toBe(clean);
@@ -149,7 +149,7 @@ test('an editor with nothing of its own follows another tab; one with something 
   expect(after(dirty, followed)).toBe(dirty);
 });
 
-test('a try that is under way is no end of the trouble: the page does not change back and forth with every one', () => {
+test('the offline warning stays up during a retry', () => {
   const offline = after(clean, typed(0), sent(1_000), failed(1_500));
   expect(troubleOf(offline)).toEqual({ kind: 'unreachable' });
   expect(troubleOf(after(offline, sent(3_500)))).toEqual({ kind: 'unreachable' });

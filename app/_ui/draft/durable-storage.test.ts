@@ -93,7 +93,7 @@ test.each([
   expect(Object.fromEntries(on.kept)).toEqual(expected);
 });
 
-test('a disk that refuses changes nothing, and a storage that refuses still says so', async () => {
+test('a failing disk does no harm, and a failing storage still reports its error', async () => {
   const storage = new FakeStorage();
   const on = fakeDisk();
   on.breakDown();

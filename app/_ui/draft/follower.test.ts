@@ -46,7 +46,7 @@ test('an editor that is behind gets the newest revision, and one that is not ask
   expect(asked).toHaveLength(1);
 });
 
-test('a server that does not answer is asked again until it does', async () => {
+test('the editor keeps asking a silent server until it answers', async () => {
   const { editor, asked, follower, answer, pass, isWaiting } = openEditor();
   void follower.follow(Infinity);
   await answer({ kind: 'unanswered' });
@@ -67,7 +67,7 @@ test('text typed while the answer is in flight is not replaced', async () => {
   expect(editor.revision).toBe(3);
 });
 
-test('news that comes while an answer is on its way is not lost', async () => {
+test('the editor also fetches a revision that is reported during a request', async () => {
   const { editor, asked, follower, answer } = openEditor();
   void follower.follow(4);
   void follower.follow(6);
@@ -77,14 +77,14 @@ test('news that comes while an answer is on its way is not lost', async () => {
   expect(editor.revision).toBe(6);
 });
 
-test('an editor learns that its text was handed in before anybody writes on in it', async () => {
+test('an editor learns that its text was submitted before the learner types more', async () => {
   const { editor, follower, answer, isWaiting } = openEditor();
   void follower.follow(Infinity);
   await answer({ kind: 'ended' });
   expect([editor.ended, isWaiting()]).toEqual([true, false]);
 });
 
-test('nothing is put into an editor that is gone', async () => {
+test('a closed editor ignores a late answer', async () => {
   const { editor, follower, answer } = openEditor();
   void follower.follow(4);
   follower.stop();

@@ -34,7 +34,7 @@ const server = (revision: number, source: string, tab = 'z'): ServerDraft => ({
   content: { language: 'typescript', source, prose: null },
 });
 
-test('copies outlive their tab, come newest first, and are visible only to their own account and attempt', () => {
+test('copies outlive their tab, come newest first, and belong to one account and attempt', () => {
   const storage = new FakeStorage();
   keepCopy(storage, owner, copy());
   keepCopy(storage, owner, copy({ tab: 'b', changedAt: 2_000 }));
@@ -45,7 +45,7 @@ test('copies outlive their tab, come newest first, and are visible only to their
   expect(readCopies(storage, owner).map(({ tab }) => tab)).toEqual(['a']);
 });
 
-test('a storage that refuses, or holds rubbish, is said and passed over', () => {
+test('the editor reports a storage that refuses, and skips unreadable copies', () => {
   const storage = new FakeStorage();
   for (const rubbish of ['', 'null', '{', '{"tab":1}', '[]', JSON.stringify({ ...copy(), base: -1 })])
     storage.setItem(`quorum-dojo/draft/ada/one/${rubbish.length}`, rubbish);
@@ -72,7 +72,7 @@ test('a full storage makes room by deleting saved copies of other work', () => {
   expect(readCopies(small, { ...owner, attempt: 'unsaved' })).toHaveLength(1);
 });
 
-test('with nothing unsaved here, the server’s draft is shown', () => {
+test('the editor shows the server’s draft if the browser has nothing unsaved', () => {
   expect(recover(null, [])).toEqual({ kind: 'server' });
   expect(recover(server(4, 'theirs'), [copy({ unsaved: false })])).toEqual({ kind: 'server' });
 });
@@ -83,31 +83,31 @@ test('text typed after a killed browser’s last save is restored', () => {
   expect(recover(null, [copy({ base: 0 })])).toMatchObject({ kind: 'copy' });
 });
 
-test('a save that arrived, but whose answer did not, is no change by somebody else', () => {
+test('a save whose answer was lost does not count as another tab’s change', () => {
   const lost = copy({ base: 3, tab: 'a' });
   expect(recover(server(4, 'halfway', 'a'), [lost])).toEqual({ kind: 'copy', copy: lost });
   expect(recover(server(4, 'mine', 'a'), [lost])).toEqual({ kind: 'server' });
 });
 
-test('if both have changed, both are kept and the user is asked', () => {
+test('the learner must choose if both the copy and the server’s draft have changed', () => {
   const theirs = server(4, 'theirs', 'z');
   expect(recover(theirs, [copy({ base: 3 })])).toEqual({ kind: 'both', copy: copy({ base: 3 }), theirs });
 });
 
-test('both having changed to the same is no difference', () => {
+test('a copy and a server draft with the same change do not conflict', () => {
   expect(recover(server(4, 'mine', 'z'), [copy({ base: 3 })])).toEqual({ kind: 'server' });
 });
 
-test('a database that was restored to an earlier day loses nothing that this browser has', () => {
+test('the browser’s copy survives a restore of the database to an earlier day', () => {
   expect(recover(server(2, 'older'), [copy({ base: 9 })])).toMatchObject({ kind: 'copy' });
 });
 
-test('of several dead tabs the newest comes first', () => {
+test('the editor recovers the newest of several dead tabs', () => {
   const copies = [copy({ tab: 'b', base: 4, changedAt: 2_000, sources: { typescript: 'newer' } }), copy({ base: 4 })];
   expect(recover(server(4, 'theirs'), copies)).toMatchObject({ kind: 'copy', copy: { tab: 'b' } });
 });
 
-test('text in the other language comes back, too', () => {
+test('the editor also recovers text in another language', () => {
   const older = copy({ sources: { typescript: 'old', javascript: 'kept' } });
   expect(otherSources([copy({ sources: { typescript: 'new' } }), older])).toEqual({
     typescript: 'new',
@@ -115,14 +115,14 @@ test('text in the other language comes back, too', () => {
   });
 });
 
-test('prose is compared by what it says', () => {
+test('two drafts with equal prose count as the same', () => {
   const content = (prose: Record<string, string> | null) => ({ language: 'typescript' as const, source: '', prose });
   expect(sameContent(content(null), content({ argument: '' }))).toBe(true);
   expect(sameContent(content({ a: '1', b: '2' }), content({ b: '2', a: '1' }))).toBe(true);
   expect(sameContent(content({ argument: 'x' }), content({ argument: 'y' }))).toBe(false);
 });
 
-test('copies of other attempts go once the server has them; unsaved ones stay, however old', () => {
+test('a sweep deletes other attempts’ saved copies, but never unsaved ones', () => {
   const storage = new FakeStorage();
   keepCopy(storage, { account: 'ada', attempt: 'saved' }, copy({ unsaved: false }));
   keepCopy(storage, { account: 'ada', attempt: 'unsaved' }, copy({ changedAt: 0 }));
@@ -138,7 +138,7 @@ test('copies of other attempts go once the server has them; unsaved ones stay, h
   ]);
 });
 
-test('copies of a text outside an attempt are apart from those of attempts, which are swept without them', () => {
+test('a sweep of attempts’ copies leaves standalone drafts alone', () => {
   const storage = new FakeStorage();
   const sentence = { account: 'ada', standalone: { kind: 'explanation', kata: 'raft-election' } } as const;
   const again = { account: 'ada', standalone: { kind: 'again', writing: 'w1' } } as const;
@@ -166,7 +166,7 @@ test('a storage event reports only another tab’s save of the same work', () =>
   expect(savedElsewhere(sentence, { key: null, storageArea: null })).toBeNull();
 });
 
-test('a copy from before copies named a second language is read as one without', () => {
+test('an older copy without a list of other languages still opens', () => {
   const storage = new FakeStorage();
   const { beside: _none, ...old } = copy();
   storage.setItem('quorum-dojo/draft/ada/one/a', JSON.stringify(old));

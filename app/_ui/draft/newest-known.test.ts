@@ -38,7 +38,7 @@ test('the server’s current answer overrules the page and this browser', () => 
   expect(savedNow(newest, page, [copy(9)])).toEqual({ server, work, stale: false });
 });
 
-test('if the server does not answer, this browser’s latest saved revision overrules an old page', () => {
+test('the browser’s last saved revision overrules an old page if the server is silent', () => {
   const opened = savedNow({ kind: 'unanswered' }, page, [copy(4), copy(6), copy(5)]);
   expect(opened).toMatchObject({ stale: true, server: { revision: 6, savedAt: 7_000 } });
   expect(opened.work).toEqual({

@@ -37,7 +37,7 @@ function open(copies: readonly LocalCopy[], changes: Partial<Opening> = {}) {
   return { opened, left: readCopies(storage, owner) };
 }
 
-test('without anything in this browser the server’s work is shown, and is clean', () => {
+test('an editor without a copy opens with the server’s work and nothing to save', () => {
   const { opened } = open([]);
   expect(opened.sources.typescript).toBe('saved');
   expect(opened.sync).toEqual({ kind: 'clean', known: { revision: 3, savedAt: 5_000 } });
@@ -51,7 +51,7 @@ test('a killed browser’s copy is shown and saved, and stays in storage while i
   expect(left).toMatchObject([{ tab: 'new', unsaved: true, sources: { typescript: 'typed before the crash' } }]);
 });
 
-test('if another editor has saved since, this browser’s work is shown and the user is asked', () => {
+test('the editor opens its own copy as a conflict if another editor has saved since', () => {
   const { opened, left } = open([copy()], { server: server(7, 'by another machine', 'elsewhere') });
   expect(opened.sources.typescript).toBe('typed before the crash');
   expect(opened.sync).toMatchObject({ kind: 'diverged', known: { revision: 3 }, theirs: { revision: 7 } });
@@ -64,26 +64,26 @@ test('a living tab’s copy is left alone', () => {
   expect(left.map(({ tab }) => tab).sort()).toEqual(['alive', 'new']);
 });
 
-test('of two dead tabs the older’s work stays in this browser until it is taken or saved', () => {
+test('an older dead tab’s work stays in the browser until it is recovered or saved', () => {
   const older = copy({ tab: 'older', changedAt: 500, sources: { typescript: 'something else' } });
   const { opened, left } = open([copy(), older]);
   expect(opened.sources.typescript).toBe('typed before the crash');
   expect(left.map(({ tab }) => tab)).toEqual(['new', 'older']);
 });
 
-test('the other language’s work comes back from this browser, and an old copy of it does not overrule the server', () => {
+test('the browser restores another language’s work, unless the server’s is newer', () => {
   const beside = { typescript: 'saved', javascript: 'also written' };
   expect(open([copy({ unsaved: false, sources: beside })]).opened.sources.javascript).toBe('also written');
   expect(open([copy({ unsaved: false, base: 2, sources: beside })]).opened.sources.javascript).toBe('starter');
 });
 
-test('a copy that the server has is tidied up', () => {
+test('the editor deletes a copy that the server already has', () => {
   expect(open([copy({ unsaved: false }), copy({ tab: 'same', sources: { typescript: 'saved' } })]).left).toMatchObject([
     { tab: 'new', unsaved: false },
   ]);
 });
 
-test('text that a crash left unsaved in two languages is saved in both, even if another tab saved one', () => {
+test('a crash loses neither of two unsaved languages, even if another tab saved one', () => {
   const two = copy({ sources: { typescript: 'saved', javascript: 'left for TypeScript' }, beside: ['javascript'] });
   const { opened, left } = open([two]);
   expect(opened).toMatchObject({ sources: two.sources, beside: ['javascript'], sync: { kind: 'dirty' } });
@@ -138,37 +138,37 @@ describe.each([
       work: { language: null, sources: {}, prose: { sentence } },
     });
 
-  test('opens unsaved, and is kept without a language from then on', () => {
+  test('a prose copy opens unsaved, and is then kept without a language', () => {
     const { opened, left } = openOver(3, 'saved');
     expect(opened).toMatchObject({ language: null, shown: null, prose, sync: { kind: 'dirty' } });
     expect(left).toMatchObject([{ tab: 'new', language: null, prose, unsaved: true }]);
   });
 
-  test('is no conflict if the server already has its text', () => {
+  test('a prose copy is no conflict if the server already has its text', () => {
     const { opened, left } = openOver(4, prose.sentence);
     expect(opened).toMatchObject({ recovered: false, sync: { kind: 'clean' } });
     expect(left.map(({ tab }) => tab)).toEqual(['new']);
   });
 
-  test('is offered for merging if the server has moved on', () => {
+  test('a prose copy is offered for merging if the server has a newer draft', () => {
     expect(openOver(4, 'written elsewhere').opened).toMatchObject({ prose, sync: { kind: 'diverged' } });
   });
 });
 
-test('the language that was looked at last is shown, unless the work has gone on since', () => {
+test('the editor opens in the language last viewed, unless the draft has changed since', () => {
   const looked = copy({ unsaved: false, shown: 'javascript' });
   expect(open([looked]).opened).toMatchObject({ language: 'typescript', shown: 'javascript' });
   expect(open([looked], { server: server(4) }).opened.shown).toBe('typescript');
 });
 
-test('the language that was looked at last is shown after a reload that came before the save was confirmed', () => {
+test('the language last viewed survives a reload during a save', () => {
   const unsent = copy({ shown: 'javascript' });
   expect(open([unsent]).opened).toMatchObject({ language: 'typescript', shown: 'javascript', recovered: true });
   const arrived = open([unsent], { server: server(4, 'typed before the crash') }).opened;
   expect(arrived).toMatchObject({ language: 'typescript', shown: 'javascript', recovered: false });
 });
 
-test('before anything is typed, the chosen language survives a reload, but a link may ask for another', () => {
+test('the chosen language survives a reload before any typing, unless a link asks for another', () => {
   const untouched = { base: 0, unsaved: false };
   expect(open([copy({ ...untouched, shown: 'javascript' })], { server: null }).opened.shown).toBe('javascript');
   const work = { language: 'javascript' as const, sources: {}, prose: null };

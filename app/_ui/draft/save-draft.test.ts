@@ -39,7 +39,7 @@ test('a refusal carries the server’s message, and an oversized draft is not te
   expect(read(410, { kind: 'ended', end: 'expired', endedAt: savedAt, current: null })).toEqual({ kind: 'ended' });
 });
 
-test('an answer of a proxy’s, or of no kind at all, is trouble that may pass', () => {
+test('the editor treats a proxy’s answer or an unknown one as temporary trouble', () => {
   for (const body of [null, '', 'Bad gateway', {}, { kind: 'saved' }, { kind: 'diverged', theirs: {} }])
     expect(read(502, body)).toEqual({ kind: 'failed', trouble: { kind: 'unreachable' } });
 });

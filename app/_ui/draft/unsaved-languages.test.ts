@@ -33,7 +33,7 @@ test('a save takes its language off the list, unless that text changed after it 
   expect(sources(afterSave(meanwhile, sent!))).toEqual(['ts 3', 'js 3']);
 });
 
-test('a text that is too large to be saved holds up neither the one that is written now nor itself', () => {
+test('an oversized text in one language does not block saving another', () => {
   const large = typed(begun, 'typescript', 'x'.repeat(262_145), false);
   expect(nextUnsaved(large).language).toBe('typescript');
   const both = typed(large, 'javascript', 'js 2');

@@ -4,7 +4,7 @@ import { unsavedWords } from './unsaved-words.ts';
 const known = { revision: 1, savedAt: 1 };
 const unsaved = { firstAt: 1, lastAt: 1 };
 
-test('a learner who submits an unsaved draft is told why, and if retrying will not help', () => {
+test('a learner who submits an unsaved draft learns why, and whether a retry can help', () => {
   expect(unsavedWords({ kind: 'saved', known })).toBeNull();
   const offline = { kind: 'offline', known, unsaved, tries: 1, retryAt: 1 } as const;
   expect(unsavedWords({ ...offline, trouble: { kind: 'unreachable' } })).toContain('Try again');

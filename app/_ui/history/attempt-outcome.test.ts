@@ -12,12 +12,12 @@ const facts: OutcomeFacts = {
 };
 const ended = (end: End) => ({ kind: 'ended', end }) as const;
 
-test('an attempt that goes on is open, whatever it has reached', () => {
+test('a running attempt shows as open, regardless of its results', () => {
   expect(outcomeOf({ ...facts, state: { kind: 'open' }, passed: { inTime: true, whole: true } })).toBe('open');
   expect(outcomeOf({ ...facts, state: { kind: 'expiring' } })).toBe('expiring');
 });
 
-test.each(['handed-in', 'expired'] as const)('what passed in time has passed, though it %s', (end) => {
+test.each(['handed-in', 'expired'] as const)('an attempt that passed in time shows as passed, though it %s', (end) => {
   expect(outcomeOf({ ...facts, state: ended(end), passed: { inTime: true, whole: true } })).toBe('passed');
 });
 
@@ -29,11 +29,11 @@ test('a given-up attempt never shows as passed, but practice that the clock ende
   expect(outcomeOf({ ...left, mode: 'practice', passed: { inTime: true, whole: true } })).toBe('passed');
 });
 
-test('a pass of a part is told from a whole one', () => {
+test('the history distinguishes a partial pass from a whole one', () => {
   expect(outcomeOf({ ...facts, passed: { inTime: true, whole: false } })).toBe('part-passed');
 });
 
-test('a pass in overtime is told from one in time', () => {
+test('the history distinguishes a pass in overtime from one in time', () => {
   expect(outcomeOf({ ...facts, state: ended('expired'), passed: { inTime: false, whole: true } })).toBe(
     'passed-in-overtime',
   );
@@ -44,7 +44,7 @@ test.each(['right-so-far', 'not-started'] as const)('an attempt that ends on %s 
   expect(outcomeOf({ ...facts, last, passed: { inTime: true, whole: true } })).toBe('passed');
 });
 
-test('without a pass it is said how it ended', () => {
+test('an attempt without a pass shows how it ended', () => {
   expect(outcomeOf({ ...facts, state: ended('expired') })).toBe('expired');
   expect(outcomeOf(facts)).toBe('not-passed');
   expect(outcomeOf({ ...facts, submissions: 0 })).toBe('nothing-handed-in');

@@ -10,7 +10,7 @@ const names = (times: string[], timeZone = 'UTC', from = now) =>
     timeZone,
   ).map(({ name, things }) => [name, things.length]);
 
-test('what is of one day stands under its name', () => {
+test('the history groups entries under their day', () => {
   expect(
     names([
       '2026-11-23T09:00:00Z',
@@ -27,18 +27,18 @@ test('what is of one day stands under its name', () => {
   ]);
 });
 
-test('days are those of the reader’s own clock', () => {
+test('days follow the reader’s time zone', () => {
   expect(names(['2026-11-22T23:30:00Z'], 'Asia/Tokyo')).toEqual([['Today', 1]]);
   expect(names(['2026-11-23T04:30:00Z'], 'America/New_York')).toEqual([['Yesterday', 1]]);
   expect(timeOfDay(at('2026-11-23T04:30:00Z'), 'America/New_York')).toBe('23:30');
 });
 
-test('the day before one of 25 hours is yesterday until its last minute', () => {
+test('yesterday keeps its name until the last minute of a 25-hour day', () => {
   // New York, 1 November 2026: the clocks went back at two.
   const late = at('2026-11-02T04:30:00Z');
   expect(names(['2026-10-31T12:00:00Z'], 'America/New_York', late)).toEqual([['Yesterday', 1]]);
 });
 
-test('of nothing there are no days', () => {
+test('an empty history has no days', () => {
   expect(byDay([], now, 'UTC')).toEqual([]);
 });

@@ -5,14 +5,14 @@ test('a source that fits is shown whole', () => {
   expect(shownSource('a\nb', 3)).toEqual({ text: 'a\nb', leftOut: 0 });
 });
 
-test('a longer one ends with a whole line', () => {
+test('a long source is cut at the end of a line', () => {
   expect(shownSource(`${'x'.repeat(95)}\n${'y'.repeat(95)}`, 100)).toEqual({
     text: `${'x'.repeat(95)}\n`,
     leftOut: 95,
   });
 });
 
-test('one endless line is cut all the same, and not through a character', () => {
+test('a single long line is cut between characters', () => {
   expect(shownSource('!'.repeat(1000), 100)).toEqual({ text: '!'.repeat(100), leftOut: 900 });
   const { text, leftOut } = shownSource('😀'.repeat(100), 99);
   expect(text).toBe('😀'.repeat(49));

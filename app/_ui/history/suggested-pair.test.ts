@@ -12,11 +12,11 @@ const pairOf = (ids: string) =>
     })),
   ).join(' ');
 
-test('the last failure is compared with the first pass, whatever came after', () => {
+test('the timeline suggests comparing the first pass with the failure before it', () => {
   expect(pairOf('d1 f1 d2 f2 d3 p3 d4 f4 d5 p5')).toBe('f2 p3');
 });
 
-test('without such a pair, the last two submissions are compared', () => {
+test('the timeline suggests the last two submissions if no pass follows a failure', () => {
   expect(pairOf('d1 f1 d2 f2 d3 f3')).toBe('f2 f3');
   expect(pairOf('d1 p1 d2 f2')).toBe('p1 f2');
 });

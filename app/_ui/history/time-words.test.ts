@@ -11,7 +11,7 @@ test.each([
   [minutes(185), '3 h 05 min'],
   [minutes(60 * 24 * 2 + 60 * 4 + 59), '2 d 4 h'],
   [-5, '0:00'],
-])('%d ms read %s', (ms, words) => {
+])('a span of %d ms reads %s', (ms, words) => {
   expect(spanText(ms)).toBe(words);
 });
 
@@ -20,6 +20,6 @@ test.each([
   [minutes(59), '59 min'],
   [minutes(65), '1 h 05 min'],
   [minutes(130), '2 h 10 min'],
-])('a pause of %d ms is one of %s', (ms, words) => {
+])('a pause of %d ms reads %s', (ms, words) => {
   expect(pauseText(ms)).toBe(words);
 });

@@ -5,7 +5,7 @@ import { writingName } from './writing-names.ts';
 const slug = 'own-0199c5f2-7b1e-7000-8000-3c9d1e2f4a5b';
 const analysis = { kind: 'analysis', kata: 'outage-postmortem', incident: slug } as const;
 
-test('an own incident has no title unless the reader’s titles hold it', () => {
+test('a cohort’s own incident shows its title only to readers who were given it', () => {
   expect([incidentName(slug), incidentTitle(slug, {})]).toEqual(Array(2).fill('An incident set by the instructor'));
   expect(writingName(analysis)).toBe('Analysis of an incident set by the instructor');
   expect(writingName(analysis, { [slug]: 'Checkout outage' })).toBe('Analysis of “Checkout outage”');

@@ -3,7 +3,7 @@ import { quotationLink } from './quotation-link.ts';
 
 const report = 'https://example.org/report';
 
-it('leads to the line in the report, without the marks that its writer put around it', () => {
+it('a quotation links to its line in the report, without the writer’s quotation marks', () => {
   expect(quotationLink(report, ' “The fail-over, as built, took 43 s…” ')).toBe(
     `${report}#:~:text=The%20fail%2Dover%2C%20as%20built%2C%20took%2043%20s`,
   );

@@ -29,14 +29,14 @@ In short. <!-- rules: both short -->
 `;
 const markup = renderToStaticMarkup(<Prompt text={prompt} />);
 
-test('the fine print is folded, under a title and a few words on what is inside', () => {
+test('the prompt folds its fine print under a title and a short summary', () => {
   const [before, fold] = markup.split(/<details[^>]*>/);
   expect(before).toContain('In short.');
   expect(fold).toMatch(/The <code translate="no">verify<\/code> call.*what it returns: pairs.*<\/summary>.*Exactly/s);
   expect(markup).not.toMatch(/<details[^>]* open/);
 });
 
-test('a rule’s anchor is in the first block of the fine print that names it, or else in the short part', () => {
+test('a rule links to its first mention in the fine print, or else in the short part', () => {
   expect(markup).toContain('<p><span id="rule-short"></span>In short.');
   expect(markup).toContain('<li><span id="rule-both"></span><span id="rule-also"></span>Exactly.');
   expect(markup).toContain('<li>Again.');
@@ -58,7 +58,7 @@ test.each(catalogue)('$slug shows no marker, and has one anchor for each link', 
   expect(anchored.sort()).toEqual(linked.sort());
 });
 
-test('a page carries the texts of only the families that it wants', async () => {
+test('a page carries texts only for the language families in use', async () => {
   const [kata, texts] = [findKata('raft-election')!, await readKataTexts('raft-election')];
   const carried = (...languages: unknown[]) =>
     renderTexts(kata, { kind: 'shown', ...texts }, { languages, fromMemory: false });
@@ -71,7 +71,7 @@ test('a page carries the texts of only the families that it wants', async () => 
   });
 });
 
-test('from memory a page carries only the signatures, which also replace the starter in overtime', async () => {
+test('a from-memory page carries only the signatures, even as the starter in overtime', async () => {
   const [kata, texts] = [findKata('raft-election')!, await readKataTexts('raft-election')];
   const { signatures } = texts;
   const needs = { languages: ['python'], fromMemory: true };

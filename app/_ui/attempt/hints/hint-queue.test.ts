@@ -5,7 +5,7 @@ import { FakeStorage } from '#ui/draft/testing/fake-storage.ts';
 
 const owner = { account: 'ada', attempt: 'one' };
 
-test('hints wait in the order in which they were opened, each once, for their own learner and attempt', () => {
+test('each opened hint is queued once and in order, per learner and attempt', () => {
   const storage = new FakeStorage();
   queueHint(storage, owner, { hint: 1, openedAt: 10 });
   queueHint(storage, owner, { hint: 2, openedAt: 20 });
@@ -21,7 +21,7 @@ test('hints wait in the order in which they were opened, each once, for their ow
   expect(attemptsWithHints(storage, 'ada')).toEqual([]);
 });
 
-test('invalid data in storage is ignored', () => {
+test('the hint queue ignores invalid data in storage', () => {
   const storage = new FakeStorage();
   for (const rubbish of ['', '{', '{}', '[{"hint":0,"openedAt":1}]', 'null']) {
     storage.setItem('quorum-dojo/hints/ada/one', rubbish);
@@ -48,7 +48,7 @@ test('hints stay queued while offline, and are then sent with their age', async 
   expect(attemptsWithHints(storage, 'ada')).toEqual([]);
 });
 
-test('setting the time of day back never dates a hint in the future', async () => {
+test('setting the system time back never dates a hint in the future', async () => {
   const storage = new FakeStorage();
   queueHint(storage, owner, { hint: 1, openedAt: 9_000 });
   const sent: object[] = [];

@@ -49,7 +49,7 @@ test('a copy without text is ignored', () => {
   expect(listLeft(shelf, over('one'), nobody).map(({ copy }) => copy.tab)).toEqual(['prose']);
 });
 
-test('an open editor’s copy is left to it while the attempt accepts saves, and is shown afterwards', () => {
+test('an open editor’s copy is listed only once its attempt accepts no more saves', () => {
   const shelf = shelfWith({ one: [copy({ tab: 'alive' })] });
   const living = new Set(['alive']);
   expect(listLeft(shelf, [{ id: 'one', takesWork: true }], living)).toEqual([]);
@@ -66,7 +66,7 @@ test('a copy is not deleted if it was rewritten after it was read', () => {
   expect(listLeft(shelf, over('one'), nobody)).toEqual([]);
 });
 
-test('taken into a new attempt it opens there unsaved, in its own language, and beside the newest work in the other one', () => {
+test('a copy moved to a new attempt opens unsaved, beside the newest work in other languages', () => {
   const shelf = shelfWith({ one: [copy({ prose: { argument: 'why' } })] });
   const [left] = listLeft(shelf, over('one'), nobody);
   expect(handOver(shelf, left!, { attempt: 'next', tab: 'carrier', wallNow: 7_000 })).toBe(true);
@@ -91,7 +91,7 @@ test('taken into a new attempt it opens there unsaved, in its own language, and 
   expect(readCopies(shelf.storage, { account: 'ada', attempt: 'next' }).map(({ tab }) => tab)).toEqual(['editor']);
 });
 
-test('if this browser refuses the new place, the copy stays in the old one', () => {
+test('a copy stays with its old attempt if the browser refuses to move it', () => {
   const shelf = shelfWith({ one: [copy()] });
   const [left] = listLeft(shelf, over('one'), nobody);
   shelf.storage.setItem = () => {
@@ -101,7 +101,7 @@ test('if this browser refuses the new place, the copy stays in the old one', () 
   expect(listLeft(shelf, over('one'), nobody)).toHaveLength(1);
 });
 
-test('text that was left unsaved in a second language is found and handed over with the first', () => {
+test('unsaved text in a second language moves to the new attempt with the first', () => {
   const two = copy({ sources: { javascript: ' ', typescript: 'left for JavaScript' }, beside: ['typescript'] });
   const shelf = shelfWith({ one: [two] });
   const [left] = listLeft(shelf, over('one'), nobody);

@@ -15,7 +15,7 @@ test('code is measured in lines, and prose in words', () => {
   expect(extentOf({ source: '', prose: analysis })).toBe('4 words');
 });
 
-test('the difference is measured against the attempt’s final draft', () => {
+test('a leftover copy is compared with its attempt’s final draft', () => {
   const text = { source: `${code}const c = 3;\n`, prose: null };
   expect(differenceOf(text, { source: code, prose: null })).toBe('1 line differs from the server’s copy');
   expect(differenceOf({ source: code, prose: { argument: 'b\nc' } }, { source: code, prose: { argument: 'a' } })).toBe(

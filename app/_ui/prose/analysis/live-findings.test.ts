@@ -11,7 +11,7 @@ it('a complete analysis can be submitted regardless of its quotation’s status'
     expect(holds(liveFindings(analysis, known)), known).toBe(true);
 });
 
-it('flags a quotation that is not found, and says who looks at it and what helps', () => {
+it('the checks flag a quotation that is not found, and say who reviews it and what helps', () => {
   const [finding, ...others] = flagged(liveFindings(analysis, 'not-found'));
   expect(finding?.message).toMatch(
     /^Not found in the stored report\. .* one unbroken passage\. You can still submit: the reviewer will check the quotation\.$/,

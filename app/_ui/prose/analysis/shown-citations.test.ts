@@ -6,45 +6,45 @@ import { findConcepts } from './find-concepts.ts';
 import { askedAt, chipBefore, insertedChip, keptText, shownPieces, shownText } from './shown-citations.ts';
 
 describe('citations in a field', () => {
-  it('are shown by name and kept by id, whichever concept it is', () => {
+  it('a field shows every citation by name and stores it by id', () => {
     const kept = conceptIds.map((id) => `a ${citationOf(id)} b`).join('\n');
     expect(shownText(kept)).toContain('a ⟦Quorums and membership⟧ b');
     expect(keptText(shownText(kept))).toBe(kept);
   });
 
-  it('leave other brackets and unknown names alone', () => {
+  it('a field leaves other brackets and unknown names alone', () => {
     for (const text of ['⟦0⟧ ⟦16⟧ ⟦99⟧ [7] [[blockchain]] ⟦⟧ ⟦1', '⟦Failure detector⟧'])
       expect([keptText(text), shownText(text)]).toEqual([text, text]);
   });
 
-  it('come in pieces that make up the text again', () => {
+  it('a text split at its citations joins up unchanged', () => {
     const shown = 'x ⟦Failure detectors⟧⟦failure detectors⟧ y ⟦16⟧\n';
     const again = shownPieces(shown).map((piece) => (piece.kind === 'text' ? piece.text : `⟦${piece.name}⟧`));
     expect(again.join('')).toBe(shown);
     expect(shownPieces(shown).filter(({ kind }) => kind === 'chip')).toHaveLength(1);
   });
 
-  it('are deleted whole by Backspace', () => {
+  it('Backspace deletes a whole citation', () => {
     expect(chipBefore('far ⟦Timing models⟧', 19)).toBe(4);
     expect(chipBefore('far ⟦Timing models⟧', 18)).toBeNull();
   });
 
-  it('are spaced from words but not from punctuation', () => {
+  it('a new citation is spaced from words but not from punctuation', () => {
     expect(insertedChip(7, 'far', 'But')).toBe(' ⟦Failure detectors⟧ ');
     expect(insertedChip(7, 'far ', '. But')).toBe('⟦Failure detectors⟧');
     expect(insertedChip(7, '', '')).toBe('⟦Failure detectors⟧ ');
   });
 });
 
-describe('asking for a concept', () => {
-  it('begins with an @ at the beginning of a word', () => {
+describe('the concept search', () => {
+  it('an @ at the start of a word opens the concept search', () => {
     expect(askedAt('It was (@', 9)).toEqual({ at: 8, query: '' });
     expect(askedAt('It was @fail here', 12)).toEqual({ at: 7, query: 'fail' });
     expect(askedAt('ada@example', 11)).toBeNull();
     expect(askedAt('@ far', 5)).toBeNull();
   });
 
-  it('finds by number and by any word of the name', () => {
+  it('a learner finds a concept by its number or any word of its name', () => {
     expect(findConcepts('7').map(({ id }) => id)).toEqual(['failure-detectors']);
     expect(findConcepts('DETECT').map(({ id }) => id)).toEqual(['failure-detectors']);
     expect(findConcepts('')).toHaveLength(15);
@@ -55,13 +55,13 @@ describe('asking for a concept', () => {
 describe('an analysis in a draft', () => {
   const incident = 'github-2018-10-21';
 
-  it('comes back as it was, with its concepts as the answers cite them', () => {
+  it('a draft restores an analysis, with the concepts that its answers cite', () => {
     const analysis = withAnswer(emptyAnalysis(incident), 3, 'Far. [[failure-detectors]]');
     expect(analysis.concepts).toEqual(['failure-detectors']);
     expect(analysisOf(proseOf(analysis), incident)).toEqual(analysis);
   });
 
-  it('is empty if the draft is malformed or about another incident', () => {
+  it('an analysis is empty if its draft is malformed or about another incident', () => {
     const other = proseOf(withAnswer(emptyAnalysis('stripe-2019-07-10'), 0, 'x'));
     expect(analysisOf(other, incident)).toEqual(emptyAnalysis(incident));
     expect(analysisOf(null, incident)).toEqual(emptyAnalysis(incident));

@@ -4,7 +4,7 @@ import { differences, merge } from './merge-texts.ts';
 const theirs = ['The network.', 'Theirs.', '', 'their line'];
 const mine = ['The network.', 'Mine.', 'Raft.', ''];
 
-it('finds what differs, text by text', () => {
+it('a merge finds the fields that differ', () => {
   expect(differences(theirs, mine)).toEqual([
     { field: 1, left: 'Theirs.', right: 'Mine.' },
     { field: 2, left: '', right: 'Raft.' },
@@ -13,12 +13,12 @@ it('finds what differs, text by text', () => {
   expect(differences(mine, mine)).toEqual([]);
 });
 
-it('keeps this tab’s text by default, or the other text if this one is empty', () => {
+it('a merge keeps this tab’s text by default, unless it is empty', () => {
   expect(merge(theirs, mine, { 3: 'mine' })).toEqual(mine);
   expect(merge(theirs, mine, {})).toEqual(['The network.', 'Mine.', 'Raft.', 'their line']);
 });
 
-it('takes theirs, or both below each other', () => {
+it('a learner can keep the other tab’s text, or both texts', () => {
   expect(merge(theirs, mine, { 1: 'both', 2: 'theirs', 3: 'both' })).toEqual([
     'The network.',
     'Theirs.\n\nMine.',

@@ -8,18 +8,18 @@ const rubric: Rubric = {
   traps: [],
 };
 
-it('moves to the next unmarked line, wrapping around', () => {
+it('marking moves on to the next unmarked line, wrapping around', () => {
   expect(nextLine(rubric, { a: 'met' }, 'a')).toBe('b');
   expect(nextLine(rubric, { a: 'met', b: 'partly' }, 'a')).toBe('c');
   expect(nextLine(rubric, { b: 'met', c: 'met' }, 'c')).toBe('a');
 });
 
-it('goes down line by line once all are marked, and stays at the last', () => {
+it('marking a fully marked rubric moves down line by line, and stops at the last', () => {
   const all = { a: 'met', b: 'met', c: 'missing' } as const;
   expect(nextLine(rubric, all, 'a')).toBe('b');
   expect(nextLine(rubric, all, 'c')).toBe('c');
 });
 
-it('counts only marks on the rubric’s own lines', () => {
+it('only marks on the rubric’s own lines count', () => {
   expect(markedCount(rubric, { a: 'met', stranger: 'met' })).toBe(1);
 });

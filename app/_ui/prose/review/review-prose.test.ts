@@ -11,7 +11,7 @@ const rubric: Rubric = {
 };
 const draft = { marks: { q1: 'met' as const }, remarks: { q2: 'How much?', '': 'Well put.' }, reasons: 'The figures.' };
 
-test('a draft holds a whole review, and gives it back', () => {
+test('a whole review survives a round trip through its draft', () => {
   const prose = proseOfReview(draft);
   expect(proseSchema.parse(prose)).toEqual(prose);
   expect(reviewOf(prose)).toEqual(draft);
@@ -28,11 +28,11 @@ test.each<Prose>([
   { 'mark q1': 'excellent', 'mark q2': null },
   { 'mark q1': ['met'], 'remark q1': ['a'], reasons: null },
   { marks: 'met', 'marks q1': 'met', answer: 'x' },
-])('what is no review in %j is passed over', (prose) => {
+])('a review ignores the malformed parts of %j', (prose) => {
   expect(reviewOf(prose)).toEqual({ marks: {}, remarks: {}, reasons: '' });
 });
 
-test('a name that means something to JavaScript is a line like any other', () => {
+test('a rubric line may have a name that is special in JavaScript', () => {
   const { marks } = reviewOf({ 'mark __proto__': 'met', 'mark constructor': 'missing' });
   expect(Object.entries(marks)).toEqual([
     ['__proto__', 'met'],
@@ -67,7 +67,7 @@ test('two conflicting marks cannot both be kept', () => {
   expect(names.filter((_name, field) => isMark?.(field))).toEqual(['Mark for line 1', 'Mark for line 2']);
 });
 
-test('a self-assessment is its marks alone', () => {
+test('a self-assessment’s draft holds only its marks', () => {
   const shape = assessmentShape(rubric);
   expect(shape.names).toEqual(['Mark for line 1', 'Mark for line 2']);
   expect(shape.read({ 'mark q2': 'partly', reasons: 'x' })).toEqual(['', 'Partly']);

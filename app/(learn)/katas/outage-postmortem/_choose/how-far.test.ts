@@ -21,7 +21,7 @@ it('an incident is open while it has an open attempt', () => {
   expect(howFar('a', [writing('1', accepted, 1)], 'a')).toEqual({ kind: 'open' });
 });
 
-it('the newest writing decides, regardless of the list’s order', () => {
+it('the newest writing decides an incident’s progress, in any list order', () => {
   const both = [writing('1', returned, 1), writing('2', { kind: 'waiting' }, 2)];
   expect(howFar('a', both, null)).toEqual({ kind: 'waiting', id: '2' });
   expect(howFar('a', both.toReversed(), null)).toEqual({ kind: 'waiting', id: '2' });

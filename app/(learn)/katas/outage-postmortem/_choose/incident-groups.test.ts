@@ -14,7 +14,7 @@ test('a cohort that has changed nothing leaves the list as it is', () => {
   expect(outline().map(([title]) => title)).toEqual(['Start here', 'Well known', 'Lesser known']);
 });
 
-test('own incidents come first, without a word about points if all incidents earn them', () => {
+test('a cohort’s own incidents come first, with no note on points if all incidents earn them', () => {
   expect(outline({ name: 'Autumn', ticked: [], own })).toEqual([['Set for Autumn', 2, false], ...outline()]);
 });
 

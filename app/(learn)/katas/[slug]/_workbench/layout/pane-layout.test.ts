@@ -3,25 +3,25 @@ import { defaultLayout, layoutCookieText, readLayout, withSizes } from './pane-l
 
 const cookieValue = (text: string) => text.slice(text.indexOf('=') + 1, text.indexOf(';'));
 
-describe('the layout of the panes', () => {
-  it('survives a round trip through its cookie', () => {
+describe('the pane layout', () => {
+  it('a layout survives a round trip through its cookie', () => {
     const layout = withSizes(defaultLayout, { prompt: 20, code: 40, verdict: 40 }, {});
     expect(readLayout(cookieValue(layoutCookieText(layout)))).toEqual(layout);
     expect(layout.right.columns.verdict).toBe(40);
   });
 
-  it('is the default if the cookie is invalid', () => {
+  it('an invalid cookie gives the default layout', () => {
     for (const cookie of [undefined, '', '%', '{}', encodeURIComponent('{"dock":"left"}'), 'null'])
       expect(readLayout(cookie)).toEqual(defaultLayout);
   });
 
-  it('keeps the sizes of one docking while the other is resized', () => {
+  it('resizing the panes in one docking keeps the other docking’s sizes', () => {
     const docked = withSizes({ ...defaultLayout, dock: 'below' }, { prompt: 30, code: 70 }, { code: 50, verdict: 50 });
     expect(docked.right).toEqual(defaultLayout.right);
     expect(docked.below.rows.code).toBe(50);
   });
 
-  it('does not keep sizes that belong to the other docking', () => {
+  it('a layout ignores sizes that belong to the other docking', () => {
     expect(withSizes(defaultLayout, { prompt: 30, code: 70 }, { code: 50, verdict: 50 })).toBe(defaultLayout);
   });
 });

@@ -40,7 +40,7 @@ test('a pass in time says how long it took, and how that compares', () => {
   expect(passedSentence(row('a'), [row('a'), quicker])).toContain('Your best is 9:00.');
 });
 
-test('a pass of a part sets no best time, and is compared with none', () => {
+test('a partial pass sets no best time and is not compared with one', () => {
   const part = row('b', { mode: 'from-memory', passed: { ...passedAfter(3).passed, part: 'process' } });
   expect(personalBestMs([part, row('a')])).toBe(12 * minute);
   expect(passedSentence(part, [part, row('a')])).toBe('Passed in 3:00 of 20:00.');
@@ -62,7 +62,7 @@ test('a given-up attempt claims no pass, but practice that was merely ended keep
   );
 });
 
-test('a pass says what it does for the standard, if it does anything', () => {
+test('a pass says how it counts towards the standard, if it does', () => {
   const said = (kata: string, mode: 'timed' | 'practice') => {
     const pass = submission(attempt(kata, mode));
     return requirementSentence(requirementsOf([pass]), pass.attempt.id);
@@ -72,7 +72,7 @@ test('a pass says what it does for the standard, if it does anything', () => {
   expect(said('raft-election', 'practice')).toBeNull();
 });
 
-test('a payments pass that ended without a finished argument says that the kata must be repeated', () => {
+test('a payments pass without a finished argument tells the learner to repeat the kata', () => {
   const timed = attempt('idempotent-payments', 'timed');
   const said = (...more: ReturnType<typeof argument>[]) =>
     argumentSentence(requirementsOf([submission(timed), ...more]), timed.id);
@@ -91,7 +91,7 @@ test('neither practice nor overtime makes a personal best', () => {
   expect(personalBestMs([])).toBeNull();
 });
 
-test('an end says what became of the work', () => {
+test('an ended attempt says what happened to its work', () => {
   const ended = (end: End, submissions: number, draftSubmitted = false) =>
     endSentence(row('a', { state: { kind: 'ended', end, endedAt: at(20) }, submissions, draftSubmitted }));
   expect(ended('expired', 1, true)).toBe('Time ran out, and your last draft was submitted; 1 submission judged.');

@@ -11,7 +11,7 @@ test('practice is the default until a first pass, and then timed', () => {
   expect(firstMode(null, [failed, passed])).toBe('timed');
 });
 
-test('a mode in the address comes first', () => {
+test('a mode in the address overrides the default', () => {
   expect(firstMode('timed', [])).toBe('timed');
   expect(firstMode('practice', [passed])).toBe('practice');
 });

@@ -6,8 +6,7 @@ import { achievement, stepsAfterPass } from './after-pass.ts';
 
 const clocks = 'logical-clocks';
 const timed = submission(attempt(clocks, 'timed'));
-const greeting = (...records: WorkItem[]) =>
-  Object.values(achievement(requirementsOf(records, allOpen), clocks)).join(': ');
+const greeting = (...work: WorkItem[]) => Object.values(achievement(requirementsOf(work, allOpen), clocks)).join(': ');
 
 test('a first pass is greeted with what it achieved, never with “0 of 5”', () => {
   expect(greeting(submission(attempt(clocks, 'practice')))).toBe(

@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest';
 import { excerptOf, linesOf, linesWith } from './excerpt.ts';
 
-test('the excerpt shows the place where the learner deals most with the subject', () => {
+test('the excerpt shows the part of the learner’s code that deals most with the subject', () => {
   expect(excerptOf(100, [5, 60, 62, 65, 90], 10)).toEqual({ first: 58, last: 67 });
   expect(excerptOf(100, [5, 60], 10)).toEqual({ first: 3, last: 12 });
 });
 
-test('it stays within the file, and starts at the top if nothing is marked', () => {
+test('the excerpt stays within the file, and starts at the top if nothing is marked', () => {
   expect(excerptOf(100, [99], 10)).toEqual({ first: 91, last: 100 });
   expect(excerptOf(4, [3], 10)).toEqual({ first: 1, last: 4 });
   expect(excerptOf(100, [], 10)).toEqual({ first: 1, last: 10 });
 });
 
-test('only code is marked, with any line endings', () => {
+test('the excerpt marks only code, with any line endings', () => {
   const lines = linesOf('import { save } from "x";\r\n  // save first\r/** save */\n  save();\n\n');
   expect(lines).toHaveLength(4);
   expect(linesWith(lines, ['save'])).toEqual([4]);
 });
 
-test('marks skip Python’s comments and imports, but not a private field of JavaScript', () => {
+test('marks skip Python’s comments and imports, but not JavaScript’s private fields', () => {
   const lines = [
     'from raft_election import vote',
     '    # a vote',

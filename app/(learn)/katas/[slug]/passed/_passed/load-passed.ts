@@ -45,7 +45,7 @@ export interface Passed {
 export async function loadPassed(actor: Actor, kata: Kata): Promise<Passed | Taught | RefusedSolutions> {
   const [seen, progress] = await Promise.all([selectSolutions(actor, kata), selectProgress(actor)]);
   if (seen.kind === 'attempt-open') return seen;
-  const pass = passesOf(kata.slug, progress.read.records).at(-1);
+  const pass = passesOf(kata.slug, progress.read.work).at(-1);
   if (pass === undefined)
     return seen.kind === 'shown' ? { kind: 'taught', compared: { solutions: seen.solutions, own: null } } : seen;
   const [latest, attempts] = await Promise.all([

@@ -7,7 +7,7 @@ import { Link } from '#ui/controls/link.tsx';
 
 export function MoreVariants({ kata, progress: { katas, read } }: { kata: Kata; progress: Progress }) {
   const left = kataFamily(kata, katas).filter(
-    (one) => isVariant(one) && one.status === 'open' && passesOf(one.slug, read.records).length === 0,
+    (one) => isVariant(one) && one.status === 'open' && passesOf(one.slug, read.work).length === 0,
   );
   if (left.length === 0) return null;
   return (

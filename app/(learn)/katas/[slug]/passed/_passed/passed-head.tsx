@@ -15,7 +15,7 @@ export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
   const { standing, read } = progress;
   const row = attempts.find(({ id }) => id === pass.attempt.id);
   const shortfall = argumentSentence(standing.requirements, pass.attempt.id);
-  const argument = read.records.findLast(({ kind, attempt }) => kind === 'argument' && attempt?.id === pass.attempt.id);
+  const argument = read.work.findLast(({ kind, attempt }) => kind === 'argument' && attempt?.id === pass.attempt.id);
   const { figure, caption } = achievement(standing.requirements, kata.slug, progress.course.set.includes(kata.slug));
   return (
     <header className="flex flex-wrap items-center gap-x-8 gap-y-4">

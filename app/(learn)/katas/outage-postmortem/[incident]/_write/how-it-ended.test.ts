@@ -9,7 +9,7 @@ const ended = (end: Extract<AttemptState, { kind: 'ended' }>['end']) => ({
 });
 const review = { id: 'r', outcome: 'returned', selfAssessed: false, by: 'I', reasons: '', at: new Date(0) } as const;
 
-it('links to the drafts if nothing could be submitted at the deadline', () => {
+it('the page links to the drafts if the deadline found nothing to submit', () => {
   const { sentence, see } = howItEnded(ended('expired'), null);
   expect(sentence).toBe(
     'Time ran out. Your last draft was empty or couldn’t be submitted. Any saved drafts are in your history.',
@@ -17,7 +17,7 @@ it('links to the drafts if nothing could be submitted at the deadline', () => {
   expect(see).toBe('/attempts/a1');
 });
 
-it('links to the drafts of an abandoned attempt', () => {
+it('the page links to the drafts of an abandoned attempt', () => {
   expect(howItEnded(ended('abandoned'), null)).toMatchObject({ see: '/attempts/a1' });
 });
 
@@ -26,14 +26,14 @@ it.each<[WritingState, RegExp]>([
   [{ kind: 'waiting' }, /not assessed yet/],
   [{ kind: 'returned', review }, /resubmit/],
   [{ kind: 'accepted', review: { ...review, outcome: 'accepted' } }, /Accepted/],
-])('leads to what was handed in, %j', (state, sentence) => {
+])('the page links to a submitted analysis whose state is %j', (state, sentence) => {
   expect(howItEnded(ended('handed-in'), { id: 'w1', state, words: 199 })).toEqual({
     sentence: expect.stringMatching(sentence) as string,
     see: '/writings/w1',
   });
 });
 
-it('does not blame the length of a long analysis that a released version left unreviewed', () => {
+it('the page does not call an analysis too short if an older release left it unreviewed', () => {
   const { sentence } = howItEnded(ended('expired'), { id: 'w1', state: { kind: 'incomplete' }, words: 429 });
   expect(sentence).toBe('Time ran out. Your analysis was unfinished, so it’s saved but won’t be reviewed.');
 });
