@@ -143,7 +143,7 @@ async function decide(
   const job = isStaticReplay(asked, statics) ? { kind: 'grade' as const, schedules: 1 } : asked;
   // The time limit is meant for the kata's own number of schedules, so it grows if the request asks for more.
   const stretch = job.kind === 'grade' ? Math.max(1, job.schedules / kata.schedules) : 1;
-  const stretched = { ...limits, cpuMs: limits.cpuMs * stretch, patience: engineOf(language).patience };
+  const stretched = { ...limits, cpuMs: limits.cpuMs * stretch, cpuFactor: engineOf(language).cpuFactor };
   const outcome = await pool.judge(script, { program: admission.program, seed, limits: stretched, job }, onProgress);
   if (outcome.kind === 'broken') return outcome;
   if (outcome.kind === 'unplayable' && job.kind === 'grade' && job.replay)

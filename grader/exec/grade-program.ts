@@ -18,7 +18,7 @@ import { defaultLimits } from '../sandbox/limits.ts';
 import type { Outcome } from '../sandbox/outcome.ts';
 import type { Job } from '../sandbox/child-protocol.ts';
 import type { SuiteDescription } from '../sandbox/realm-protocol.ts';
-import { defaultPatience } from './protocol.ts';
+import { defaultTimeouts } from './protocol.ts';
 import { enterRealm } from './realm.ts';
 import { type Sat, type Sit, type SittingOptions, withSittings } from './sittings.ts';
 import { loadStatics } from './statics.ts';
@@ -42,14 +42,14 @@ export interface ProgramResult {
   stderr: string;
 }
 
-type Options = Partial<Pick<SittingOptions, 'patience' | 'signal' | 'onProgress'>>;
+type Options = Partial<Pick<SittingOptions, 'timeouts' | 'signal' | 'onProgress'>>;
 
 /** A program that breaks the protocol has `crashed`. Rejects for an unplayable replay, a stop and our own failures. */
 export async function gradeProgram(request: ProgramRequest, options: Options = {}): Promise<ProgramResult> {
   const startedAt = performance.now();
   const kata = narrowedTo(request.part, request.kata);
   const { part, command, wording, replay, schedules = kata.schedules } = request;
-  const { patience = defaultPatience } = options;
+  const { timeouts = defaultTimeouts } = options;
   const [script, statics] = await Promise.all([bundleJudge(kata.suiteFile, kata.facadeFile), loadStatics(kata)]);
   await stopBundling();
   // It is JavaScript's version, because no engine of ours takes part.
@@ -57,11 +57,11 @@ export async function gradeProgram(request: ProgramRequest, options: Options = {
   const seed = request.seed ?? replay?.seed ?? seedOf(suite, command);
   const job = statics.jobFor({ kind: 'grade', schedules, replay });
 
-  const sat = await withSittings({ ...options, kata: kata.slug, command, patience }, (sit) =>
+  const sat = await withSittings({ ...options, kata: kata.slug, command, timeouts }, (sit) =>
     judgeSteadily(sit, { script: script.code, seed, job }),
   );
   let ending: Ending;
-  if (sat.kind === 'trouble') ending = { kind: 'crashed', error: troubleText(sat, patience) };
+  if (sat.kind === 'trouble') ending = { kind: 'crashed', error: troubleText(sat, timeouts) };
   else if (sat.result.kind === 'unplayable') throw new CannotReplay(printable(sat.result.message, 500));
   else
     ending = await statics.check(endingOf(sat.result, positionsIn(wording), defaultLimits), sat.result, seed, replay);

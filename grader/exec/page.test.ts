@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { captures, sectionOf, tableOf, textOf } from '#ops/checks/manual/testing/pages.ts';
-import { defaultPatience, lineUnitsMax, linesMax, protocolVersion, questions } from './protocol.ts';
+import { defaultTimeouts, lineUnitsMax, linesMax, protocolVersion, questions } from './protocol.ts';
 import { kataFile, wrapping } from './testing/commands.ts';
 import { example, framesUnder, headings, page } from './testing/page.ts';
 
@@ -49,8 +49,8 @@ test('the page has the version, the questions and the limits of the judge', () =
   expect(textOf(page)).toContain(`specifies version ${protocolVersion} of the protocol`);
   expect(captures(textOf(page), /^\| `\["(\w+)".*\| a question/gm)).toEqual(questions);
   expect(tableOf(page, 'Limits and checks').map(([, value]) => Number(value.replace(/\D/g, '')))).toEqual([
-    defaultPatience.startMs / 1_000,
-    defaultPatience.eventMs / 1_000,
+    defaultTimeouts.startMs / 1_000,
+    defaultTimeouts.eventMs / 1_000,
     lineUnitsMax,
     linesMax,
   ]);

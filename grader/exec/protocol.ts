@@ -13,12 +13,12 @@ export const lineUnitsMax = 1_000_000;
 export const linesMax = 100_000;
 
 /** Wall-clock time, because a program that has forgotten to flush uses no CPU time. */
-export interface Patience {
+export interface Timeouts {
   /** For `hello`, which may have to wait for a compiler. */
   startMs: number;
   eventMs: number;
 }
-export const defaultPatience: Patience = { startMs: 60_000, eventMs: 10_000 };
+export const defaultTimeouts: Timeouts = { startMs: 60_000, eventMs: 10_000 };
 
 /** Why a program cannot be judged. `event` is the judge's line that it was handling, and `line` is one of its own. */
 export type Trouble = { event: string } & (

@@ -3,7 +3,7 @@ import { on } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { cells } from './link.ts';
 import { type Remains, type Running, startProcess } from './process.ts';
-import type { Patience } from './protocol.ts';
+import type { Timeouts } from './protocol.ts';
 import type { Answer, Reply, Tasks } from './tasks.ts';
 
 export type Sat<Result> = Answer<Result> & { remains: Remains };
@@ -22,7 +22,7 @@ export type Progress =
 export interface SittingOptions {
   kata: string;
   command: string;
-  patience: Patience;
+  timeouts: Timeouts;
   /** Ends the program, and then rejects the sitting. */
   signal?: AbortSignal | undefined;
   onProgress?: ((progress: Progress) => void) | undefined;
@@ -67,14 +67,14 @@ const slowStartMs = 5_000;
 const haltMs = 2_000;
 
 /** It counts ticks rather than reading the clock, so that Ctrl+Z or a closed lid does not look like a hang. */
-function watch(running: Running, { patience, signal, onProgress }: SittingOptions): NodeJS.Timeout {
+function watch(running: Running, { timeouts, signal, onProgress }: SittingOptions): NodeJS.Timeout {
   let [progress, stillMs, haltedMs] = [0, 0, 0];
   return setInterval(() => {
     const now = Atomics.load(running.link.shared, cells.progress);
     stillMs = now === progress ? stillMs + tickMs : 0;
     progress = now;
     if (progress === 0 && stillMs === slowStartMs) onProgress?.({ kind: 'slow-start' });
-    if (haltedMs === 0 && !signal?.aborted && stillMs < (progress === 0 ? patience.startMs : patience.eventMs)) return;
+    if (haltedMs === 0 && !signal?.aborted && stillMs < (progress === 0 ? timeouts.startMs : timeouts.eventMs)) return;
     running.halt();
     haltedMs += tickMs;
     if (haltedMs > haltMs) running.kill();

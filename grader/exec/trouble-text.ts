@@ -1,6 +1,6 @@
 /** Says why a program could not be judged, and what to do about it. */
 import { printable } from '#contract/text/sanitise.ts';
-import { lineUnitsMax, linesMax, type Patience, protocolVersion, type Stop } from './protocol.ts';
+import { lineUnitsMax, linesMax, type Timeouts, protocolVersion, type Stop } from './protocol.ts';
 import type { Found } from './steadiness.ts';
 
 const quoteUnitsMax = 160;
@@ -16,13 +16,13 @@ function contrast(line: string | undefined, other = ''): string {
 
 const isHello = (event: string): boolean => event.startsWith('["hello"');
 
-export function troubleText({ trouble, remains }: Found, patience: Patience): string {
+export function troubleText({ trouble, remains }: Found, timeouts: Timeouts): string {
   const event = quote(trouble.event);
   switch (trouble.kind) {
     case 'exited':
       return exitText(trouble, remains.status);
     case 'silent':
-      return silenceText(trouble, remains.late, isHello(trouble.event) ? patience.startMs : patience.eventMs);
+      return silenceText(trouble, remains.late, isHello(trouble.event) ? timeouts.startMs : timeouts.eventMs);
     case 'wrong-hello':
       return `Your program answered ${event} with ${quote(trouble.line)}. Its first line must be the same: this judge speaks version ${protocolVersion} of the protocol, and you asked for that kata.`;
     case 'not-a-frame':

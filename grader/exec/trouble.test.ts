@@ -124,12 +124,12 @@ const hangs: typeof troubles = [
 test.each(except(hangs, ['says nothing', 'forgets `done`'], ([name]) => name))(
   'a program that %s is told so',
   async (_, command, error) => {
-    expect(await errorOf(command, { patience: { startMs: 60_000, eventMs: 500 } })).toMatch(error);
+    expect(await errorOf(command, { timeouts: { startMs: 60_000, eventMs: 500 } })).toMatch(error);
   },
 );
 
 test('`hello` has a time limit of its own', async () => {
-  expect(await errorOf(waits, { patience: { startMs: 200, eventMs: 60_000 } })).toMatch(/"hello".* within 0.2 s/);
+  expect(await errorOf(waits, { timeouts: { startMs: 200, eventMs: 60_000 } })).toMatch(/"hello".* within 0.2 s/);
 });
 
 test('CRLF, a byte order mark, blank lines, spaces and 1.0 are fine, and the verdict has the page’s words', async () => {

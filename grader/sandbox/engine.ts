@@ -8,8 +8,8 @@ import type { rejectedSchema } from '#contract/verdict/verdict.ts';
 import type { AdmittedProgram } from './admitted-program.ts';
 
 export interface Engine {
-  /** How many times the CPU time of one execution a whole job may take. Default: `patience`. */
-  patience?: number;
+  /** How many times the CPU time of one execution a whole job may take. Default: `cpuFactor`. */
+  cpuFactor?: number;
   /**
    * Makes the engine ready for a kata. Returns a hash of everything outside the judge's script that can change a
    * verdict, or undefined if there is nothing.

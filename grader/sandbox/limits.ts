@@ -4,12 +4,12 @@
  */
 export interface Limits {
   /**
-   * Milliseconds of CPU time for one execution, over all threads of the sandbox process. A whole job gets `patience`
+   * Milliseconds of CPU time for one execution, over all threads of the sandbox process. A whole job gets `cpuFactor`
    * times as much.
    */
   cpuMs: number;
-  /** Replaces `patience`, for an engine that needs longer for the same events. */
-  patience?: number | undefined;
+  /** Replaces `cpuFactor`, for an engine that needs longer for the same events. */
+  cpuFactor?: number | undefined;
   /**
    * Wall-clock milliseconds with almost no CPU time used. This is a backstop for our own failures, because a submission
    * never waits for anything. A busy machine only makes a job take longer.

@@ -19,7 +19,7 @@ const described = z.object({ id: z.string(), title: z.string(), explanation: z.s
 const describedIn = (exported: unknown[]) => exported.flatMap((value) => described.safeParse(value).data ?? []);
 /** A suite lists ids, and static checks list the rules themselves. */
 const ruleId = z.union([z.string(), z.object({ id: z.string() }).transform(({ id }) => id)]);
-const listed = z.object({ default: z.object({ invariants: z.array(ruleId) }) });
+const listed = z.object({ default: z.object({ rules: z.array(ruleId) }) });
 
 await runCommand(async () => {
   // A kata that is still coming may have an unfinished suite, which must not stop the site from starting.
@@ -39,7 +39,7 @@ async function rulesOf(kata: string): Promise<RuleWords[]> {
 
   const lists = ['index.ts', 'static/index.ts'].filter((file) => existsSync(suiteFile(kata, file)));
   const loaded = await Promise.all(lists.map(async (file) => listed.parse(await load(suiteFile(kata, file)))));
-  const required = loaded.flatMap(({ default: { invariants } }) => invariants);
+  const required = loaded.flatMap(({ default: { rules } }) => rules);
   const bonuses = [...own.keys()].filter((id) => !required.includes(id));
   return [...required, ...bonuses].map((id) => {
     const rule = own.get(id) ?? shared.get(id);

@@ -26,11 +26,11 @@ export async function vetProblems(go: string, files: readonly string[]): Promise
   try {
     const module = await layOutModule(go, goKatasOf(suiteFiles()), folder);
     const host = await archivesOf(module, 'host', './builder');
-    const guest = await archivesOf(module, 'guest', ...importable, './drivers/...');
+    const wasm = await archivesOf(module, 'wasm', ...importable, './drivers/...');
     const hooked = await runtimeFilesOf(module, folder);
     return [...Map.groupBy(files, packageOf)].flatMap(([name, own]) => {
       const isRuntime = name === runtime;
-      const archives = name === builder ? host : guest;
+      const archives = name === builder ? host : wasm;
       const unit = {
         ...{ ID: name, ImportPath: isRuntime ? 'runtime' : name, Compiler: 'gc', GoVersion: `go${goVersion}` },
         GoFiles: [...own, ...(isRuntime ? hooked : [])],
@@ -53,7 +53,7 @@ export async function vetProblems(go: string, files: readonly string[]): Promise
 }
 
 /** By import path. It leaves out a package that does not compile, and vet then says why. */
-async function archivesOf(module: GoModule, target: 'guest' | 'host', ...packages: string[]) {
+async function archivesOf(module: GoModule, target: 'wasm' | 'host', ...packages: string[]) {
   const format = '-f={{if .Export}}{{.ImportPath}} {{.Export}}{{end}}';
   const listed = await module.go(target, 'list', '-e', '-export', '-deps', format, ...packages);
   return Object.fromEntries(Array.from(listed.matchAll(/^(\S+) (.+)$/gm), ([, path, file]) => [path!, file!]));
@@ -61,7 +61,7 @@ async function archivesOf(module: GoModule, target: 'guest' | 'host', ...package
 
 /** Go's own files of the package that ours join, with the hooks in. */
 async function runtimeFilesOf(module: GoModule, folder: string): Promise<string[]> {
-  const listed = await module.go('guest', 'list', '-e', '-json=Dir,GoFiles', 'runtime');
+  const listed = await module.go('wasm', 'list', '-e', '-json=Dir,GoFiles', 'runtime');
   const { Dir, GoFiles } = JSON.parse(listed) as { Dir: string; GoFiles: string[] };
   return GoFiles.filter((file) => !file.startsWith('dojo_')).map((file) => {
     const overlaid = join(folder, '_overlay/runtime', file);

@@ -39,7 +39,7 @@ export function createGoEngine(limits: Limits, lanes: number): Engine {
 
   return {
     // A right program may wake every millisecond, and each event costs several times what it does in JavaScript.
-    patience: 9,
+    cpuFactor: 9,
     async versionFor(kata) {
       const { go, toolchain } = toolsFor(kata);
       const inputs = [toolchain.release, commonHash(), kataHash(go), await transportCode()];

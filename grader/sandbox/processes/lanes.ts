@@ -9,9 +9,9 @@ export interface Lanes<Lane> {
 
 /**
  * Calls `open` only when all existing lanes are busy, because each lane costs a process and its memory. If a lane takes
- * longer to open than to come free, `patienceMs` says how long to wait for a busy one first.
+ * longer to open than to come free, `waitMs` says how long to wait for a busy one first.
  */
-export function createLanes<Lane>(count: number, open: () => Lane, patienceMs = 0): Lanes<Lane> {
+export function createLanes<Lane>(count: number, open: () => Lane, waitMs = 0): Lanes<Lane> {
   const opened: Lane[] = [];
   const idle: Lane[] = [];
   const waiting: ((lane: Lane) => void)[] = [];
@@ -23,9 +23,9 @@ export function createLanes<Lane>(count: number, open: () => Lane, patienceMs = 
     give(lane);
   };
   const take = (): Lane | Promise<Lane> => {
-    if (idle.length === 0 && (opened.length === 0 || patienceMs === 0)) openNext();
+    if (idle.length === 0 && (opened.length === 0 || waitMs === 0)) openNext();
     if (idle.length > 0) return idle.pop()!;
-    const timer = setTimeout(openNext, patienceMs);
+    const timer = setTimeout(openNext, waitMs);
     return new Promise<Lane>((resolve) => waiting.push(resolve)).finally(() => clearTimeout(timer));
   };
   const give = (lane: Lane): void => {

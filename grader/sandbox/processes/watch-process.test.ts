@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type * as processUsage from './process-usage.ts';
 import { readUsage, usageSource } from './process-usage.ts';
-import { patience, pauseMsBefore, within } from './watch-process.ts';
+import { cpuFactor, pauseMsBefore, within } from './watch-process.ts';
 
 /** Two of every three polls fail, including the first. */
 vi.mock('./process-usage.ts', async (original) => {
@@ -23,7 +23,7 @@ test('the time limit is enforced even if some polls fail', async () => {
 });
 
 test.each([undefined, 9])(
-  'a process that keeps reporting progress is still stopped at the limit for the whole job, with patience %s',
+  'a process that keeps reporting progress is still stopped at the limit for the whole job, with cpuFactor %s',
   async (own) => {
     let cpuMs = 0;
     let getsOn = (): void => undefined;
@@ -32,11 +32,11 @@ test.each([undefined, 9])(
       getsOn();
       return Promise.resolve({ cpuMs: (cpuMs += 60), residentMib: 0 });
     });
-    const outcome = await within(0, { cpuMs: 100, patience: own, idleMs: 60_000, memoryMib: 1024 }, (report) => {
+    const outcome = await within(0, { cpuMs: 100, cpuFactor: own, idleMs: 60_000, memoryMib: 1024 }, (report) => {
       getsOn = report;
       return new Promise(() => {});
     });
-    expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit: (own ?? patience) * 100 });
+    expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit: (own ?? cpuFactor) * 100 });
   },
 );
 

@@ -7,8 +7,8 @@ import { readUsage, usageSource, type Usage } from './process-usage.ts';
 export interface Allowance {
   /** Milliseconds of CPU time, over all its threads, since it last reported progress. */
   cpuMs: number;
-  /** Default: `patience`. */
-  patience?: number | undefined;
+  /** Default: `cpuFactor`. */
+  cpuFactor?: number | undefined;
   /** Wall-clock milliseconds with almost no CPU time used, which indicates a stopped or starved process. */
   idleMs: number;
   /** MiB of resident memory. */
@@ -26,7 +26,7 @@ export type Excess =
  * A job that keeps making progress may take this many times `cpuMs`: a correct handler that polls has a hundred times
  * as many events as others.
  */
-export const patience = 3;
+export const cpuFactor = 3;
 
 /** CPU time that a process may spend on housekeeping and still count as idle. */
 const idleCpuMs = 20;
@@ -84,7 +84,7 @@ interface Seen {
  */
 async function watch(pid: number, allowance: Allowance, seen: Seen): Promise<Excess | undefined> {
   seen.first = seen.last = await readUsage(pid);
-  const totalMs = (allowance.patience ?? patience) * allowance.cpuMs;
+  const totalMs = (allowance.cpuFactor ?? cpuFactor) * allowance.cpuMs;
   let busyCpuMs = 0;
   let idleMs = 0;
   let lookedAt = performance.now();

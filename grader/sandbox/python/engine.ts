@@ -21,7 +21,7 @@ export function createPythonEngine(katas: readonly JudgedKata[]): Engine {
   });
   return {
     // An event costs three to five times what it does in JavaScript, and a right program may tick every millisecond.
-    patience: 9,
+    cpuFactor: 9,
     versionFor: async ({ slug }) => (await prepared(slug)).version,
     explain: explainRefusal,
     async admit({ kata, source }) {

@@ -23,7 +23,7 @@ export interface StaticChecker {
 }
 
 /** A process takes seconds to start, and a check a small part of one. */
-const patienceMs = 1000;
+const waitMs = 1000;
 
 /**
  * `file` is the absolute path of a module that default-exports `StaticChecks`. `lanes` is the most processes, and so
@@ -33,7 +33,7 @@ export function createStaticChecker(file: string, open = openStaticProcess, lane
   const helpers = createLanes(
     lanes,
     () => createHelper<Submitted, StaticFinding[], StaticProcess>(() => open(file)),
-    patienceMs,
+    waitMs,
   );
   return {
     async rules() {

@@ -31,7 +31,7 @@ export interface Ends<T extends Types> {
   /** No call on this line takes effect from now on, and nothing more arrives. */
   broken(): void;
   /** The longest that a loss goes unnoticed. It counts from the oldest call that has no answer, if there is one. */
-  patienceMs: number;
+  timeoutMs: number;
 }
 
 /** A call as a client library makes it. */
@@ -195,7 +195,7 @@ export class Network<T extends Types> {
     wire.losing[down] ||= direction !== 'calls';
     if (wire.loss) return;
     history.outages.push((wire.loss = { kind: 'loss', client: wire.process.life.client, since: now, until: Infinity }));
-    const latest = (wire.unanswered[0]?.sentAt ?? now) + wire.ends.patienceMs;
+    const latest = (wire.unanswered[0]?.sentAt ?? now) + wire.ends.timeoutMs;
     // Even a refusal takes as long as an answer would, and so a call that got through has taken effect by then.
     const soonest = now + this.#conditions.latencyMs[1] + 1;
     this.#ground.at(Math.max(soonest, Math.min(now + noticeMs, latest)), () => this.#break(wire));

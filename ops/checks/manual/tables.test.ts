@@ -25,7 +25,7 @@ import { defaultLimits } from '#grader/sandbox/limits.ts';
 import { parserAllowance } from '#grader/sandbox/javascript/parser-process.ts';
 import { allowedGlobals } from '#grader/sandbox/realm/harden.ts';
 import { staticAllowance } from '#grader/sandbox/static-checks/static-process.ts';
-import { patience } from '#grader/sandbox/processes/watch-process.ts';
+import { cpuFactor } from '#grader/sandbox/processes/watch-process.ts';
 import { environment, readSettings } from '#ops/server/settings.ts';
 import { captures, codeIn, sectionOf, tableOf, textOf } from './testing/pages.ts';
 
@@ -53,13 +53,13 @@ test('the manual states the limits that the judge enforces', () => {
   expect(pairsOf('docs/judge.md', 'Limits')).toEqual({
     source: kib(sourceLimitBytes),
     'CPU time in one execution': seconds(cpuMs),
-    'CPU time in total': seconds(cpuMs * patience),
+    'CPU time in total': seconds(cpuMs * cpuFactor),
     memory: mib(memoryMib),
     'output: the traces in a verdict': mib(answerKib / 1024),
     'console output kept from a run': `${consoleKib} KiB`,
   });
   expect(textOf('README.md')).toContain(
-    `${kib(sourceLimitBytes)}, ${seconds(cpuMs * patience)} of CPU time (${seconds(cpuMs)} for one execution), ${mib(memoryMib)} of memory`,
+    `${kib(sourceLimitBytes)}, ${seconds(cpuMs * cpuFactor)} of CPU time (${seconds(cpuMs)} for one execution), ${mib(memoryMib)} of memory`,
   );
   expect(tableOf('docs/sandbox.md', 'Parsers').map((row) => row.slice(1, 3))).toEqual(
     [parserAllowance, staticAllowance].map((allowance) => [seconds(allowance.cpuMs), mib(allowance.memoryMib)]),

@@ -4,7 +4,7 @@ import { readWording } from '#content/kata-files/read-vocabulary.ts';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { gradeProgram, type ProgramRequest, type ProgramResult } from '#grader/exec/grade-program.ts';
-import { defaultPatience } from '#grader/exec/protocol.ts';
+import { defaultTimeouts } from '#grader/exec/protocol.ts';
 import type { Progress } from '#grader/exec/sittings.ts';
 import { stopSignal } from '#ops/server/stop-signal.ts';
 import { shown } from './paint.ts';
@@ -67,7 +67,7 @@ function show(progress: Progress): void {
     case 'slow-start':
       overwrite('');
       console.error(
-        `Waiting up to ${defaultPatience.startMs / 1_000} s for your program to answer \`hello\` and flush its output …`,
+        `Waiting up to ${defaultTimeouts.startMs / 1_000} s for your program to answer \`hello\` and flush its output …`,
       );
   }
 }

@@ -20,7 +20,7 @@ export function clientOf(world: World<EtcdTypes>, process: Process<EtcdTypes>): 
   const send = (name: Call['name'], read: () => Call): Promise<unknown> =>
     process.request(name, read, (call, { request, resolve, reject }) => {
       const broken = (): void => reject('UNAVAILABLE', `etcd did not answer ${name}, which may have taken effect`);
-      const line = world.open(process, { broken, patienceMs: limits.callMsMax });
+      const line = world.open(process, { broken, timeoutMs: limits.callMsMax });
       line.call({
         name,
         call,
@@ -45,7 +45,7 @@ export function clientOf(world: World<EtcdTypes>, process: Process<EtcdTypes>): 
       () => readers.watch(key, options, listener),
       (call) => {
         const broken = (): void => hear({ canceled: true, code: 'UNAVAILABLE' });
-        line = world.open(process, { hear, broken, patienceMs: watchTimeoutMs });
+        line = world.open(process, { hear, broken, timeoutMs: watchTimeoutMs });
         line.call({ name: 'watch', call, request, answered: nothing });
       },
       () => request,

@@ -43,7 +43,7 @@ export class Connection {
     this.#silenceMs = Math.floor((2 * timeoutMs) / 3);
     this.#idleAt = process.now + this.#idleMs;
     this.#silentAt = process.now + this.#silenceMs;
-    this.#line = world.open(process, { hear: handlers.hear, broken: this.#lose, patienceMs: this.#silenceMs });
+    this.#line = world.open(process, { hear: handlers.hear, broken: this.#lose, timeoutMs: this.#silenceMs });
     this.#timer = process.after(this.#idleMs, this.#tick);
     process.waking.push(this.#loseIfSilent);
   }

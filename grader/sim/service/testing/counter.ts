@@ -43,13 +43,13 @@ function libraryOf(world: World<Counter>, process: Process<Counter>, heard: stri
         'add',
         () => read(amount),
         (call, { resolve, reject }) => {
-          const line = world.open(process, { patienceMs: 500, broken: () => reject('LOST', 'no answer') });
+          const line = world.open(process, { timeoutMs: 500, broken: () => reject('LOST', 'no answer') });
           line.call({ name: 'add', call, answered: (count) => (line.close(), resolve(count)) });
         },
       ),
     watch() {
       const hear = (count: number): void => process.tell(() => note(`told ${count}`));
-      const line = world.open(process, { patienceMs: 500, hear, broken: () => process.tell(() => note('broken')) });
+      const line = world.open(process, { timeoutMs: 500, hear, broken: () => process.tell(() => note('broken')) });
       line.call({ name: 'watch', call: 'watch', answered: () => undefined });
     },
   };

@@ -70,7 +70,7 @@ export function spawnSolution(main: string, { id, positions, print, onMishap }: 
     getsOn: () => getsOn(),
     watch() {
       // Only CPU time counts, so a busy machine cannot make a process seem to spin.
-      const allowance = { cpuMs, memoryMib, patience: Infinity, idleMs: Infinity, pauseMs: 100 };
+      const allowance = { cpuMs, memoryMib, cpuFactor: Infinity, idleMs: Infinity, pauseMs: 100 };
       void within(child.pid!, allowance, (progress) => ((getsOn = progress), ended)).then((end) => {
         if (typeof end === 'object' && end.kind === 'exhausted') exceed(end.resource === 'time' ? 'time' : 'memory');
       });
