@@ -15,7 +15,9 @@ export function hashInputs(root: string, inputs: readonly string[]): string {
   const add = (text: string | Buffer) => hash.update(`${text.length}:`).update(text);
   for (const file of inputs.flatMap((input) => filesBelow(root, input)).sort()) {
     add(file);
-    add(readFileSync(join(root, file)));
+    const content = readFileSync(join(root, file));
+    // A new version number or script must not cost a build.
+    add(file === 'package.json' ? JSON.stringify(JSON.parse(String(content)).imports) : content);
   }
   return hash.digest('hex');
 }

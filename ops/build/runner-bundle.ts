@@ -5,6 +5,7 @@ import { runInNewContext } from 'node:vm';
 import type { BuildOptions } from 'esbuild';
 import { steeringFile, worldFile } from '#contract/judge/runner.ts';
 import { builtInsOf } from '#grader/browser/built-ins.ts';
+import { root } from './root.ts';
 
 /** `shared` says where the files go, and how they are named. */
 export const runnerBuilds = (shared: BuildOptions): BuildOptions[] => [
@@ -55,7 +56,6 @@ function entryFor(path: string): string {
   if (!isSteering(path)) return `export { default } from './${path}';`;
   return `import world from './${join(path, '../../index.ts')}';
 import steer from './${path}';
-import { steered } from './grader/kit/world/steering.ts';
-import { root } from './root.ts';
+import { steered } from '#grader/kit/world/steering.ts';
 export default { ...world, steering: (program, game) => steered(steer, program, game) };`;
 }
