@@ -4,7 +4,7 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Language } from '#contract/language/languages.ts';
 import { Button } from '../controls/button.tsx';
 import { loadEditor } from './load-editor.ts';
-import type { EditorHandle, EditorOptions } from './mount/mount-editor.ts';
+import type { EditorHandle, EditorOptions } from './mount/editor-handle.ts';
 
 export interface CodeEditorProps {
   /** The language whose script loads alongside Monaco. */

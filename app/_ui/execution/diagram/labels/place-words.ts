@@ -11,9 +11,9 @@ import type { Lane } from '../shapes/lanes.ts';
 import { reachOf } from '../shapes/marks.ts';
 import { Obstacles } from './obstacles.ts';
 import { layoutMarks, type Marks, type Plan } from '../shapes/picture-marks.ts';
-import { piercedBy } from './pierced.ts';
 import { breakingSpaces } from '../shapes/text-width.ts';
 import { wantedWords } from './wanted.ts';
+import { bisect } from '#ui/execution/story/bisect.ts';
 
 const mostRounds = 7;
 /** Up to this many events, every cause gets its label, however much room that takes. */
@@ -150,3 +150,25 @@ const strokesOf = ({ x, strokes }: Lane): Box[] =>
 const recordsOf = ({ records }: Lane): Box[] => records.map(({ x, y1, y2 }) => ({ x1: x - 4, x2: x + 4, y1, y2 }));
 
 const halfWidths = { plain: 1, dashed: 3, thick: 4, down: 1, judge: 1 };
+
+/** Pixels between a line and the middle of an event. */
+const clearance = 6;
+
+/**
+ * Finds message lines that run through an event of another lane, which then seems to have sent or received them.
+ * Returns the events that need more room above them to clear the line: that event, or the next one.
+ */
+function piercedBy({ messages, events }: Pick<Marks, 'messages' | 'events'>): number[] {
+  const pierced = new Set<number>();
+  for (const { from, to, send, receive } of messages) {
+    const [left, right] = [Math.min(from.x, to.x), Math.max(from.x, to.x)];
+    for (let place = bisect(events, ({ y }) => y < from.y - clearance); place < events.length; place++) {
+      const { x, y, index } = events[place]!;
+      if (y > to.y + clearance) break;
+      if (index === send || index === receive || x <= left + 1 || x >= right - 1) continue;
+      const crossing = from.y + ((to.y - from.y) * (x - from.x)) / (to.x - from.x);
+      if (Math.abs(crossing - y) < clearance) pierced.add(crossing > y ? index + 1 : index);
+    }
+  }
+  return [...pierced];
+}

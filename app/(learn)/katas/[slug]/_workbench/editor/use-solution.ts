@@ -8,7 +8,7 @@ import { languageTraits, languages, type Language } from '#contract/language/lan
 import { filesOf } from '#ui/editor/files/editor-files.ts';
 import type { FormatReport } from '#ui/editor/checks/format-report.ts';
 import { knowsLanguage } from '#ui/editor/load-editor.ts';
-import type { EditorHandle, EditorOptions, Materials } from '#ui/editor/mount/mount-editor.ts';
+import type { EditorHandle, EditorOptions, Materials } from '#ui/editor/mount/editor-handle.ts';
 import type { EditorSettings } from '#ui/editor/monaco/settings.ts';
 import type { TabState } from '#ui/editor/monaco/tab-key.ts';
 import type { TypeState } from '#ui/editor/checks/type-state.ts';

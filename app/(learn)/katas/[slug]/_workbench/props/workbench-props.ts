@@ -10,7 +10,7 @@ import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import type { NoteHint } from '#ui/attempt/hints/send-hints.ts';
 import type { AttemptActions } from '#ui/attempt/use-attempt.ts';
 import type { StartActions } from '#ui/attempt/start/use-start.ts';
-import type { Materials } from '#ui/editor/mount/mount-editor.ts';
+import type { Materials } from '#ui/editor/mount/editor-handle.ts';
 import type { PromptParts } from '#ui/prompt/prompt-view.tsx';
 import type { Person } from '#ui/shell/account-menu.tsx';
 import type { Asked } from './asked.ts';
