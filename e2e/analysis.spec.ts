@@ -3,7 +3,7 @@ import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/goo
 import {
   answersOf,
   expectMarkable,
-  handInAnalysis,
+  submitAnalysis,
   quotationOf,
   savedOf,
   startAnalysis,
@@ -74,7 +74,7 @@ test('a learner chooses an outage, analyses it, and marks the analysis against t
     await expect(quotationOf(page)).toHaveValue(goodGithubAnalysis.quotation);
     await expect(answersOf(page).first()).toBeEditable();
     await takeScreenshots(page, 'analysis', expectAccessible, { bothLooks: true });
-    await handInAnalysis(page);
+    await submitAnalysis(page);
   });
 
   await test.step('the learner marks each line by keyboard, and the work counts as self-assessed', async () => {

@@ -53,15 +53,15 @@ test('the load benchmark’s learners send what the editor sends @full', async (
   const browser = openBrowser(installation.url, `${name}=${value}`, (sent) => imitated.push(...shapeOf(sent)));
   const seat = { browser, ledger: createLedger(), dialect, kata, tour };
   try {
-    const [bench, editor] = [await openWorkbench(seat), new Workbench(page)];
+    const [simulated, editor] = [await openWorkbench(seat), new Workbench(page)];
     for (const visit of [...tour.others, tour.refresh]) await browser.load(visit.page);
-    await bench.reload();
+    await simulated.reload();
     await expectTheSame();
 
     const work = (source: string) => ({ kata, language: 'typescript', source }) as const;
     const saveAndRun = async (source: string): Promise<void> => {
-      bench.change(work(source));
-      await Promise.all([bench.flush(), editor.paste(source)]);
+      simulated.change(work(source));
+      await Promise.all([simulated.flush(), editor.paste(source)]);
       await editor.expectSaved('saved');
       await page.keyboard.press(`Control+'`);
     };
@@ -70,13 +70,13 @@ test('the load benchmark’s learners send what the editor sends @full', async (
     await expect(page.getByText('played here').first()).toBeAttached();
     await expectTheSame();
     await saveAndRun(`${wrong}}\n`);
-    await bench.runOnServer(work(wrong));
+    await simulated.runOnServer(work(wrong));
     await expectTheSame();
 
     // A failure, the first pass, and another pass.
     for (const source of [`${wrong}// again\n`, correct, `${correct}// again\n`]) {
-      bench.change(work(source));
-      await Promise.all([bench.submit(work(source), false), editor.paste(source).then(() => editor.submit())]);
+      simulated.change(work(source));
+      await Promise.all([simulated.submit(work(source), false), editor.paste(source).then(() => editor.submit())]);
       await expectTheSame();
     }
     expect(seat.ledger.errors).toEqual({});

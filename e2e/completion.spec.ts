@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { goodResolverAnalysis } from '#content/katas/outage-postmortem/samples/good-cloudflare-1111-2023-10-04.ts';
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { signIn } from './harness/data/account.ts';
-import { answersOf, handInAnalysis, startAnalysis, writeAnalysis } from './harness/pages/analysis-desk.ts';
+import { answersOf, submitAnalysis, startAnalysis, writeAnalysis } from './harness/pages/analysis-desk.ts';
 import { passCodingKatas, sentences } from './harness/data/completion.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
@@ -70,7 +70,7 @@ test('submissions and reviews take a learner’s standing from empty to complete
     for (const analysis of [goodGithubAnalysis, goodResolverAnalysis]) {
       await startAnalysis(page, analysis.incident);
       await writeAnalysis(page, analysis);
-      analyses.push(await handInAnalysis(page));
+      analyses.push(await submitAnalysis(page));
       await expect(page.getByText('Awaiting review', { exact: true })).toBeVisible();
     }
   });

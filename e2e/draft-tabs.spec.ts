@@ -125,7 +125,7 @@ test('offline work outlives its attempt and can enter the next, unless that is f
 
   const { page } = workbench;
   await page.bringToFront();
-  await workbench.typeLine('// handed in');
+  await workbench.typeLine('// submitted');
   await workbench.expectSaved('saved');
   await page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Submit and end' }).click();
@@ -139,7 +139,7 @@ test('offline work outlives its attempt and can enter the next, unless that is f
   await kept.getByRole('button', { name: 'View' }).click();
   const dialog = again.page.getByRole('dialog');
   await expect(dialog.locator('.modified .view-lines')).toContainText('// never left this browser');
-  await expect(dialog.locator('.original .view-lines')).toContainText('// handed in');
+  await expect(dialog.locator('.original .view-lines')).toContainText('// submitted');
   await takeScreenshots(again.page, 'attempt-kept-view', expectAccessible);
   await dialog.getByRole('button', { name: 'Close' }).click();
 

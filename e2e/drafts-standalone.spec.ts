@@ -5,7 +5,7 @@ import { signIn } from './harness/data/account.ts';
 import {
   answersOf,
   expectMarkable,
-  handInAnalysis,
+  submitAnalysis,
   savedOf,
   startAnalysis,
   writeAnalysis,
@@ -50,7 +50,7 @@ test('a learner resubmits a text that fell short, and a refused text stays in th
 }) => {
   await start(page);
   await writeAll(page);
-  await handInAnalysis(page);
+  await submitAnalysis(page);
   await expectMarkable(page);
   for (let line = 0; line < 6; line += 1) await page.keyboard.press('3');
   await page.getByRole('button', { name: 'Submit marks' }).click();
@@ -153,7 +153,7 @@ test('a learner revises a returned analysis in two browsers, and submits it @ful
   await elsewhere.close();
 });
 
-// review-drafts.spec.ts also takes a leisure draft offline and to another browser, and draft-tabs.spec.ts follows a tab.
+// review-drafts.spec.ts also takes a standalone draft offline and to another browser, and draft-tabs.spec.ts follows a tab.
 test('an explanation begun offline is kept, saved once online, and followed by the next tab @full', async ({
   signedIn: page,
   context,

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { goodResolverAnalysis } from '#content/katas/outage-postmortem/samples/good-cloudflare-1111-2023-10-04.ts';
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
-import { answersOf, expectMarkable, handInAnalysis, writeAnalysis } from './harness/pages/analysis-desk.ts';
+import { answersOf, expectMarkable, submitAnalysis, writeAnalysis } from './harness/pages/analysis-desk.ts';
 import { argument, sentences } from './harness/data/completion.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { correct, correctElection, correctPayments } from './harness/data/sources.ts';
@@ -94,7 +94,7 @@ test('the main button leads a lone learner from a first pass to “5 of 5” and
     await page.getByRole('button', { name: 'Start the 60-minute clock' }).click();
     await expect(answersOf(page).first()).toBeEditable();
     await writeAnalysis(page, analysis);
-    await handInAnalysis(page);
+    await submitAnalysis(page);
     await assess(page);
   };
 

@@ -1,6 +1,6 @@
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { signIn } from './harness/data/account.ts';
-import { answersOf, handInAnalysis, writeAnalysis } from './harness/pages/analysis-desk.ts';
+import { answersOf, submitAnalysis, writeAnalysis } from './harness/pages/analysis-desk.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
@@ -73,7 +73,7 @@ test('an instructor sets an incident of their own, and reviews a learner’s ana
     await expect(learner.locator('[data-check=verbatim]')).toContainText('Found word for word');
     await takeScreenshots(learner, 'own-incident-desk');
     expect(await learner.content()).not.toContain('correct but unhelpful.');
-    return handInAnalysis(learner);
+    return submitAnalysis(learner);
   });
 
   await page.goto(`/reviews/${writing}`);

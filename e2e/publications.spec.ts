@@ -1,6 +1,6 @@
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { byDepth } from '#contract/testing/depth.ts';
-import { handInAnalysis, quotationOf, savedOf, startAnalysis, writeAnalysis } from './harness/pages/analysis-desk.ts';
+import { submitAnalysis, quotationOf, savedOf, startAnalysis, writeAnalysis } from './harness/pages/analysis-desk.ts';
 import { signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
@@ -95,7 +95,7 @@ test.describe('an operator', () => {
       await expect(learner.getByRole('dialog').locator('[data-check]')).toHaveText(/Not found in the stored report/);
       await takeScreenshots(learner, 'analysis-not-found-end', expectAccessible);
       await learner.keyboard.press('Escape');
-      id = await handInAnalysis(learner);
+      id = await submitAnalysis(learner);
       await expect(learner.getByText('Awaiting review', { exact: true })).toBeVisible();
       await expect(learner.locator('[data-flag=quotation]')).toContainText('Not found in the stored report');
       await takeScreenshots(learner, 'writing-not-found', expectAccessible);

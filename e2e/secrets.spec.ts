@@ -24,7 +24,7 @@ const pythonScripts = ['nonlocal', 'publishDiagnostics', '__wbindgen'];
 const goTexts = ['package solution', 'clocks.Process', 'ConcurrentPairs', 'VotedFor', 'HandlePayment', 'complex128'];
 
 /** Stores a submission and a run. */
-async function handedIn(database: PrismaClient, { id }: TestAccount): Promise<{ submission: string; run: string }> {
+async function submitted(database: PrismaClient, { id }: TestAccount): Promise<{ submission: string; run: string }> {
   const attempt = await someAttempt(database, id);
   const row = { accountId: id, kata: 'logical-clocks', language: 'typescript', source: Buffer.from(secret) };
   const [submission, run] = await Promise.all([
@@ -50,7 +50,7 @@ test(`another learner’s submission gives a 404, as a page and as an event stre
   other,
   database,
 }) => {
-  const theirs = await handedIn(database, other);
+  const theirs = await submitted(database, other);
   const answers = await Promise.all(
     [theirs.submission, randomUUID(), 'no-uuid'].map(async (id) => {
       const page = await signedIn.request.get(`/katas/logical-clocks?submission=${id}`);
@@ -69,7 +69,7 @@ test('a visitor who is signed out gets no event stream, no page and no judging',
   account,
   database,
 }) => {
-  const { submission, run } = await handedIn(database, account);
+  const { submission, run } = await submitted(database, account);
   for (const path of [`/api/submissions/${submission}/events`, `/api/runs/${run}/events`])
     expect((await request.get(path)).status()).toBe(401);
   for (const path of [

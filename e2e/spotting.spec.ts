@@ -34,7 +34,7 @@ test('a learner reads a story, misses its concept, is told why, and is asked aga
   };
   await page.goto('/spotting');
   await page.waitForLoadState('networkidle');
-  const id = (await story.getAttribute('data-vignette'))!;
+  const id = (await story.getAttribute('data-story'))!;
   const { concepts, why } = findStory(id)!;
 
   await test.step('Concepts stays in the bar, and the answer is not in the page', async () => {
@@ -55,14 +55,14 @@ test('a learner reads a story, misses its concept, is told why, and is asked aga
 
   await test.step('another story comes next, and the missed one returns after ten minutes', async () => {
     await page.keyboard.press('Enter');
-    await expect(story).not.toHaveAttribute('data-vignette', id);
+    await expect(story).not.toHaveAttribute('data-story', id);
     const own = { where: { accountId: account.id } };
     await database.spotting.updateMany({ ...own, data: { answeredAt: new Date(Date.now() - 11 * 60_000) } });
-    await press(findStory((await story.getAttribute('data-vignette'))!)!.concepts);
+    await press(findStory((await story.getAttribute('data-story'))!)!.concepts);
     const right = enterOnceAnswered(page);
     await page.keyboard.press('Enter');
     expect(await right).toBe('true');
-    await expect(story).toHaveAttribute('data-vignette', id);
+    await expect(story).toHaveAttribute('data-story', id);
     await expect(page.getByText(/1 to repeat.*seen this one before/)).toBeVisible();
     await press(concepts);
     await page.keyboard.press('Enter');
@@ -83,13 +83,13 @@ test('the drill stops after the day’s new stories, and a learner may go on', a
   database,
 }) => {
   const answered = { accountId: account.id, picked: ['quorums'], right: true, answeredAt: new Date() };
-  const met = introduction.slice(0, newPerDay).map((vignette) => ({ ...answered, vignette }));
+  const met = introduction.slice(0, newPerDay).map((id) => ({ ...answered, vignette: id }));
   await database.spotting.createMany({ data: met });
   await page.goto('/spotting');
   await expect(page.getByText('up to 8 new stories a day')).toBeVisible();
   await takeScreenshots(page, 'spotting-day-done', expectAccessible);
   await page.getByRole('link', { name: 'Continue with new stories' }).click();
-  await expect(page.getByRole('article', { name: 'Story' })).toHaveAttribute('data-vignette', introduction[newPerDay]!);
+  await expect(page.getByRole('article', { name: 'Story' })).toHaveAttribute('data-story', introduction[newPerDay]!);
   await expect(page.getByText(`${introduction.length - newPerDay} new.`)).toBeVisible();
 });
 
@@ -110,7 +110,7 @@ test('a learner returns from the glossary to their story as they left it', async
   });
   await page.goto('/spotting');
   await page.waitForLoadState('networkidle');
-  const id = (await story.getAttribute('data-vignette'))!;
+  const id = (await story.getAttribute('data-story'))!;
   expect(id).not.toBe(missed);
   await page.keyboard.press('2');
   await expect(picked).toHaveCount(1);
@@ -124,14 +124,14 @@ test('a learner returns from the glossary to their story as they left it', async
     await expect(page.getByRole('link', { name: 'Back to the story' })).toBeVisible();
     await takeScreenshots(page, 'concepts-story-open', expectAccessible);
     await page.getByRole('link', { name: 'Back to the story' }).click();
-    await expect(story).toHaveAttribute('data-vignette', id);
+    await expect(story).toHaveAttribute('data-story', id);
     await expect(picked).toHaveValue(choice!);
   });
 
   await test.step('the story stays after a reload', async () => {
     await page.reload();
     await expect(picked).toHaveValue(choice!);
-    await expect(story).toHaveAttribute('data-vignette', id);
+    await expect(story).toHaveAttribute('data-story', id);
   });
 
   await test.step('an answer that is being read stays, too, until the next story', async () => {
@@ -144,12 +144,12 @@ test('a learner returns from the glossary to their story as they left it', async
     await page.waitForURL('**/concepts/*');
     await page.goBack();
     await expect(answer).toBeVisible();
-    await expect(story).toHaveAttribute('data-vignette', id);
+    await expect(story).toHaveAttribute('data-story', id);
     await page.reload();
     await expect(answer).toBeVisible();
     expect(await database.spotting.count({ where: { accountId: account.id } })).toBe(2);
     await answer.getByRole('button', { name: 'Next' }).click();
-    await expect(story).toHaveAttribute('data-vignette', missed);
+    await expect(story).toHaveAttribute('data-story', missed);
     await expect(picked).toHaveCount(0);
   });
 });

@@ -40,7 +40,7 @@ export async function OwnData({ actor }: { actor: Actor }) {
             (<bdi>{visibleText(anyOf.format(operators))}</bdi>)
           </>
         )}{' '}
-        decides, because some records may have to be kept.
+        decides, because some data may have to be kept.
       </p>
       <ErasureRequest request={request} obstacle={mayAsk.kind === 'denied' ? mayAsk.message : null} />
     </div>

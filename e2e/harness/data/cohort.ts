@@ -49,7 +49,7 @@ export async function written(
 export async function failedAnHourAgo(
   database: PrismaClient,
   { id: accountId }: TestAccount,
-  invariant: string,
+  rule: string,
   times: number,
 ): Promise<void> {
   const kata = 'logical-clocks';
@@ -70,7 +70,7 @@ export async function failedAnHourAgo(
     shrunkFrom: 0,
     trace: { nodes: 1, events: [] },
   };
-  const violations = [{ invariant, bonus: false, message: 'It broke.', counterexample }];
+  const violations = [{ invariant: rule, bonus: false, message: 'It broke.', counterexample }];
   const verdict = { ...internalErrorVerdict({ id: '', kata }), kind: 'failed', violations } as Verdict;
   const work = {
     accountId,

@@ -28,7 +28,7 @@ export const sentences: Readonly<Record<string, string>> = {
 };
 
 /** Writes a learner's work from three days ago. */
-function recordsOf(database: PrismaClient, { id: accountId }: TestAccount) {
+function workOf(database: PrismaClient, { id: accountId }: TestAccount) {
   const startedAt = new Date(Date.now() - 3 * 24 * 3_600_000);
   const later = (minutes: number) => new Date(startedAt.getTime() + minutes * 60_000);
 
@@ -47,7 +47,7 @@ function recordsOf(database: PrismaClient, { id: accountId }: TestAccount) {
     await database.submission.create({ data: { ...work, ...times, state: 'done', verdict } });
     return attemptId;
   };
-  const handIn = async ({ text, ...about }: Written) => {
+  const submit = async ({ text, ...about }: Written) => {
     const bytes = new TextEncoder().encode(JSON.stringify(text));
     const data = { accountId, complete: true, createdAt: later(15), text: bytes, ...about };
     return (await database.writing.create({ data })).id;
@@ -56,7 +56,7 @@ function recordsOf(database: PrismaClient, { id: accountId }: TestAccount) {
     const review = { reviewerId: accountId, selfAssessed: true, outcome: 'accepted' as const, marks: {}, remarks: [] };
     await database.review.create({ data: { ...review, writingId, reasons: '', createdAt: later(60) } });
   };
-  return { storeAttempt, pass, handIn, selfAssess };
+  return { storeAttempt, pass, submit, selfAssess };
 }
 
 /**
@@ -68,18 +68,18 @@ export async function passCodingKatas(
   account: TestAccount,
   { bothClocks }: { bothClocks: boolean },
 ): Promise<string> {
-  const { pass, handIn } = recordsOf(database, account);
+  const { pass, submit } = workOf(database, account);
   if (bothClocks) await pass('logical-clocks', 100, 'timed');
   await pass('logical-clocks', 101, 'from_memory');
   await pass('raft-election', 1, 'timed');
   const attemptId = await pass('idempotent-payments', 1, 'timed');
-  return handIn({ kind: 'argument', kata: 'idempotent-payments', attemptId, words: 60, text: { argument } });
+  return submit({ kind: 'argument', kata: 'idempotent-payments', attemptId, words: 60, text: { argument } });
 }
 
 /** All five requirements, except the timed pass of logical clocks. */
 export async function meetAllButOnePass(database: PrismaClient, account: TestAccount): Promise<void> {
-  const { storeAttempt, handIn, selfAssess } = recordsOf(database, account);
-  const write = async (written: Written) => selfAssess(await handIn(written));
+  const { storeAttempt, submit, selfAssess } = workOf(database, account);
+  const write = async (written: Written) => selfAssess(await submit(written));
   await selfAssess(await passCodingKatas(database, account, { bothClocks: false }));
   for (const [index, incident] of ['roblox-2021-10-28', 'github-2018-10-21'].entries()) {
     const kata = 'outage-postmortem';

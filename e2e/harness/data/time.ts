@@ -1,4 +1,4 @@
-/** Lets time pass for an attempt without waiting, by moving its records into the past. */
+/** Lets time pass for an attempt without waiting, by moving its rows into the past. */
 import type { Page } from '@playwright/test';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 

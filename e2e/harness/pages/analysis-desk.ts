@@ -34,7 +34,7 @@ export async function writeAnalysis(page: Page, { answers, concepts, quotation }
 }
 
 /** Submits by keyboard, and returns the text's id once its page is open. */
-export async function handInAnalysis(page: Page): Promise<string> {
+export async function submitAnalysis(page: Page): Promise<string> {
   // Saved just now, or when the page was opened.
   await expect(savedOf(page).or(page.locator('[data-saved=clean]'))).toBeVisible();
   await page.keyboard.press('Control+Enter');

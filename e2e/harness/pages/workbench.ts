@@ -7,13 +7,13 @@ import { isFull } from '#contract/testing/depth.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 
 /** How long to wait for a result. Five seconds of CPU time may take a minute on a busy machine. */
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
 /**
  * Waits until an element exists. `expect` would wait too, but at every try in which the element is missing it describes
  * the whole page, in case that try is the last.
  */
-const arrivalOf = (element: Locator): Promise<void> => element.waitFor({ state: 'attached', timeout: patienceMs });
+const arrivalOf = (element: Locator): Promise<void> => element.waitFor({ state: 'attached', timeout: timeoutMs });
 
 export class Workbench {
   readonly page: Page;
@@ -43,7 +43,7 @@ export class Workbench {
   async begin(mode: Mode): Promise<void> {
     await this.start.or(this.editor).first().waitFor();
     if (await this.start.isVisible()) await this.press(mode);
-    await this.page.locator('[data-editor=ready]').waitFor({ timeout: patienceMs });
+    await this.page.locator('[data-editor=ready]').waitFor({ timeout: timeoutMs });
   }
 
   /** Chooses a mode and presses Start, on the start page or in a dialog. From memory, that only opens a question. */
@@ -152,14 +152,14 @@ export class Workbench {
   async expectVerdict(kind: Verdict['kind']): Promise<Locator> {
     const verdict = this.verdict.locator('[data-verdict]');
     await arrivalOf(verdict);
-    await expect(verdict).toHaveAttribute('data-verdict', kind, { timeout: patienceMs });
+    await expect(verdict).toHaveAttribute('data-verdict', kind, { timeout: timeoutMs });
     return verdict;
   }
 
   async expectRun(kind: RunReport['kind']): Promise<Locator> {
     const report = this.verdict.locator('[data-run]');
     await arrivalOf(report);
-    await expect(report).toHaveAttribute('data-run', kind, { timeout: patienceMs });
+    await expect(report).toHaveAttribute('data-run', kind, { timeout: timeoutMs });
     return report;
   }
 

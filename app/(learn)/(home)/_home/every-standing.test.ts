@@ -20,7 +20,7 @@ import { summariseKata } from './kata/kata-summary.ts';
 import { nextStep } from './next/next-step.ts';
 
 /** A learner's work on one requirement, and the link that each kata then needs. */
-type State = [records: WorkItem[], needs: Record<string, string>];
+type State = [work: WorkItem[], needs: Record<string, string>];
 
 const slugs = ['logical-clocks', 'raft-election', 'idempotent-payments', 'outage-postmortem'] as const;
 const [clocks, raft, payments, postmortem] = slugs;
@@ -80,18 +80,18 @@ const combinations = statesPerRequirement.reduce<State[][]>(
 );
 
 const learners = combinations.map((states) => {
-  const records = states.flatMap(([own]) => own).toSorted((a, b) => a.at.getTime() - b.at.getTime());
+  const work = states.flatMap(([own]) => own).toSorted((a, b) => a.at.getTime() - b.at.getTime());
   const needs = states.map(([, links]) => links);
-  return { records, needs, needed: needs.flatMap((links) => Object.values(links)), ...standingOf(records, allOpen) };
+  return { work, needs, needed: needs.flatMap((links) => Object.values(links)), ...standingOf(work, allOpen) };
 });
 
 test('the card offers a step that the standard needs, even when every repetition is due', () => {
   expect(learners).toHaveLength(5 * 3 * 3 * 6 * 4);
   const inTenYears = new Date('2037-01-01');
-  for (const { records, needed, met, next: step } of learners) {
-    const read = { records, attempts: [] };
+  for (const { work, needed, met, next: step } of learners) {
+    const read = { work, attempts: [] };
     const summaries = Object.fromEntries(allOpen.map((kata) => [kata.slug, summariseKata(kata, read, inTenYears)]));
-    const card = nextStep({ katas: allOpen, summaries, records, step, record: null });
+    const card = nextStep({ katas: allOpen, summaries, work, step, record: null });
     expect(card).toMatchObject({ kind: met === 5 ? 'complete' : 'advance', step });
     if (needed.length > 0) expect(needed).toContain(step.href);
     else expect(step.kind).toBe(met === 5 ? 'complete' : 'wait');

@@ -2,7 +2,6 @@
 import { requireActor } from '#server/session/session.ts';
 import { selectOptionalQuestion } from '#server/cohort/agreement.ts';
 import { Checklist } from '#ui/controls/checklist.tsx';
-import { DiskNotice } from './disk-notice.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { HideSteps } from './hide-steps.tsx';
 import { HomeFrame } from './home-frame.tsx';
@@ -21,6 +20,19 @@ import { NoticeLine } from '#ui/announcement/notice-line.tsx';
 import { listUnread } from '#server/conversation/lists.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { UnreadNote } from '#ui/conversation/unread-note.tsx';
+import { fillingWords, type Disk } from '#ui/text/disk-words.ts';
+
+/** Tells an operator that the disk is filling up, while there is time to do something about it. */
+
+export function DiskNotice({ disk }: { disk: Disk | null }) {
+  if (!disk?.filling) return null;
+  return (
+    <p className="mt-1 text-ochre">
+      <b>{fillingWords(disk)}</b> Free up space or move to a larger disk. No one can save their work when the disk is
+      full.
+    </p>
+  );
+}
 
 export async function Home() {
   const actor = await requireActor();
@@ -39,7 +51,7 @@ export async function Home() {
           <>
             <ShareQuestion cohort={unanswered} />
             <StandingPanel standing={standing} cohort={home.cohort} record={home.record} />
-            <Recent records={recent} />
+            <Recent work={recent} />
           </>
         }
       >

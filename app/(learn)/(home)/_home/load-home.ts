@@ -1,4 +1,4 @@
-/** Computes everything on the home page from one read of the learner's records. */
+/** Computes everything on the home page from one read of the learner's work. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { countsLess } from '#content/standing/cohort-count.ts';
 import { secondWayFor, type SecondWay } from '#content/standing/distinctions.ts';
@@ -50,18 +50,18 @@ export async function loadHome(actor: Actor): Promise<Home> {
   const record = own?.token ?? null;
   const summaries = Object.fromEntries(katas.map((kata) => [kata.slug, summariseKata(kata, read, at)]));
   const step = nextBestStep(agenda.requirements, agenda.katas);
-  const next = nextStep({ katas, summaries, records: read.records, step, record });
+  const next = nextStep({ katas, summaries, work: read.work, step, record });
   const mend = next.kind === 'advance' ? next.mend : null;
   const unlocked = katas.filter(({ slug }) => course.dates[slug]?.kind !== 'locked');
   const due = standing.next.kind === 'complete' ? nextRepetition({ katas: unlocked, summaries }) : null;
   return {
     ...{ katas, summaries, standing, next, record, course },
     steps: Object.fromEntries(katas.map(({ slug }) => [slug, stepForKata(agenda.requirements, agenda.katas, slug)])),
-    repetition: due && { ...due, second: secondWayFor(read.records, due.kata, agenda.katas) },
+    repetition: due && { ...due, second: secondWayFor(read.work, due.kata, agenda.katas) },
     cohorts: cohort?.names ?? [],
     cohort: cohort && countsLess(cohort.standing, standing) ? cohort : null,
     violation: mend?.outcome === 'failed' && !mend.unfinished ? await firstViolation(actor, mend.id) : null,
-    recent: read.records.toReversed(),
+    recent: read.work.toReversed(),
     now: at,
   };
 }

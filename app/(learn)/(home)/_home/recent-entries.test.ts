@@ -14,8 +14,8 @@ test('a burst of submissions takes one line, and leaves room for the attempt’s
 });
 
 test('home lists at most six attempts', () => {
-  const records = Array.from({ length: 9 }, () => submission(attempt('raft-election', 'timed')));
-  expect(recentEntries(records)).toHaveLength(6);
+  const work = Array.from({ length: 9 }, () => submission(attempt('raft-election', 'timed')));
+  expect(recentEntries(work)).toHaveLength(6);
 });
 
 test('a pass that was given up says so, and is not remembered beside a later failure', () => {

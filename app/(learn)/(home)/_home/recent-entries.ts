@@ -13,9 +13,9 @@ export interface RecentAttempt {
 
 const entriesMax = 6;
 
-/** `records`: newest first, like the result. */
-export function recentEntries(records: readonly WorkItem[]): (RecentAttempt | WritingItem)[] {
-  const groups = Map.groupBy(records, (record) => (record.kind === 'submission' ? record.attempt.id : record.id));
+/** `work`: newest first, like the result. */
+export function recentEntries(work: readonly WorkItem[]): (RecentAttempt | WritingItem)[] {
+  const groups = Map.groupBy(work, (item) => (item.kind === 'submission' ? item.attempt.id : item.id));
   return [...groups.values()].slice(0, entriesMax).map((group) => {
     const latest = group[0]!;
     if (latest.kind !== 'submission') return latest;
@@ -31,4 +31,4 @@ export function recentEntries(records: readonly WorkItem[]): (RecentAttempt | Wr
 /** "given up, not counted"; null if the pass counts. */
 export const whyNotCounted = (pass: SubmissionItem): string | null => reasonWords(attemptsOf([pass], pass.kata)[0]!);
 
-const isPass = (record: WorkItem): boolean => record.kind === 'submission' && record.outcome === 'passed';
+const isPass = (item: WorkItem): boolean => item.kind === 'submission' && item.outcome === 'passed';

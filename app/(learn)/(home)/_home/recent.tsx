@@ -12,29 +12,29 @@ import { WithCode } from '#ui/text/with-code.tsx';
 import { OutcomeStatus, outcomes, Status } from '#ui/signs/status.tsx';
 import { whyNotCounted, recentEntries, type RecentAttempt } from './recent-entries.ts';
 
-export function Recent({ records }: { records: readonly WorkItem[] }) {
+export function Recent({ work }: { work: readonly WorkItem[] }) {
   return (
     <section aria-labelledby="recent">
       <div className="side-head">
         <h2 id="recent">Recent</h2>
-        {records.length > 0 && (
+        {work.length > 0 && (
           <Link className="text-12" href="/attempts">
             History
           </Link>
         )}
       </div>
-      {records.length === 0 ? (
+      {work.length === 0 ? (
         <div className="flex items-center gap-4 py-4 text-13 text-ink-2">
           <EmptyRing size={56} />
           <p>No submissions yet. Your submissions and their verdicts will appear here.</p>
         </div>
       ) : (
         <ul className="lines">
-          {recentEntries(records).map((entry) =>
+          {recentEntries(work).map((entry) =>
             entry.kind === 'attempt' ? (
               <AttemptLine key={entry.latest.id} {...entry} />
             ) : (
-              <WritingLine key={entry.id} record={entry} />
+              <WritingLine key={entry.id} item={entry} />
             ),
           )}
         </ul>
@@ -45,15 +45,15 @@ export function Recent({ records }: { records: readonly WorkItem[] }) {
 
 const titleOf = (slug: string): string => findKata(slug)?.title ?? slug;
 
-function AttemptLine({ latest: record, submissions, passedEarlier }: RecentAttempt) {
-  const { headline, attempt } = record;
-  const outcome = record.unfinished ?? record.outcome;
+function AttemptLine({ latest: item, submissions, passedEarlier }: RecentAttempt) {
+  const { headline, attempt } = item;
+  const outcome = item.unfinished ?? item.outcome;
   return (
     <Line
-      at={record.at}
+      at={item.at}
       status={<OutcomeStatus outcome={outcome} wordHidden small />}
-      href={`/submissions/${record.id}`}
-      title={titleOf(record.kata)}
+      href={`/submissions/${item.id}`}
+      title={titleOf(item.kata)}
     >
       {outcome === 'failed' && headline ? (
         <span className="block text-12 text-ink-2">
@@ -62,7 +62,7 @@ function AttemptLine({ latest: record, submissions, passedEarlier }: RecentAttem
       ) : (
         <span className="block truncate text-12 text-ink-3">
           <span aria-hidden="true">{outcomes[outcome].word}</span>
-          {detailOf(record)}
+          {detailOf(item)}
         </span>
       )}
       <Link className="quiet block py-1 text-12 text-ink-3 hover:underline" href={`/attempts/${attempt.id}`}>
@@ -73,10 +73,10 @@ function AttemptLine({ latest: record, submissions, passedEarlier }: RecentAttem
   );
 }
 
-function detailOf(record: SubmissionItem): string {
-  const { outcome, headline, schedules } = record;
-  if (outcome === 'passed') return `, ${whyNotCounted(record) ?? `${schedules.toLocaleString('en-GB')} schedules`}`;
-  if (record.unfinished) return '';
+function detailOf(item: SubmissionItem): string {
+  const { outcome, headline, schedules } = item;
+  if (outcome === 'passed') return `, ${whyNotCounted(item) ?? `${schedules.toLocaleString('en-GB')} schedules`}`;
+  if (item.unfinished) return '';
   return headline && (outcome === 'crashed' || outcome === 'rejected') ? `: ${visibleText(headline)}` : '';
 }
 
@@ -87,8 +87,8 @@ const reviewStatus = {
   returned: { tone: 'caution', glyph: RotateCcw, word: 'Returned' },
 } as const;
 
-function WritingLine({ record }: { record: WritingItem }) {
-  const { kind, id, kata, at, review } = record;
+function WritingLine({ item }: { item: WritingItem }) {
+  const { kind, id, kata, at, review } = item;
   const { tone, glyph, word } =
     reviewStatus[review.kind === 'accepted' && review.laterReturn ? 'returned' : review.kind];
   return (

@@ -88,7 +88,7 @@ export function Question({ account, begin, concepts, onNext }: QuestionProps) {
   return (
     <>
       <p className="mt-1 text-ink-2">{leftWords(spotting)}</p>
-      <article aria-label="Story" className="prose mt-5 border-y border-line py-5" data-vignette={question.id}>
+      <article aria-label="Story" className="prose mt-5 border-y border-line py-5" data-story={question.id}>
         {question.text}
       </article>
       {result === null ? (

@@ -53,7 +53,9 @@ export function GrantMinutes({ attempt, name }: { attempt: string; name: string 
                 onChange={({ target }) => setMinutes(target.value)}
               />
             </label>
-            <p className="hint">The minutes apply to this attempt only. Its record will show that you granted them.</p>
+            <p className="hint">
+              The minutes apply to this attempt only. Its timeline will show that you granted them.
+            </p>
             {refusal && (
               <p role="alert" className="note note-ochre mt-3">
                 {refusal}

@@ -1,5 +1,5 @@
 'use client';
-/** A cohort's gradebook, and below it the records behind the grades. */
+/** A cohort's gradebook, and below it the data behind the grades. */
 import { Download, Sheet } from 'lucide-react';
 import { useState } from 'react';
 import { checkGradebook, type Checked } from '#server/gradebook/actions.ts';
@@ -16,7 +16,7 @@ const otherLayouts: Record<Exclude<GradebookFile, 'gradebook.xlsx'>, string> = {
   'gradebook-brightspace.csv': 'for Brightspace',
 };
 
-const records = { matrix: 'Matrix', attempts: 'Attempts', submissions: 'Submissions' };
+const rawFiles = { matrix: 'Matrix', attempts: 'Attempts', submissions: 'Submissions' };
 
 const unchecked: Checked = { kind: 'refused', message: 'Couldn’t check the grades. Reload the page and try again.' };
 
@@ -53,8 +53,8 @@ export function ExportMenu({ cohort }: { cohort: string }) {
         ))}
       </ul>
       <GradebookCaveats checked={checked} />
-      <ul aria-label="Raw records" className="mt-2 border-t border-line pt-2 text-ink-2">
-        {Object.entries(records).map(([name, title]) => (
+      <ul aria-label="Raw data" className="mt-2 border-t border-line pt-2 text-ink-2">
+        {Object.entries(rawFiles).map(([name, title]) => (
           <li key={name} className="flex items-center pl-2 text-13">
             <span className="flex-1">{title}</span>
             {['CSV', 'JSON'].map((type) => (

@@ -1,4 +1,4 @@
-/** What an instructor should know before they hand in the gradebook. */
+/** What an instructor should know before they submit the gradebook. */
 import { counted } from '#contract/text/counted.ts';
 import type { Checked } from '#server/gradebook/actions.ts';
 import type { Caveats } from '#server/gradebook/gradebook.ts';

@@ -9,11 +9,11 @@ const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
 const daysAfter = ({ startedAt }: AttemptItem, days: number) => new Date(startedAt.getTime() + days * dayMs);
 
-/** Includes the records' own attempts, plus any extra attempts without records. */
-const summary = (records: WorkItem[], now = new Date(), attempts: AttemptItem[] = [], kata = clocks) =>
+/** Includes the work's own attempts, plus any extra attempts without work. */
+const summary = (work: WorkItem[], now = new Date(), attempts: AttemptItem[] = [], kata = clocks) =>
   summariseKata(
     kata,
-    { attempts: [...new Set([...records.flatMap((one) => one.attempt ?? []), ...attempts])], records },
+    { attempts: [...new Set([...work.flatMap((one) => one.attempt ?? []), ...attempts])], work },
     now,
   );
 
@@ -49,20 +49,20 @@ describe('a given-up attempt', () => {
 describe('the personal best', () => {
   it('the personal best is the fastest pass that counts, never practice or overtime', () => {
     const [slow, quick] = [attempt('logical-clocks', 'timed'), attempt('logical-clocks', 'from-memory')];
-    const records = [
+    const work = [
       submission(slow, { at: into(slow, 15) }),
       submission(quick, { at: into(quick, 12.5) }),
       submission(attempt('logical-clocks', 'practice'), { usedMs: 1000 }),
       submission(attempt('logical-clocks', 'timed'), { usedMs: 2000, outcome: 'failed' }),
     ];
-    expect(summary(records).bestMs).toBe(12.5 * minuteMs);
+    expect(summary(work).bestMs).toBe(12.5 * minuteMs);
   });
 });
 
 it('the summary counts timed attempts, and practice that has a submission', () => {
-  const records = [submission(attempt('logical-clocks', 'timed')), submission(attempt('logical-clocks', 'practice'))];
+  const work = [submission(attempt('logical-clocks', 'timed')), submission(attempt('logical-clocks', 'practice'))];
   const empty = [attempt('logical-clocks', 'from-memory'), attempt('logical-clocks', 'practice')];
-  expect(summary(records, new Date(0), empty).attempts).toBe(3);
+  expect(summary(work, new Date(0), empty).attempts).toBe(3);
 });
 
 it('a whole pass opens the solutions even if a regrade put a pass of a part before it', () => {
@@ -118,12 +118,12 @@ it('an attempt against the clock is running until its time is over', () => {
 it('accepted prose counts as passed, returned prose does not, and unreviewed prose waits', () => {
   const started = (incident: string) => attempt('outage-postmortem', 'timed', { incident });
   const [one, two, three] = [started('a'), started('b'), started('c')];
-  const records = [analysis(one, { review: accepted }), analysis(two, { review: returned }), analysis(three)];
-  const said = summary(records, new Date(), [], postmortem);
+  const work = [analysis(one, { review: accepted }), analysis(two, { review: returned }), analysis(three)];
+  const said = summary(work, new Date(), [], postmortem);
   expect(said).toMatchObject({
     attempts: 3,
     passed: 1,
     bestMs: 20 * minuteMs,
-    waitingSince: records[2]!.at,
+    waitingSince: work[2]!.at,
   });
 });

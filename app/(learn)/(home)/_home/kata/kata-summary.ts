@@ -29,25 +29,25 @@ type AttemptOrAnalysis = AttemptEvidence | AnalysisEvidence;
 
 export function summariseKata(
   kata: Kata,
-  read: { attempts: readonly AttemptItem[]; records: readonly WorkItem[] },
+  read: { attempts: readonly AttemptItem[]; work: readonly WorkItem[] },
   now: Date,
 ): KataSummary {
   const prose = kata.languages.length === 0;
   const own = read.attempts.filter((attempt) => attempt.kata === kata.slug && !isGivenUp(attempt));
-  const records = read.records.filter(({ attempt }) => attempt === null || !isGivenUp(attempt));
-  const evidence: AttemptOrAnalysis[] = (
-    prose ? analysesOf(records, kata.slug) : attemptsOf(records, kata.slug)
-  ).toSorted((a, b) => a.attempt.number - b.attempt.number);
+  const work = read.work.filter(({ attempt }) => attempt === null || !isGivenUp(attempt));
+  const evidence: AttemptOrAnalysis[] = (prose ? analysesOf(work, kata.slug) : attemptsOf(work, kata.slug)).toSorted(
+    (a, b) => a.attempt.number - b.attempt.number,
+  );
   const counting = evidence.filter((one) => one.counting.kind === 'counts' && isWhole(one));
   const waiting = evidence.find((one) => one.counting.kind === 'waits');
-  const handedIn = new Set(evidence.map(({ attempt }) => attempt.id));
-  const lastAt = Math.max(...records.filter((record) => record.kata === kata.slug).map(({ at }) => at.getTime()));
+  const submitted = new Set(evidence.map(({ attempt }) => attempt.id));
+  const lastAt = Math.max(...work.filter((item) => item.kata === kata.slug).map(({ at }) => at.getTime()));
   const passed = evidence.filter(hasPassed).length;
-  const solved = records.some(
+  const solved = work.some(
     (one) => one.kind === 'submission' && one.kata === kata.slug && one.outcome === 'passed' && one.part === null,
   );
   return {
-    attempts: own.filter(({ id, mode }) => mode !== 'practice' || handedIn.has(id)).length,
+    attempts: own.filter(({ id, mode }) => mode !== 'practice' || submitted.has(id)).length,
     passed,
     solved,
     inPart: !prose && passed > 0 && !solved,
@@ -81,12 +81,12 @@ function resultOf(one: AttemptOrAnalysis, kata: Kata): RepetitionResult[] {
   const { attempt } = one;
   const passed = hasPassed(one);
   if (!isJudged(one) || (!passed && (attempt.end === null || attempt.end === 'abandoned'))) return [];
-  const record = one.kind === 'attempt' ? one.submission : one.writing;
+  const item = one.kind === 'attempt' ? one.submission : one.writing;
   const limitMs = attempt.deadlineAt
     ? attempt.deadlineAt.getTime() - attempt.startedAt.getTime()
     : kata.limitMinutes * 60_000;
   const overtime = one.counting.kind === 'does-not-count' && one.counting.why === 'overtime';
-  const at = passed ? record.at : (attempt.endedAt ?? record.at);
+  const at = passed ? item.at : (attempt.endedAt ?? item.at);
   const rating = ratingOf({ passed, usedMs: usedMsOf(one), limitMs, overtime, mode: attempt.mode });
   // The limit is meant for the whole kata, so a part's time says nothing about ease.
   return [{ at: at.getTime(), rating: rating === 'easy' && !isWhole(one) ? 'good' : rating }];

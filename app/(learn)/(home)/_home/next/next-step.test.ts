@@ -14,12 +14,12 @@ import { summariseKata } from '../kata/kata-summary.ts';
 import { nextRepetition, nextStep } from './next-step.ts';
 import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 
-function situation(records: WorkItem[], now = new Date(0), more: AttemptItem[] = [], record: string | null = null) {
-  const attempts = [...new Set([...records.flatMap((record) => record.attempt ?? []), ...more])];
+function situation(work: WorkItem[], now = new Date(0), more: AttemptItem[] = [], record: string | null = null) {
+  const attempts = [...new Set([...work.flatMap((item) => item.attempt ?? []), ...more])];
   const summaries = Object.fromEntries(
-    allOpen.map((kata) => [kata.slug, summariseKata(kata, { attempts, records }, now)]),
+    allOpen.map((kata) => [kata.slug, summariseKata(kata, { attempts, work }, now)]),
   );
-  return { katas: allOpen, summaries, records, step: standingOf(records, allOpen).next, record };
+  return { katas: allOpen, summaries, work, step: standingOf(work, allOpen).next, record };
 }
 const next = (...given: Parameters<typeof situation>) => nextStep(situation(...given));
 const pass = (kata: string, mode: 'timed' | 'from-memory' = 'timed') => submission(attempt(kata, mode));
@@ -73,6 +73,6 @@ test('a learner who has met everything is offered their record and the earliest 
 });
 
 test('a passed variant comes up for repetition on a schedule of its own', () => {
-  const records = [pass('election-on-etcd'), pass('raft-election')];
-  expect(nextRepetition(situation(records))?.kata.slug).toBe('election-on-etcd');
+  const work = [pass('election-on-etcd'), pass('raft-election')];
+  expect(nextRepetition(situation(work))?.kata.slug).toBe('election-on-etcd');
 });

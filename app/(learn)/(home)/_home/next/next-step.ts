@@ -18,35 +18,32 @@ export interface Situation {
   katas: readonly Kata[];
   summaries: Readonly<Record<string, KataSummary>>;
   /** Oldest first. */
-  records: readonly WorkItem[];
+  work: readonly WorkItem[];
   step: NextBestStep;
   /** The token of the learner's record of completion. */
   record: string | null;
 }
 
-export function nextStep({ katas, summaries, records, step, record }: Situation): NextStep {
+export function nextStep({ katas, summaries, work, step, record }: Situation): NextStep {
   const open = katas.filter((kata) => kata.status === 'open');
   for (const kata of open) {
     const attempt = summaries[kata.slug]?.running;
     if (attempt) return { kind: 'running', kata, attempt };
   }
-  const newest = records.findLast((record) => record.kind === 'submission');
+  const newest = work.findLast((item) => item.kind === 'submission');
   const newestKata = open.find(({ slug }) => slug === newest?.kata);
   if (newest && newestKata && isBeingJudged(newest)) return { kind: 'await', kata: newestKata, submission: newest };
   if (step.kind === 'complete') return { kind: 'complete', step, record };
   const kata = open.find(({ slug }) => slug === step.kata) ?? null;
-  const mend = kata && step.kind === 'begin' ? toMend(kata, summaries, records) : null;
-  return { kind: 'advance', step, kata, first: records.length === 0, mend };
+  const mend = kata && step.kind === 'begin' ? toMend(kata, summaries, work) : null;
+  return { kind: 'advance', step, kata, first: work.length === 0, mend };
 }
 
 const isBeingJudged = ({ outcome }: SubmissionItem): boolean => outcome === 'queued' || outcome === 'running';
 
-function toMend(kata: Kata, summaries: Situation['summaries'], records: Situation['records']): SubmissionItem | null {
+function toMend(kata: Kata, summaries: Situation['summaries'], work: Situation['work']): SubmissionItem | null {
   if ((summaries[kata.slug]?.passed ?? 0) > 0) return null;
-  return (
-    records.findLast((record): record is SubmissionItem => record.kind === 'submission' && record.kata === kata.slug) ??
-    null
-  );
+  return work.findLast((item): item is SubmissionItem => item.kind === 'submission' && item.kata === kata.slug) ?? null;
 }
 
 /** The passed kata whose repetition is due first, and when, in ms since 1970. */

@@ -1,5 +1,5 @@
 'use client';
-/** A level whose puzzle has arrived. */
+/** A level whose program has arrived. */
 import { Lightbulb, Presentation } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { useDeferredValue, useEffect, useRef, useState } from 'react';
@@ -17,16 +17,16 @@ import type { PlayableLevel } from '#contract/game/level.ts';
 interface LevelGameProps {
   account: string;
   level: ShownLevel;
-  puzzle: PlayableLevel;
+  playable: PlayableLevel;
   inClass: boolean;
   toggleClass(): void;
 }
 
-export function LevelGame({ account, level, puzzle, inClass, toggleClass }: LevelGameProps) {
+export function LevelGame({ account, level, playable, inClass, toggleClass }: LevelGameProps) {
   const { title, role, par, teaches } = level;
-  const { source, excerpt, hints } = puzzle;
+  const { source, excerpt, hints } = playable;
   const router = useRouter();
-  const { game, confirmed, trouble, sendAgain } = useLevel(account, level, puzzle);
+  const { game, confirmed, trouble, sendAgain } = useLevel(account, level, playable);
   const [hint, setHint] = useState(0);
   const { state, act } = game;
   const won = state?.won;

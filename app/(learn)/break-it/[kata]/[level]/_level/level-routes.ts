@@ -16,7 +16,7 @@ export type Answer<Value> =
   /** Sending the same again cannot help if it was `rejected`, but may if it `failed`. */
   | { kind: 'rejected' | 'failed'; message: string };
 
-const patienceMs = 20_000;
+const timeoutMs = 20_000;
 const refusalSchema = z.object({ message: z.string() });
 
 /** Never rejects. */
@@ -27,7 +27,7 @@ async function ask<Value>(path: string, schema: z.ZodType<Value>, moves?: readon
     body: JSON.stringify({ moves }),
   };
   try {
-    const response = await fetch(`/api/levels/${path}`, { ...post, signal: AbortSignal.timeout(patienceMs) });
+    const response = await fetch(`/api/levels/${path}`, { ...post, signal: AbortSignal.timeout(timeoutMs) });
     if (response.status === 401) return { kind: 'failed', message: 'You are signed out. Reload the page to sign in.' };
     const body: unknown = await response.json();
     if (response.ok) return { kind: 'answered', value: schema.parse(body) };
@@ -37,7 +37,7 @@ async function ask<Value>(path: string, schema: z.ZodType<Value>, moves?: readon
   }
 }
 
-export const fetchPuzzle = ({ kata, number }: LevelName) => ask(`${kata}/${number}`, playableLevelSchema);
+export const fetchLevel = ({ kata, number }: LevelName) => ask(`${kata}/${number}`, playableLevelSchema);
 
 export const sendWin = ({ kata, number }: LevelName, moves: readonly string[]) =>
   ask(`${kata}/${number}/wins`, winSchema, moves);

@@ -1,5 +1,5 @@
 'use client';
-/** Fetches a level's puzzle. The page never carries it, so a page that Back restores asks the policy again. */
+/** Fetches a level's program and goal. The page never carries them, so a page that Back restores asks the policy again. */
 import { useEffect, useEffectEvent, useState } from 'react';
 import type { PlayableLevel } from '#contract/game/level.ts';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
@@ -8,13 +8,13 @@ import { Trouble } from '#ui/execution/steering/notes.tsx';
 import { useFullScreen } from '#ui/browser/use-full-screen.ts';
 import { LevelGame } from './level-game.tsx';
 import { type ShownLevel, Trail } from './level-links.tsx';
-import { type Answer, fetchPuzzle } from './level-routes.ts';
+import { type Answer, fetchLevel } from './level-routes.ts';
 
 export function LevelScreen({ account, level }: { account: string; level: ShownLevel }) {
   const { kata, number, title, role, par } = level;
   const [answer, setAnswer] = useState<Answer<PlayableLevel> | null>(null);
   useEffect(() => {
-    if (answer === null) void fetchPuzzle({ kata, number }).then(setAnswer);
+    if (answer === null) void fetchLevel({ kata, number }).then(setAnswer);
   }, [answer, kata, number]);
 
   const { isFull, toggleFull } = useFullScreen();
@@ -24,7 +24,7 @@ export function LevelScreen({ account, level }: { account: string; level: ShownL
 
   if (answer?.kind === 'answered')
     return (
-      <LevelGame account={account} level={level} puzzle={answer.value} inClass={isFull} toggleClass={toggleFull} />
+      <LevelGame account={account} level={level} playable={answer.value} inClass={isFull} toggleClass={toggleFull} />
     );
   return (
     <div className="game" data-full={isFull || undefined}>

@@ -7,7 +7,7 @@ import { openLevel, sendWin, type LevelName } from './level-routes.ts';
 import { openWins, type WinsState } from './wins.ts';
 import type { PlayableLevel } from '#contract/game/level.ts';
 
-export function useLevel(account: string, level: LevelName, puzzle: PlayableLevel) {
+export function useLevel(account: string, level: LevelName, playable: PlayableLevel) {
   const [state, setState] = useState<WinsState>({ confirmed: null, trouble: null });
   const [kept] = useState(() => keptMoves('game', account, level));
   const [wins] = useState(() =>
@@ -22,7 +22,7 @@ export function useLevel(account: string, level: LevelName, puzzle: PlayableLeve
 
   const known = useRef<readonly string[]>(null);
   const game = useGame(
-    () => ({ engine: openLevel(level, puzzle), goal: puzzle.goal, moves: kept.read() }),
+    () => ({ engine: openLevel(level, playable), goal: playable.goal, moves: kept.read() }),
     ({ moves, won }) => {
       if (moves === known.current) return;
       known.current = moves;

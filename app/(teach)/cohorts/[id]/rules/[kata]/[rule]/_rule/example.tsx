@@ -7,7 +7,7 @@ import { Execution, useTelling } from '#ui/execution/inline/counterexample.tsx';
 
 /** `title` is the rule's. */
 export function Example({ kata, title, violation }: { kata: string; title: string; violation: Violation }) {
-  const { invariant, message, counterexample } = violation;
+  const { message, counterexample } = violation;
   const [active, setActive] = useState<number | null>(null);
   const telling = useTelling(kata, counterexample);
   return (
@@ -17,7 +17,7 @@ export function Example({ kata, title, violation }: { kata: string; title: strin
       </p>
       <Execution
         name={`Counterexample for “${title.replaceAll('`', '')}”`}
-        rule={invariant}
+        rule={violation.invariant}
         {...{ counterexample, telling, active, setActive }}
       />
     </>
