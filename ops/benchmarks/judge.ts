@@ -19,7 +19,7 @@
  */
 import { parseArgs } from 'node:util';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
-import { isGuest } from '#content/testing/solutions.ts';
+import { isFurtherLanguage } from '#content/testing/solutions.ts';
 import { languages } from '#contract/language/languages.ts';
 import { measureAgainst } from './judge/against.ts';
 import { checkOut } from './judge/check-out.ts';
@@ -44,7 +44,7 @@ const say = (line: string) => void process.stderr.write(`${line}\n`);
 const print = (figures: readonly Figure[]) =>
   console.log(values.json ? JSON.stringify(figures, null, 2) : table(figures));
 
-const furtherLanguages = languages.filter(isGuest);
+const furtherLanguages = languages.filter(isFurtherLanguage);
 const parts = ['languages', ...furtherLanguages, 'variants'];
 if (values.only !== undefined && !parts.includes(values.only)) {
   say(`There is no part "${values.only}". Use --only with one of these: ${parts.join(', ')}.`);

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { judgedKatas } from '#content/catalogue.ts';
 import { mutantsOf, type Mutant } from '#content/testing/mutants.ts';
-import { engineOf, guestsOf, solutionsOf, type Program } from '#content/testing/solutions.ts';
+import { engineOf, furtherLanguagesOf, solutionsOf, type Program } from '#content/testing/solutions.ts';
 import type { Suite } from '#contract/judge/judge-session.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { root } from '#ops/build/root.ts';
@@ -34,7 +34,7 @@ export async function measuredKatas(languages: readonly Language[] = []): Promis
     judgedKatas.map(async (kata) => {
       const { slug, schedules } = kata;
       const { default: suite } = (await import(join(folder, slug, 'suite/index.ts'))) as { default: Suite };
-      const wanted = guestsOf(kata).filter((language) => languages.includes(language));
+      const wanted = furtherLanguagesOf(kata).filter((language) => languages.includes(language));
       const furtherLanguages = await Promise.all(wanted.map((language) => programsIn(slug, language)));
       return { slug, schedules, suite, solutions: solutionsOf(slug), mutants: await mutantsOf(slug), furtherLanguages };
     }),

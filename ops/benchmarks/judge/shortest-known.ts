@@ -9,7 +9,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { judgedKatas } from '#content/catalogue.ts';
 import { type Mutant, mutantsOf } from '#content/testing/mutants.ts';
-import { engineOf, isGuest } from '#content/testing/solutions.ts';
+import { engineOf, isFurtherLanguage } from '#content/testing/solutions.ts';
 import { languages } from '#contract/language/languages.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import type { Judge } from '#grader/judge.ts';
@@ -62,7 +62,7 @@ export async function searchShortest(
       const lengths = (after[mutant.file] = { ...before[mutant.file] });
       if (!wanted.includes(mutant)) continue;
       for (const seed of seeds) {
-        const found = isGuest(mutant.language)
+        const found = isFurtherLanguage(mutant.language)
           ? violationsOf(await grade(judge, kata, mutant, { seed }))
           : await searched(kata, mutant, seed);
         for (const violation of found)

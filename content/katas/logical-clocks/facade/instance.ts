@@ -30,7 +30,7 @@ export class Instance implements Host {
     try {
       this.#life.turn(event);
     } catch (thrown) {
-      // See suite/unwritten.ts.
+      // See world/stages.ts.
       throw this.#unwritten && thrown instanceof Fault ? Object.assign(thrown, { unwritten: true }) : thrown;
     }
     return this.#done;

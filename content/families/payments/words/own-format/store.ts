@@ -1,6 +1,6 @@
 /**
  * The words of a store in which handlers choose their own format. They rest on the judge's ledger, which
- * world/own-format-ledger.ts writes.
+ * world/trace/own-format-ledger.ts writes.
  */
 import { breach, type Breaches } from '#content/words/telling.ts';
 import { textIn } from '#content/words/reading.ts';

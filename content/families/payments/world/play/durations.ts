@@ -11,7 +11,7 @@ const chargeMs = 120;
  * The store slows down for a handler that polls, so that minutes of polling cost few steps. This first slowdown is
  * limited: a handler that counts its polls instead of reading the clock waits a minute or two longer than it intended.
  */
-const polling = {
+const pollLimits = {
   /**
    * A handler that polls without sleeping: after `afterCalls` calls since its last sleep, each store call takes
    * `callMs`.
@@ -52,7 +52,7 @@ const hurry = {
 export const fastCallsMax = 25_000;
 
 /** Whether the request has made enough calls for either slowdown to have begun. */
-export const hasPolled = ({ calls }: Run): boolean => calls.length > polling.spinning.brief.afterCalls;
+export const hasPolled = ({ calls }: Run): boolean => calls.length > pollLimits.spinning.brief.afterCalls;
 
 /** Whether the request has made so many calls that its wait is hurried along. */
 export function isHurried({ calls, arrivedAt }: Run, { schedule, pace }: Deeds): boolean {
@@ -81,7 +81,7 @@ function hurriedMs(waitedMs: number, { schedule }: Deeds): number {
 }
 
 function storeCallMs({ calls, polling }: Run, waitedMs: number): number {
-  const { spinning, sleeping } = polling;
+  const { spinning, sleeping } = pollLimits;
   if (polling.calls > spinning.long.afterCalls) return spinning.long.callMs;
   if (polling.calls > spinning.brief.afterCalls) return spinning.brief.callMs;
   if (polling.sleptMs === 0 || calls.length <= sleeping.afterCalls || waitedMs > sleeping.untilMs) return storeMs;

@@ -17,7 +17,7 @@ export function writtenOut(seeded: Schedule): Schedule {
   return written(seeded.processes, moves);
 }
 
-/** The schedule as a counterexample stores it. from-data.ts has the inverse. */
+/** The schedule as a counterexample stores it. data.ts has the inverse. */
 export function asData(seeded: Schedule): ScheduleEntry[] {
   const { processes, moves, claims } = writtenOut(seeded);
   return [

@@ -3,7 +3,7 @@ import { isStart } from '#grader/sim/world/schedule.ts';
 import { type LogEnd, logEnd } from '../../world/node-state.ts';
 import { grantsVote } from '../../world/protocol.ts';
 import { asksAsCandidate } from '../../world/votes-cast.ts';
-import { type NodeBook, type Turn } from '../books/book-entries.ts';
+import type { NodeBook, Turn } from '../books/book-entries.ts';
 import { halfSaved, anySent, name, Name, when, type Rule } from './rule.ts';
 
 /** Two majorities of one term would share a voter who voted twice. */
