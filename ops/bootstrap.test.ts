@@ -45,7 +45,7 @@ async function start(pinned: string, { npm = npmWithoutNode, machine = '' } = {}
 const major = parseInt(process.versions.node, 10);
 const version = (other: string) => `Object.defineProperty(process.versions, 'node', { value: '${other}' });`;
 
-it('prints all that a failed npm said, and its own line last, though a pipe takes it in parts', async () => {
+it('the bootstrap prints a failed npm’s whole output through a pipe, then its own line', async () => {
   const words = 'npm error '.repeat(200_000);
   const { stderr } = await start(process.versions.node, {
     npm: `process.stderr.write('${words}'); process.exitCode = 1;`,
@@ -54,7 +54,7 @@ it('prints all that a failed npm said, and its own line last, though a pipe take
   expect(stderr).toMatch(/quorum-dojo: npm install .* failed after \d+ s; see its output above\.\n$/);
 });
 
-it('runs on the machine’s own Node.js if that has the pinned major version, and installs only once', async () => {
+it('the bootstrap uses the machine’s Node.js if its major version fits, and installs once', async () => {
   await start(`${major}.999.0`);
   const { stdout, stderr, asked } = await start(`${major}.999.0`);
   expect([stdout, stderr]).toEqual([`${process.execPath}\n`, '']);
@@ -66,7 +66,7 @@ it.each([
   ['is newer', version(`${major + 2}.5.0`)],
   ['is among the first of its major version', version(`${major}.1.0`)],
   ['was built without TypeScript', `Object.defineProperty(process.features, 'typescript', { value: false });`],
-])('asks for the pinned Node.js if the machine’s %s, and says what to do if there is none', async (_, machine) => {
+])('the bootstrap asks for the pinned Node.js, with advice, if the machine’s %s', async (_, machine) => {
   const { stdout, stderr } = await start(`${major}.999.0`, { machine });
   expect(stdout).toBe('');
   expect(stderr).toMatch(new RegExp(`install the latest Node.js ${major} yourself\\.\n$`));

@@ -20,20 +20,20 @@ const micromamba = `PATH=/usr/bin:/bin
 while [ "$1" != --prefix ]; do shift; done
 mkdir -p "$2/bin" && printf '#!/bin/sh\\n${saying('1.26.3')}\\n' > "$2/bin/go" && chmod +x "$2/bin/go"`;
 
-test('the machine’s Go comes before conda-forge’s', async () => {
+test('the build prefers the machine’s Go to conda-forge’s', async () => {
   const { bin, store, machine } = machineWith({ go: saying('1.26.1'), micromamba });
   expect(await findGo(quiet, { machine })).toEqual({ executable: join(bin, 'go'), title: `Go 1.26.1 from ${bin}` });
   expect(existsSync(store)).toBe(false);
 });
 
-test('another version gives way to conda-forge’s, which then serves without micromamba', async () => {
+test('conda-forge’s Go replaces a wrong version, and later works without micromamba', async () => {
   const { machine } = machineWith({ go: saying('1.25.7'), micromamba });
   await expect(findGo(quiet, { machine, fetches: false })).rejects.toThrow('is version 1.25.7');
   expect((await findGo(quiet, { machine })).title).toBe('Go 1.26.3 from conda-forge');
   expect((await findGo(quiet, { machine: { ...machine, env: {} } })).title).toBe('Go 1.26.3 from conda-forge');
 });
 
-test('a Go that the hooks do not fit gives way to the next, and is named if there is none', async () => {
+test('the build skips a Go that the hooks do not fit, and names it if there is no other', async () => {
   const build = async ({ title }: Go) => {
     if (title.startsWith('Go 1.26.9')) throw new UnfitGo('its runtime has changed.');
     return title;
@@ -43,7 +43,7 @@ test('a Go that the hooks do not fit gives way to the next, and is named if ther
   await expect(withGo(build, quiet, machineWith({ go }))).rejects.toThrow('is unfit (its runtime has changed)');
 });
 
-test('the Go of the last build is found although it is not on PATH', async () => {
+test('the build finds the Go that it last used, even outside PATH', async () => {
   const { top, machine } = machineWith({});
   const preferred = join(writeScript(join(top, 'sdk'), 'go', saying('1.26.3')), 'go');
   expect((await findGo(quiet, { machine, preferred })).executable).toBe(preferred);

@@ -18,7 +18,7 @@ beforeEach(() => {
 afterEach(() => rmSync(root, { recursive: true }));
 
 describe('the hash of a product’s inputs', () => {
-  it('stays while nothing changes', () => {
+  it('the hash stays the same while nothing changes', () => {
     const before = hash();
     write('app/page.tsx', 'page');
     expect(hash()).toBe(before);
@@ -31,13 +31,13 @@ describe('the hash of a product’s inputs', () => {
     ['a file is removed', () => rmSync(join(root, 'app/deep/part.ts'))],
     ['a missing input appears', () => write('missing', '')],
     ['text moves from one file to the next', () => (write('app/page.tsx', 'pagep'), write('app/deep/part.ts', 'art'))],
-  ])('changes when %s', (_what, change) => {
+  ])('the hash changes when %s', (_what, change) => {
     const before = hash();
     change();
     expect(hash()).not.toBe(before);
   });
 
-  it('does not follow what is not built from: tests, products and hidden files', () => {
+  it('the hash ignores tests, generated files and hidden files', () => {
     const before = hash();
     write('app/deep/part.test.ts', 'test');
     write('app/.swap', 'hidden');

@@ -6,13 +6,13 @@ import { canaries, findLeaks, longStrings } from './bundle-secrets.ts';
 import { root } from '../build/root.ts';
 
 describe('canaries', () => {
-  it('are the long strings of a source, templates included', () => {
+  it('a source’s long strings and templates become canaries', () => {
     const source =
       "const a = 'short'; const b = 'a sentence that only the suite knows'; const c = `${x} then a long tail of words ${y}`;";
     expect(longStrings(source)).toEqual(['a sentence that only the suite knows', 'then a long tail of words']);
   });
 
-  it('cover a family’s suite, levels and the mistakes in the wild, but no public world', () => {
+  it('the canaries cover families’ suites, levels and mistakes in the wild, but no world', () => {
     const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-canaries-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     const sentences = (place: string) =>
@@ -34,13 +34,13 @@ describe('canaries', () => {
     expect(canaries(folder).toSorted()).toEqual(secret.flatMap(sentences).toSorted());
   });
 
-  it('come from this repository in numbers', () => {
+  it('this repository yields plenty of canaries', () => {
     expect(canaries(root).length).toBeGreaterThan(20);
   });
 });
 
 describe('the search of browser bundles', () => {
-  it('finds a secret however the bundle is folded, and refuses to search nothing', () => {
+  it('the search finds a secret anywhere in a bundle, and refuses an empty build', () => {
     const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-bundle-'));
     try {
       expect(() => findLeaks(folder, ['secret'])).toThrow('No build output');

@@ -18,11 +18,11 @@ test('a line of 100 columns fits a driver, and is wrapped in a starter', () => {
   expect(ruff.format(starter, source)).toMatch(/^print\(\n/);
 });
 
-test('a syntax error is reported, and formatting leaves its file alone', () => {
+test('Ruff reports a syntax error, and leaves that file unformatted', () => {
   expect(ruff.lint(driver, 'x = = 1\n')[0]).toContain(`${driver}:1:5: invalid-syntax`);
   expect(ruff.format(driver, 'x = = 1\n')).toBe('x = = 1\n');
 });
 
-test('hostile programs are exempt, and drivers are not', () => {
+test('Ruff skips hostile programs, but checks drivers', () => {
   expect(['grader/sandbox/hostile/python/a.py', driver].map((file) => ruff.isExempt(file))).toEqual([true, false]);
 });

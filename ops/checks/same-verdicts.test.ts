@@ -19,7 +19,7 @@ test('a verdict is the same if only the suite and the time differ', () => {
   expect(compareVerdicts(failed(), failed({ suite: 'bbbbbbbbbbbb', elapsedMs: 9 }))).toBe('same');
 });
 
-test('a verdict with another message is reworded', () => {
+test('a verdict with another message counts as reworded', () => {
   expect(compareVerdicts(failed(), failed({ message: 'Node 0 cast two votes.' }))).toBe('reworded');
 });
 
@@ -31,7 +31,7 @@ test.each([
   expect(compareVerdicts(failed(), failed(change))).toBe('different');
 });
 
-test('two failures of the judge prove nothing', () => {
+test('two internal errors never count as the same verdict', () => {
   const broken = failed({ kind: 'internal-error' });
   expect(compareVerdicts(broken, broken)).toBe('different');
 });

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { needsOf, skippedLines, whyMissing } from './test-needs.ts';
 
-test('only a whole word in a title is a mark', () => {
+test('a mark counts only as a whole word of a title', () => {
   expect(needsOf('in Go @go > passes @full')).toEqual(['go']);
   expect(needsOf('mails ada@go.example and @gopher')).toEqual([]);
 });

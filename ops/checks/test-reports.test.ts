@@ -18,7 +18,7 @@ const spec = (title: string, status: string, ...messages: string[]) => ({
   tests: [{ status, results: [...messages.map((message) => ({ error: { message } })), {}] }],
 });
 
-test('a browser test that passes at its second try has passed, and is named with why its first try failed', () => {
+test('the report counts a browser test that passes on retry, and says why it first failed', () => {
   const report = reportOf({
     stats: { expected: 8, unexpected: 1, flaky: 1 },
     suites: [
@@ -36,7 +36,7 @@ test('a browser test that passes at its second try has passed, and is named with
   });
 });
 
-test('unit tests are counted; a run that ended before it could report counts nothing', () => {
+test('the report counts unit tests, and counts none if the run ended early', () => {
   expect(readUnitReport(reportOf({ numPassedTests: 7, numFailedTests: 2 }))).toEqual({
     passed: 7,
     failed: 2,

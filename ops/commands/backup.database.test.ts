@@ -38,7 +38,7 @@ const refusal = (words: string) => ({
   stderr: expect.stringMatching(`^quorum-dojo: .*${words}.*\n$`),
 });
 
-test('an installation is restored, backed up while it runs, and moved to another server, with every row and its secret', async () => {
+test('an installation keeps every row and its secret through restore, backup and a move', async () => {
   const { folder, dataDir, run } = terminal();
   expect((await run(['restore', releasedBackup])).stdout).toContain('5 accounts, 14 submissions');
   expect(await run(['restore', releasedBackup])).toEqual(refusal('already holds a database'));
@@ -61,7 +61,7 @@ test('an installation is restored, backed up while it runs, and moved to another
   }
 });
 
-test('mistakes get one line each, and create nothing', async () => {
+test('a mistaken backup command prints one line and creates nothing', async () => {
   const { folder, dataDir, run } = terminal();
   writeFileSync(join(folder, 'half.gz'), readFileSync(releasedBackup).subarray(0, 30_000));
   const ended = await Promise.all([
@@ -81,7 +81,7 @@ test('mistakes get one line each, and create nothing', async () => {
   expect(readdirSync(folder)).toEqual(['half.gz']);
 });
 
-test('data of another major version of PostgreSQL is left alone, and the steps that the start prints bring it across', async (context) => {
+test('a start leaves another PostgreSQL version’s data alone, and prints steps that move it', async (context) => {
   context.skip(!isFull, 'it runs a second version of PostgreSQL');
   const { folder, dataDir, run } = terminal();
   const [{ major }] = (await query(

@@ -35,14 +35,14 @@ async function file(name: string, text: string): Promise<string> {
 
 /** Each test starts its own processes, and some start two at once. */
 describe('the grade command', () => {
-  test('passes a correct solution and prints what was done', async () => {
+  test('grade passes a correct solution and prints what it tried', async () => {
     const { code, stdout, stderr } = await grade('logical-clocks', solutions[0]!);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(stdout).toMatch(/^● Passed: all \d+ rules held\.\n/);
     expect(stdout).toMatch(/1,000 schedules, [\d,]+ events, \d+ ms · seed \d+ · suite [0-9a-f]{12}\n$/);
   });
 
-  test('prints the verdict alone with --json, the same for the same seed', async () => {
+  test('grade --json prints only the verdict, which is the same for the same seed', async () => {
     const verdicts = await Promise.all(
       [1, 2].map(async () => {
         const { stdout } = await grade('logical-clocks', solutions[0]!, '--json', '--seed', '42', '--schedules', '30');
@@ -53,7 +53,7 @@ describe('the grade command', () => {
     expect({ ...verdicts[0], elapsedMs: 0 }).toEqual({ ...verdicts[1], elapsedMs: 0 });
   });
 
-  test('judges `Process` alone with --part, replays such a verdict, and refuses a part that the kata lacks', async () => {
+  test('grade --part judges and replays `Process` alone, and refuses an unknown part', async () => {
     const { source } = await mutantOf('logical-clocks', 'live-vector-in-stamps');
     const path = await file('process.ts', source.slice(0, source.indexOf('export function')));
     const { stdout } = await grade('logical-clocks', path, '--part', 'process', '--schedules', '30', '--json');
@@ -67,14 +67,14 @@ describe('the grade command', () => {
     });
   });
 
-  test('mentions promises if a Raft node fails while a vote waits in one', async () => {
+  test('grade mentions promises if a Raft node fails while a vote waits in one', async () => {
     const correct = join(root, 'content/katas/raft-election/solutions/votes-as-promises.ts');
     const source = (await readFile(correct, 'utf8')).replace('this.waiting.get(from)?.();', '{}');
     const { stdout } = await grade('raft-election', await file('waits.ts', source), '--seed', '1', '--schedules', '30');
     expect(stdout).toMatch(/^○ Failed.*\n\nYour code uses promises\./);
   });
 
-  test('names the rule that a wrong solution breaks and the function that broke it, and shows its events', async () => {
+  test('grade names the broken rule and the function that broke it, and shows the events', async () => {
     const mutant = await mutantOf('logical-clocks', 'receive-does-not-tick');
     const { code, stdout } = await grade('logical-clocks', await file(mutant.file, mutant.source), '--schedules', '30');
     expect(code).toBe(1);
@@ -91,7 +91,7 @@ describe('the grade command', () => {
   ] as const;
   // Each kata's from-data.test.ts replays its own schedules, and grader/replay.test.ts a static rule.
   test.each(sample(replayed, ['receive-does-not-tick'], ([, name]) => name))(
-    'replays a counterexample of %s, %s: the same on the same source, and gone on a right one',
+    'a replay for %s fails again on %s, and passes on a correct solution',
     async (kata, name, right) => {
       const mutant = await mutantOf(kata, name);
       const wrong = await file(mutant.file, mutant.source);
@@ -112,7 +112,7 @@ describe('the grade command', () => {
     },
   );
 
-  test('judges a .py file with every flag, and replays its verdict', { timeout: 180_000 }, async () => {
+  test('grade judges a .py file with every flag, and replays its verdict', { timeout: 180_000 }, async () => {
     const [mutant] = await mutantsOf('logical-clocks', 'python');
     const flags = ['--part', 'process', '--seed', '7', '--schedules', '30', '--json'];
     const { code, stdout } = await grade('logical-clocks', await file(mutant!.file, mutant!.source), ...flags);
@@ -124,7 +124,7 @@ describe('the grade command', () => {
   });
 
   test(
-    'judges a .go file from Windows with every flag, and replays its verdict @go',
+    'grade judges a .go file from Windows with every flag, and replays its verdict @go',
     { timeout: 180_000 },
     async () => {
       const { source } = await mutantOf('logical-clocks', 'struct-copy-shares-its-slice.go');
@@ -140,7 +140,7 @@ describe('the grade command', () => {
     },
   );
 
-  test('exits 2 for a counterexample that was damaged, and blames no solution', async () => {
+  test('grade exits 2 for a damaged counterexample, and blames no solution', async () => {
     const execution = { format: 'quorum-dojo-execution', version: 1, kata: 'logical-clocks', suite: '', seed: 1 };
     const saved = await file('damaged.json', JSON.stringify({ ...execution, schedule: [{ kind: 'flood' }] }));
     const { code, stdout, stderr } = await grade(solutions[0]!, '--replay', saved);
@@ -148,7 +148,7 @@ describe('the grade command', () => {
     expect(stderr).toMatch(/^Cannot replay: .* Try adding --seed N, .*\n$/);
   });
 
-  test('exits 1 for a verdict of the learner’s making, and names the place', async () => {
+  test('grade exits 1 for a learner’s mistake, and names the place', async () => {
     const { code, stdout } = await grade('logical-clocks', await file('broken.mts', 'export const a: number = ;\n'));
     expect(code).toBe(1);
     expect(stdout).toContain('○ Not judged at line 1, column 26: Unexpected ";".');
@@ -170,14 +170,14 @@ describe('the grade command', () => {
     ['a replay without a source', ['--replay', 'verdict.json'], 'name the file to replay it on'],
     ['a replay of many schedules', [cli, '--replay', 'verdict.json', '--schedules', '9'], 'takes no --schedules'],
     ['an unknown flag', ['logical-clocks', cli, '--fast'], "Unknown option '--fast'"],
-  ])('exits 2 for %s, with one line', async (_, args, message) => {
+  ])('grade exits 2 with one line for %s', async (_, args, message) => {
     const { code, stdout, stderr } = await grade(...args);
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
     expect(stderr).toContain(message);
     expect(stderr.trimEnd().split('\n')).toHaveLength(1);
   });
 
-  test('reads no pipe and no device, which may never end', async () => {
+  test('grade refuses a pipe or a device, which may never end', async () => {
     const pipe = join(folder, 'pipe.ts');
     execFileSync('mkfifo', [pipe]);
     const link = join(folder, 'zero.js');
@@ -188,7 +188,7 @@ describe('the grade command', () => {
     }
   });
 
-  test('judges a file with a byte order mark, other line ends, invalid UTF-8 in a comment and 64 KiB exactly', async () => {
+  test('grade accepts 64 KiB with a byte order mark, odd line ends and a stray byte in a comment', async () => {
     const bytes = await readFile(solutions.find((name) => name.endsWith('.js'))!);
     const odd = Buffer.concat([
       Buffer.from('\ufeff'),
@@ -205,7 +205,7 @@ describe('the grade command', () => {
     expect((await grade('logical-clocks', path, '--schedules', '20')).stdout).toContain('65,537 bytes long');
   });
 
-  test('exits 70 where the judge itself fails', () => {
+  test('grade exits 70 if the judge itself fails', () => {
     expect(
       (['passed', 'failed', 'crashed', 'exhausted', 'rejected', 'internal-error'] as const).map(exitCodeOf),
     ).toEqual([0, 1, 1, 1, 1, 70]);

@@ -13,7 +13,7 @@ const changeEmail = (...addresses: string[]) =>
     SMTP_URL: 'smtp://127.0.0.1:1?from=dojo@example.test',
   });
 
-test('an operator frees a removed account’s address and gives it to another, and both changes are logged', async () => {
+test('an operator moves a removed account’s address to another, and the log shows both changes', async () => {
   const [holder, owner] = [await someActor(), await someActor()];
   await database().account.updateMany({ data: { emailConfirmedAt: new Date() } });
   await database().account.update({ where: { id: holder.id }, data: { removedAt: new Date() } });

@@ -15,7 +15,7 @@ test('the image builds and starts modules that exist', () => {
   expect(modules.filter((module) => !existsSync(join(root, module)))).toEqual([]);
 });
 
-test('the compose file passes on every setting but those that the image fixes, and no unknown one', () => {
+test('the compose file passes on exactly the settings that the image leaves open', () => {
   const passed = captures(read('compose.yaml'), /^ +([A-Z_]+): /gm).filter((name) => !name.startsWith('POSTGRES_'));
   expect([...passed, 'HOST', 'PORT', 'DATA_DIR'].toSorted()).toEqual(Object.keys(environment.shape).toSorted());
 });
@@ -24,7 +24,7 @@ test('neither data nor secrets get into an image', () => {
   expect(read('.dockerignore').split('\n')).toEqual(expect.arrayContaining(['.data*', '.env*', '.git']));
 });
 
-test('the unit starts the package’s command', () => {
+test('the systemd unit starts the package’s command', () => {
   const [command] = Object.keys(JSON.parse(read('package.json')).bin);
   expect(read('ops/deploy/quorum-dojo.service')).toMatch(new RegExp(`^ExecStart=.*/\\.bin/${command} start$`, 'm'));
 });

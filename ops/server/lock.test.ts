@@ -29,21 +29,21 @@ setInterval(() => {}, 1000);`;
 const holdElsewhere = () =>
   spawn(process.execPath, ['--input-type=module', '-e', holder, folder], { stdio: ['ignore', 'pipe', 'ignore'] });
 
-describe('the lock of a data directory', () => {
-  it('keeps a second start out, in one line that names the first', () => {
+describe('the data directory’s lock', () => {
+  it('the lock refuses a second start, in one line that names the first', () => {
     lockDataDirectory(folder);
     expect(() => lockDataDirectory(folder)).toThrow(OperatorError);
     expect(() => lockDataDirectory(folder)).toThrow(`is in use by another Quorum Dojo (process ${process.pid})`);
   });
 
-  it('can be taken again once it was given back, and leaves nothing behind', () => {
+  it('a released lock leaves no file, and can be taken again', () => {
     const unlock = lockDataDirectory(folder);
     unlock();
     lockDataDirectory(folder)();
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  it('holds while another process lives, and is void as soon as that is killed', async () => {
+  it('a lock holds while its process lives, and is void once that is killed', async () => {
     const other = holdElsewhere();
     await once(other.stdout, 'data');
     expect(() => lockDataDirectory(folder)).toThrow(`(process ${other.pid})`);
@@ -55,7 +55,7 @@ describe('the lock of a data directory', () => {
   });
 
   it.each([...new Set([process.platform, 'darwin'])])(
-    'is void on %s if a younger process has its number',
+    'a lock is void on %s if a younger process has its pid',
     (platform) => {
       writeFileSync(join(folder, 'lock'), JSON.stringify({ pid: process.pid, began: '1583401267' }));
       lockDataDirectory(folder, platform);
@@ -63,7 +63,7 @@ describe('the lock of a data directory', () => {
     },
   );
 
-  it('is void if an older version left it on macOS and another program has its number', async () => {
+  it('an older version’s lock on macOS is void if another program has its pid', async () => {
     const other = spawn('/bin/sh', ['-c', 'echo; read line']);
     await once(other.stdout, 'data');
     writeFileSync(join(folder, 'lock'), JSON.stringify({ pid: other.pid, began: '' }));
@@ -72,7 +72,7 @@ describe('the lock of a data directory', () => {
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  it('is void in a copy of the folder, but holds through a link and after a move', () => {
+  it('a lock is void in a copy of the folder, but holds through a link and after a move', () => {
     const [original, copy, link, moved] = ['original', 'copy', 'link', 'moved'].map((name) => join(folder, name));
     mkdirSync(original!);
     const unlock = lockDataDirectory(original!);
@@ -87,12 +87,12 @@ describe('the lock of a data directory', () => {
     expect(() => lockDataDirectory(original!)).toThrow('is in use');
   });
 
-  it('is void where it was cut off in the writing', () => {
+  it('a half-written lock is void', () => {
     writeFileSync(join(folder, 'lock'), '{"pi');
     lockDataDirectory(folder)();
   });
 
-  it('is won by one of many that find a void lock at the same moment', () => {
+  it('exactly one of many simultaneous starts takes over a void lock', () => {
     writeFileSync(join(folder, 'lock'), JSON.stringify({ pid: 1 << 30, began: '' }));
     const race = Array.from({ length: 6 }, () => 'node "$@" & ').join('');
     // The winner holds the lock until all have tried. Otherwise the last contender would find a stale lock and rightly

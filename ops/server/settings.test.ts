@@ -15,7 +15,7 @@ const refusal = (env: Record<string, string>) => {
 };
 
 describe('settings', () => {
-  it('need nothing: a site for this machine alone, with the built-in database', () => {
+  it('the defaults give a site for this machine alone, with the built-in database', () => {
     expect(readSettings({})).toMatchObject({
       host: '127.0.0.1',
       port: 3000,
@@ -28,14 +28,14 @@ describe('settings', () => {
     });
   });
 
-  it('take an empty variable for an unset one', () => {
+  it('an empty variable counts as unset', () => {
     expect(readSettings({ PORT: '', DATABASE_URL: '', PUBLIC_URL: '' })).toMatchObject({
       port: 3000,
       databaseUrl: undefined,
     });
   });
 
-  it('let the public address follow the port until it is set, and drop its trailing slash', () => {
+  it('the public address follows the port unless it is set, and loses a trailing slash', () => {
     expect(readSettings({ PORT: '8080' }).publicUrl).toBe('http://localhost:8080');
     expect(readSettings({ PUBLIC_URL: 'https://dojo.example.org/' }).publicUrl).toBe('https://dojo.example.org');
   });
@@ -51,12 +51,12 @@ describe('settings', () => {
     [{ TRUST_PROXY: 'yes' }, 'TRUST_PROXY must be 0 or 1.'],
     [{ AUTH_SECRET: 'short' }, 'AUTH_SECRET must be at least 32 characters.'],
     [{ JUDGE_CHILDREN: '0' }, 'JUDGE_CHILDREN must be between 1 and 64.'],
-  ])('refuse %j in one line that names the variable', (env, message) => {
+  ])('a start refuses %j in one line that names the variable', (env, message) => {
     expect(refusal(env)).toBe(message);
   });
 
   it.each(['/dojo', '/dojo/', ':8443/a/b', '/sign-in', '/?class=1', '/#dojo'])(
-    'refuse a public address that ends in %s, and say what to use instead',
+    'a start refuses a public address that ends in %s, and says what to use instead',
     (end) => {
       expect(refusal({ PUBLIC_URL: `https://example.org${end}` })).toMatch(
         /^PUBLIC_URL must end after the host and port: the site cannot run below a folder, so give it its own host name/,
@@ -69,23 +69,23 @@ describe('settings', () => {
     'HTTPS://Dojo.Example.org',
     'https://dojo.example.org:443//',
     'https://dojo.example.org\r',
-  ])('read the public address %j as a browser does', (typed) =>
+  ])('a start reads the public address %j as a browser does', (typed) =>
     expect(readSettings({ PUBLIC_URL: typed }).publicUrl).toBe('https://dojo.example.org'),
   );
 
-  it('never repeat a secret in a refusal', () => {
+  it('a refusal never repeats a secret', () => {
     expect(refusal({ AUTH_SECRET: 'hunter2' })).not.toContain('hunter2');
     expect(refusal({ DATABASE_URL: 'mysql://dojo:hunter2@db/dojo' })).not.toContain('hunter2');
   });
 
-  it('ask for a secret that all machines share where the database is shared', () => {
+  it('a shared database requires a secret that all machines share', () => {
     expect(refusal({ DATABASE_URL: 'postgresql://db/dojo' })).toMatch(/^AUTH_SECRET must be set when DATABASE_URL is/);
     expect(readSettings({ DATABASE_URL: 'postgresql://db/dojo', AUTH_SECRET: secret }).databaseUrl).toBe(
       'postgresql://db/dojo',
     );
   });
 
-  it('read the same once they are handed down to a process', () => {
+  it('a child process reads the same settings as its parent', () => {
     const settings = readSettings({
       PORT: '4000',
       SIGN_UP: 'closed',
@@ -99,14 +99,14 @@ describe('settings', () => {
   });
 });
 
-it('warns of an https address without a trusted proxy, as all visitors then share one address', () => {
+it('a start warns of an https address without a trusted proxy', () => {
   const warning = (env: Record<string, string>) => proxyWarning(readSettings(env));
   expect(warning({ PUBLIC_URL: 'https://dojo.example.org' })).toContain('TRUST_PROXY=1');
   expect(warning({ PUBLIC_URL: 'https://dojo.example.org', TRUST_PROXY: '1' })).toBeNull();
   expect(warning({})).toBeNull();
 });
 
-describe('a variable that the first release ignored stops no command', () => {
+describe('variables that the first release ignored', () => {
   it.each([
     [{ LOG_LEVEL: 'INFO' }, { logLevel: 'info' }],
     [{ LOG_LEVEL: 'Warning\r' }, { logLevel: 'warn' }],
@@ -115,7 +115,7 @@ describe('a variable that the first release ignored stops no command', () => {
       { LOG_LEVEL: '', DAILY_BACKUPS: '0' },
       { logLevel: 'info', dailyBackups: 0 },
     ],
-  ])('%j means %j', (env, meant) => {
+  ])('a start reads %j as %j', (env, meant) => {
     expect(readSettings(env)).toMatchObject(meant);
     expect(settingWarnings(env)).toEqual([]);
   });

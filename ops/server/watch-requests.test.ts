@@ -31,7 +31,7 @@ test('saves, files, streams and probes stay out of the log unless they fail', ()
   expect([level('/'), level('/', 200, 9000), level('/api/ready', 503)]).toEqual(['info', 'warn', 'debug']);
 });
 
-test('an error that a request causes is logged under the id that its answer carries', async () => {
+test('the log files a request’s error under the id that its answer carries', async () => {
   const lines: unknown[] = [];
   const write = (line: string): void => void lines.push(JSON.parse(line));
   const log = createLog('site', { level: 'info', readable: false, context: requestContext, write });

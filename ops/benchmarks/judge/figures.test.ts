@@ -8,14 +8,14 @@ test('the median is a value that was measured', () => {
   expect(worst([3, 8, 1])).toBe(8);
 });
 
-test('a figure is reached from the right side', () => {
+test('a figure meets its target only from the side that the target names', () => {
   const figure = { what: 'verdict', kata: '', unit: 'ms', value: 900 };
   expect(reached({ ...figure, target: { value: 1000, than: 'at most' } })).toBe(true);
   expect(reached({ ...figure, target: { value: 1000, than: 'at least' } })).toBe(false);
   expect(reached(figure)).toBeUndefined();
 });
 
-test('the table aligns figures to the right and says what is reached', () => {
+test('the table aligns figures to the right and says which targets are met', () => {
   expect(
     table([
       {

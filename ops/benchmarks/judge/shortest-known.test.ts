@@ -25,12 +25,12 @@ test('a counterexample is measured against the shortest known for its mutant and
   expect(timesTheShortest(known, 'raft', 'votes-twice.ts', violation('one-vote-per-term', 6))).toBe(1.5);
 });
 
-test('if none is known it may have two events, and a longer one needs a search', () => {
+test('a counterexample without a known shortest may have two events', () => {
   expect(timesTheShortest({}, 'raft', 'new.ts', violation('any', 2))).toBe(2);
   expect(timesTheShortest({}, 'raft', 'new.ts', violation('any', 3))).toBeGreaterThan(2);
 });
 
-test('what is kept has an event at least for every rule, and every code kata', () => {
+test('every code kata has shortest known lengths, each of at least one event', () => {
   const known = readShortestKnown();
   for (const { slug } of judgedKatas) expect(Object.keys(known)).toContain(slug);
   for (const slug of Object.keys(known)) expect(findKata(slug), slug).toBeDefined();

@@ -17,12 +17,12 @@ const worker = (ownMs: number, endedMs: number): Row => [2, 1, 'worker', ownMs, 
 const keeper: Row = [3, 2, 'sandbox', 10, 0];
 const sandbox = (ownMs: number): Row => [4, 3, 'sandbox', ownMs, 0];
 
-it('each part is charged for what its processes used since the last reading, new ones included', () => {
+it('the meter charges each part for its old and new processes since the last reading', () => {
   const after: Row[] = [worker(130, 0), keeper, sandbox(500), [5, 1, 'postgres', 70, 0]];
   expect(used([worker(100, 0), keeper, sandbox(300)], after)).toEqual({ worker: 30, sandbox: 200, postgres: 70 });
 });
 
-it('a sandbox that ends is charged once, and to the sandbox', () => {
+it('the meter charges an ended sandbox process once, and to the sandbox', () => {
   expect(used([worker(100, 0), keeper, sandbox(300)], [worker(100, 350)])).toEqual({ sandbox: 40 });
 });
 

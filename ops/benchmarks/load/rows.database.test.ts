@@ -11,7 +11,7 @@ import { findFaults } from './people/tally.ts';
 withServerDatabase();
 beforeAll(() => recordWrites(database()));
 
-it('the load benchmark sees each time that a worker takes a submission, and does not count its progress', async () => {
+it('the load benchmark counts each time a worker takes a job, but not its progress', async () => {
   const { learners } = await enrol(database(), 1);
   const accountId = learners[0]!;
   const { id: attemptId, kata } = await someAttempt(database(), accountId);
@@ -27,7 +27,7 @@ it('the load benchmark sees each time that a worker takes a submission, and does
   expect((await readStored(database(), learners)).jobs).toMatchObject([{ taken: 2 }]);
 });
 
-it('the load benchmark tells a draft that a later one replaced from a draft that was never committed', async () => {
+it('the load benchmark tells a replaced draft from one that was never committed', async () => {
   const { learners } = await enrol(database(), 1);
   const { id: attemptId } = await someAttempt(database(), learners[0]!);
   const row = (revision: number) => ({ revision, source: new TextEncoder().encode(`text ${revision}`) });

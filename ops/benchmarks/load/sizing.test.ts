@@ -12,7 +12,7 @@ function costs(given: Partial<Record<RequestKind, Partial<CpuTime>>>): Costs {
   return Object.fromEntries(requestKinds.map((kind) => [kind, costOf(kind)])) as Costs;
 }
 
-it('a class needs cores for its work and the headroom, and memory for each page process and slot', () => {
+it('the sizing gives a class cores with headroom, and memory per page process and slot', () => {
   // 600 calm learners load 20 pages and make 2 submissions a second: 1 core of pages, and 1.5 of sandbox.
   const measured = costs({ page: { pages: 50, generator: 900 }, submission: { sandbox: 750 } });
   expect(sizeFor(measured, 600, 'calm')).toEqual({
@@ -21,7 +21,7 @@ it('a class needs cores for its work and the headroom, and memory for each page 
   });
 });
 
-it('a class needs another machine if it fills one’s cores, its front, its worker or its page processes', () => {
+it('a class needs another machine once its cores, front, worker or page processes are full', () => {
   expect(sizeFor(costs({ submission: { sandbox: 900 } }), 4000, 'calm')).toMatchObject({ cores: 18, machines: 2 });
   expect(sizeFor(costs({ save: { front: 4 } }), 4000, 'calm')).toMatchObject({ cores: 6, machines: 3, slots: 3 });
   expect(sizeFor(costs({ run: { worker: 300 } }), 4000, 'calm')).toMatchObject({ cores: 4, machines: 2 });
@@ -33,7 +33,7 @@ it('a class needs cores for only one run in ten, because browsers play the other
   expect(sizeFor(costs({ run: { sandbox: 500 } }), 1200, 'calm').busyCores).toBe(0.5);
 });
 
-it('a comparison counts the site for a save, and everything but the sandbox for a job, five runs to three submissions', () => {
+it('a comparison counts the site for a save, and all but the sandbox for a job', () => {
   const own = costs({
     save: { front: 2, pages: 1, postgres: 9 },
     run: { worker: 40, sandbox: 99 },

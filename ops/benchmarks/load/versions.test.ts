@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { findCommit } from './versions.ts';
 import { root } from '#ops/build/root.ts';
 
-test.runIf(existsSync(join(root, '.git')))('--against takes this commit, and no unknown one', () => {
+test.runIf(existsSync(join(root, '.git')))('--against accepts this commit and refuses an unknown one', () => {
   expect(findCommit('HEAD')).toMatch(/^[0-9a-f]{7,}$/);
   expect(() => findCommit('no-such-commit')).toThrow('give --against one from git log');
 });

@@ -43,7 +43,7 @@ const review = (writingId: string, reviewerId: string) =>
 // A class day in the afternoon, and a night at a weekend.
 const moments = [new Date(2026, 2, 10, 15, 30), new Date(2026, 7, 16, 2, 5)];
 
-it.each(moments)('leaves an installation new, and has three to five of twenty learners stuck, at %s', (moment) =>
+it.each(moments)('a demo seeded at %s leaves set-up open, and has three to five of twenty learners stuck', (moment) =>
   withClock(moment, threeToFiveStuck),
 );
 
@@ -62,7 +62,7 @@ async function threeToFiveStuck(): Promise<void> {
   await removeDemo(database());
 }
 
-it('has wins that the site accepts', async () => {
+it('the site accepts the demo’s wins', async () => {
   await seedDemo(database(), { learners: 10 }, someApproaches);
   const wins = await database().win.findMany({ distinct: ['kata', 'level', 'moveCount'], include: { account: true } });
   expect(wins.length).toBeGreaterThan(5);
@@ -73,7 +73,7 @@ it('has wins that the site accepts', async () => {
   await removeDemo(database());
 });
 
-it('goes without a trace, whatever real people did in it', async () => {
+it('removing the demo leaves no trace, even after real people have used it', async () => {
   const [learner, instructor] = [await someActor(), await someActor(true)];
   const { attempt } = await submitted(learner, new Date());
   const text = {

@@ -18,12 +18,12 @@ const termAt = (now: Date, size: { learners: number; submissions?: number } = { 
 const monday = new Date(2026, 2, 2, 9, 30);
 const moments = [monday, new Date(2026, 2, 3, 0, 5), new Date(2026, 2, 7, 23, 50), new Date(2026, 9, 26, 12, 0)];
 
-describe.each(moments)('a term that is told on %s', (now) => {
+describe.each(moments)('a demo term seeded on %s', (now) => {
   const rows = termAt(now);
   const attempts = new Map(rows.attempts.map((attempt) => [attempt.id, attempt]));
   const byLearner = [...Map.groupBy(rows.attempts, ({ accountId }) => accountId).values()];
 
-  it('lets nobody sit at two things at once, and numbers their attempts of each kata', () => {
+  it('a learner’s attempts never overlap, and are numbered per kata', () => {
     for (const own of byLearner) {
       for (const [index, { startedAt }] of own.entries())
         expect(+startedAt).toBeGreaterThanOrEqual(index === 0 ? 0 : +own[index - 1]!.endedAt!);
@@ -32,7 +32,7 @@ describe.each(moments)('a term that is told on %s', (now) => {
     }
   });
 
-  it('has everything happen before now', () => {
+  it('everything in the term happens in the past', () => {
     const latest = (dates: readonly unknown[]): number =>
       dates.reduce<number>((most, date) => Math.max(most, +(date as Date)), 0);
     expect(latest(rows.attempts.map(({ startedAt, endedAt }) => endedAt ?? startedAt))).toBeLessThan(+now);
@@ -43,7 +43,7 @@ describe.each(moments)('a term that is told on %s', (now) => {
     expect(latest(rows.spottings.map(({ answeredAt }) => answeredAt))).toBeLessThan(+now);
   });
 
-  it('has work handed in within its attempt, and drafts saved in their order', () => {
+  it('submissions fall within their attempt, and drafts are saved in order', () => {
     for (const { attemptId, createdAt } of rows.submissions) {
       const { startedAt, endedAt } = attempts.get(attemptId)!;
       expect(createdAt > startedAt && (endedAt == null || createdAt <= endedAt)).toBe(true);
@@ -55,19 +55,19 @@ describe.each(moments)('a term that is told on %s', (now) => {
     }
   });
 
-  it('leaves open only what has time left', () => {
+  it('only attempts with time left stay open', () => {
     const open = rows.attempts.filter(({ endedAt }) => endedAt === null);
     expect(open).toHaveLength(4);
     for (const { deadlineAt } of open) expect(+deadlineAt!).toBeGreaterThan(+now);
   });
 });
 
-it('has learners in every language', () => {
+it('the demo has learners in every language', () => {
   const languages = new Set(termAt(monday).submissions.map(({ program }) => program.language));
   expect(languages).toEqual(new Set(['typescript', 'javascript', 'python']));
 });
 
-it('is the same all day, but for those who are at work', () => {
+it('the demo stays the same all day, except for the learners at work', () => {
   const past = (now: Date): unknown => {
     const { attempts, submissions, reviews } = termAt(now);
     const ended = attempts.filter(({ endedAt }) => endedAt !== null);
@@ -80,7 +80,7 @@ it('is the same all day, but for those who are at work', () => {
   expect(past(new Date(2026, 2, 2, 23, 0))).toEqual(past(monday));
 });
 
-it('has about as many submissions as are asked for', () => {
+it('the demo has about as many submissions as the operator asks for', () => {
   const { length } = termAt(monday, { learners: 100, submissions: 6000 }).submissions;
   expect(length).toBeGreaterThan(5400);
   expect(length).toBeLessThan(6600);

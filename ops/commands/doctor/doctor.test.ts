@@ -26,25 +26,21 @@ function withoutNamespaces(): { PATH: string } {
   return { PATH: `${folder}${delimiter}${process.env.PATH}` };
 }
 
-test(
-  'without namespaces the doctor names the open walls, finds Python’s whole, and leaves the data directory as it was',
-  { timeout: 120_000 },
-  () => {
-    const DATA_DIR = temporaryFolder();
-    const { status, stdout } = run('ops/commands/doctor.ts', ['--json'], { ...withoutNamespaces(), DATA_DIR });
-    const { walls } = JSON.parse(stdout) as Diagnosis;
-    const open = walls.filter(({ holds }) => !holds);
-    expect(walls.filter(({ name }) => name.startsWith('Python'))).toMatchObject(
-      ['Python runs', 'Python’s guard', 'Python cut off', 'Python’s heap'].map((name) => ({ name, holds: true })),
-    );
-    expect(open.map(({ name }) => name)).toEqual(expect.arrayContaining(['Network namespace', 'Parser cut off']));
-    expect(open.filter(({ remedy }) => !remedy)).toEqual([]);
-    expect(status).toBe(2);
-    expect(readdirSync(DATA_DIR)).toEqual([]);
-  },
-);
+test('the doctor names the walls that are open without namespaces, and changes no data', { timeout: 120_000 }, () => {
+  const DATA_DIR = temporaryFolder();
+  const { status, stdout } = run('ops/commands/doctor.ts', ['--json'], { ...withoutNamespaces(), DATA_DIR });
+  const { walls } = JSON.parse(stdout) as Diagnosis;
+  const open = walls.filter(({ holds }) => !holds);
+  expect(walls.filter(({ name }) => name.startsWith('Python'))).toMatchObject(
+    ['Python runs', 'Python’s guard', 'Python cut off', 'Python’s heap'].map((name) => ({ name, holds: true })),
+  );
+  expect(open.map(({ name }) => name)).toEqual(expect.arrayContaining(['Network namespace', 'Parser cut off']));
+  expect(open.filter(({ remedy }) => !remedy)).toEqual([]);
+  expect(status).toBe(2);
+  expect(readdirSync(DATA_DIR)).toEqual([]);
+});
 
-test('without namespaces a right solution passes all the same', { timeout: 120_000 }, () => {
+test('a correct solution passes on a machine without namespaces', { timeout: 120_000 }, () => {
   const solution = join(root, 'content/katas/idempotent-payments/solutions/plain.js');
   expect(
     run('ops/commands/grade.ts', ['idempotent-payments', solution, '--schedules', '20'], withoutNamespaces()),
@@ -60,7 +56,7 @@ test('the doctor refuses a flag that it does not know, in one line', { timeout: 
 
 const machine = { platform: 'linux', root: false, refusal: undefined } as const;
 
-test('the doctor is content where every wall holds', () => {
+test('the doctor reports success if every wall holds', () => {
   const diagnosis = diagnose([{ name: 'No signals', holds: true, note: 'None.' }], machine);
   expect(exitCodeOf(diagnosis)).toBe(0);
   expect(inWords(diagnosis)).toContain('holds  No signals  None.');
@@ -70,7 +66,7 @@ test.each([
   [{ refusal: 'unshare: Operation not permitted' }, 'Allow user namespaces'],
   [{ refusal: 'setpriv is not installed' }, 'Install util-linux'],
   [{ platform: 'darwin' }, 'run the workers on Linux'],
-] as const)('on a machine with %o the advice is: %s', (differences, advice) => {
+] as const)('the doctor tells a machine with %o: %s', (differences, advice) => {
   const open = ['No signals', 'Network namespace'].map((name) => ({ name, holds: false, note: '' }));
   const words = inWords(diagnose(open, { ...machine, ...differences }));
   expect(words).toContain('No signals, Network namespace:');

@@ -15,7 +15,7 @@ const citing = (trace: Trace, causes: number[], cited?: number[]): Counterexampl
 });
 const table = (trace: Trace, causes: number[]) => tableOf(citing(trace, causes), painter(false));
 
-test('a sentence numbers its events in its own order, and an event cited twice keeps its number', () => {
+test('a message numbers its events in the order that it first cites them', () => {
   const counterexample = citing({ nodes: 1, events: [] }, [5, 2, 5], [1, 4, 7]);
   expect(markedSentence('A, B, A.', counterexample)).toBe('A [1], B [2], A [1].');
 });
@@ -53,7 +53,7 @@ test('a long table keeps every cited event, and says where it leaves others out'
   expect(lines.at(-1)).toBe('  2  99  Request A  local');
 });
 
-test('a handler’s answer has a row that says so', () => {
+test('a table gives a handler’s answer its own row', () => {
   const trace = { nodes: 1, events: [{ at: 136, node: 0, kind: 'local' as const, state: { answer: 201 } }] };
   const counterexample = { seed: 1, schedule: [], violatedAt: 0, causes: [0], shrunkFrom: 1, trace };
   expect(tableOf(counterexample, (_, text) => text)[1]).toMatch(/136 +0 +answer +answer 201$/);

@@ -20,7 +20,7 @@ const grade = (...args: string[]): Promise<{ code: number; stdout: string; stder
     );
   });
 
-test('the command says what went wrong, that there was no sandbox, and how to repeat the run', async () => {
+test('grade --exec reports the failure, the missing sandbox and how to repeat the run', async () => {
   const { code, stdout } = await grade('raft-election', '--exec', "echo 'no compiler' >&2; exit 4");
   expect(code).toBe(1);
   expect(stdout).toMatch(/^○ Crashed: Your program exited with code 4/);
@@ -30,15 +30,18 @@ test('the command says what went wrong, that there was no sandbox, and how to re
   expect(stdout).toContain(`grade -- raft-election --exec 'echo '\\''no compiler'\\'' >&2; exit 4' --seed ${seed}\n`);
 });
 
-test.runIf(isFull)('a pass as JSON stands alone, names the unchecked rule beside it, and can be replayed', async () => {
-  const command = wrapping('idempotent-payments', kataFile('idempotent-payments', 'solutions/plain.js'));
-  const { code, stdout, stderr } = await grade('idempotent-payments', '--exec', command, '--json');
-  expect([code, JSON.parse(stdout).kind]).toEqual([0, 'passed']);
-  expect(stderr).toMatch(/Not checked, because the judge has no source: .*handler-under-30-lines/);
-  const again = await grade('--exec', command, '--replay', scratchFile('verdict.json', stdout));
-  expect(again).toMatchObject({ code: 0, stdout: expect.stringMatching(/^● Replayed[^]*stale-claim-recovered/) });
-  expect(again.stderr).not.toContain('suite has changed');
-});
+test.runIf(isFull)(
+  'grade --exec --json prints a replayable pass, and names the unchecked rule separately',
+  async () => {
+    const command = wrapping('idempotent-payments', kataFile('idempotent-payments', 'solutions/plain.js'));
+    const { code, stdout, stderr } = await grade('idempotent-payments', '--exec', command, '--json');
+    expect([code, JSON.parse(stdout).kind]).toEqual([0, 'passed']);
+    expect(stderr).toMatch(/Not checked, because the judge has no source: .*handler-under-30-lines/);
+    const again = await grade('--exec', command, '--replay', scratchFile('verdict.json', stdout));
+    expect(again).toMatchObject({ code: 0, stdout: expect.stringMatching(/^● Replayed[^]*stale-claim-recovered/) });
+    expect(again.stderr).not.toContain('suite has changed');
+  },
+);
 
 test.each(byDepth(['SIGKILL'], ['SIGKILL', 'SIGINT', 'SIGTERM', 'SIGHUP']) as NodeJS.Signals[])(
   '%s leaves no process and no file',
@@ -60,11 +63,11 @@ test.each([
   [['--exec', 'true'], 'Usage:'],
   [['raft', '--exec', 'true'], 'Cannot grade kata "raft"'],
   [['raft-election', '--exec', 'true', '--part', 'process'], 'has no part'],
-])('%j is refused', async (args, words) => {
+])('grade --exec refuses %j', async (args, words) => {
   await expect(readCommand(args)).rejects.toThrow(words);
 });
 
-test('a kata without a facade is refused', async () => {
+test('grade --exec refuses a kata without a facade', async () => {
   await expect(gradeExec({ kata: 'election-on-etcd', command: 'true' }, [])).rejects.toThrow(
     /Choose one of: logical-clocks/,
   );

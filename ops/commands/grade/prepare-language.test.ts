@@ -4,7 +4,7 @@ import { NoGo } from '#ops/build/find-go.ts';
 import { prepareLanguage } from './prepare-language.ts';
 import { UsageError } from './exit-code.ts';
 
-test('a missing Go is the user’s to mend, a failed build is not, and nothing is downloaded', async () => {
+test('grade downloads no Go, and treats only a missing Go as a usage error', async () => {
   const ensureGo = vi
     .fn()
     .mockRejectedValueOnce(new NoGo('found no Go.'))

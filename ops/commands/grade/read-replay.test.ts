@@ -40,33 +40,36 @@ test.each([
   ['below npm’s own lines', `\n> quorum-dojo@0.1.0 grade\n> exec node\n\n${failed}\n`],
   ['indented', JSON.stringify(JSON.parse(failed), null, 2)],
   ['exported by the site', writeExecution({ ...origin, invariant: 'first', ...counterexample(5) })],
-])('finds the first counterexample in a file %s', (_, text) => {
+])('--replay finds the first counterexample in a file %s', (_, text) => {
   expect(replayIn(text)).toEqual(first);
 });
 
-test('finds the counterexample of a named rule, and that of a crash', () => {
+test('--replay finds the counterexample for a named rule or a crash', () => {
   expect(replayIn(failed, 'second').seed).toBe(6);
   const crashed = verdict({ kind: 'crashed', error: 'Error', counterexample: counterexample(7) });
   expect(replayIn(crashed)).toEqual({ seed: 7, schedule: first.schedule });
 });
 
-test('keeps the part that an exported execution was judged on', () => {
+test('--replay keeps the part on which an exported execution was judged', () => {
   expect(parseSaved(writeExecution({ ...origin, part: 'process', ...counterexample(5) }), 'v.json').part).toBe(
     'process',
   );
 });
 
-test('says which rules it can replay', () => {
+test('--replay says which rules it can replay', () => {
   expect(() => replayIn(failed, 'third')).toThrow('for the rule "third". Choose one of: first, second.');
 });
 
 test.each([
   ['a pass', verdict({ kind: 'passed', bonus: [], bonusViolations: [], sample: trace })],
   ['a sample', writeExecution({ ...origin, causes: [], trace })],
-])('says that %s has no counterexample', (_, text) => {
+])('--replay says that %s has no counterexample', (_, text) => {
   expect(() => replayIn(text)).toThrow('v.json has no counterexample to replay.');
 });
 
-test.each(['', '{}', '○ Failed: 1 rule broken.', failed.slice(0, -20)])('says that %j is no verdict', (text) => {
-  expect(() => replayIn(text)).toThrow('v.json is neither a verdict nor an execution.');
-});
+test.each(['', '{}', '○ Failed: 1 rule broken.', failed.slice(0, -20)])(
+  '--replay says that %j is not a verdict',
+  (text) => {
+    expect(() => replayIn(text)).toThrow('v.json is neither a verdict nor an execution.');
+  },
+);

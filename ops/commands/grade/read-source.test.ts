@@ -6,14 +6,14 @@ import { decodeSource, readSource, whyUnreadable } from './read-source.ts';
 const source = "// Zoë’s clock – “café”\r\n\u00A0export const zähler = '€';\r\n";
 
 test.each(['utf-16le', 'utf-16be', 'utf-32le', 'utf-32be'])(
-  'a solution in %s is read, with or without a mark',
+  'grade reads a solution in %s, with or without a byte order mark',
   (encoding) => {
     expect(decodeSource(iconv.encode(source, encoding, { addBOM: true }))).toBe(source);
     expect(decodeSource(iconv.encode(source, encoding, { addBOM: false }))).toBe(source);
   },
 );
 
-test('a solution in UTF-16 is read even if it starts with a long Chinese comment', () => {
+test('grade reads UTF-16 that starts with a long Chinese comment', () => {
   const commented = `// ${'逻辑时钟'.repeat(600)}\n${source}`;
   expect(decodeSource(iconv.encode(commented, 'utf-16le', { addBOM: true }))).toBe(commented);
 });
@@ -23,7 +23,7 @@ test('a solution in windows-1252 keeps its letters', () => {
 });
 
 test.each(['', source, `\uFEFF${source}`, '// \uFFFD'])(
-  'valid UTF-8 is left as it is, so its seed stays the same: %j',
+  'the valid UTF-8 %j stays unchanged, and so keeps its seed',
   (text) => {
     expect(decodeSource(Buffer.from(text))).toBe(text);
   },
@@ -49,10 +49,10 @@ test.each([
   expect(decodeSource(iconv.encode(text, encoding))).toBe(text);
 });
 
-test('an unknown encoding in a coding line is named', () => {
+test('grade names an unknown encoding in a coding line', () => {
   expect(() => decodeSource(Buffer.from('# coding: klingon\n# Zoë', 'latin1'))).toThrow('unknown encoding klingon');
 });
 
-test('a folder is called a folder', async () => {
+test('grade says so if the path is a folder', async () => {
   expect(await readSource(tmpdir()).catch(whyUnreadable)).toBe('it is a folder (EISDIR)');
 });

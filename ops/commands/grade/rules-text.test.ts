@@ -5,7 +5,7 @@ import { verdictText } from './verdict-text.ts';
 
 const textOf = (verdict: Verdict): string => verdictText(verdict, { colours: false });
 
-test('a failure counts every broken rule, and names those without a counterexample and those not reached', () => {
+test('a failure counts all broken rules, and names those not shown or not reached', () => {
   const rules = [ruleThat('broken', 'a'), ruleThat('broken', 'b'), ruleThat('not-reached', 'c'), ruleThat('held', 'd')];
   const text = textOf(failedWith(rules, ['a']));
   expect(text).toContain('Failed: 2 rules broken.');
@@ -14,7 +14,7 @@ test('a failure counts every broken rule, and names those without a counterexamp
   );
 });
 
-test('a pass names a missed bonus as missed and a held one as held', () => {
+test('a pass says which bonuses held and which were missed', () => {
   const rules = [
     ruleThat('held', 'a'),
     ruleThat('held', 'b'),

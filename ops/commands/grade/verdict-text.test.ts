@@ -48,7 +48,7 @@ const failed: Verdict = {
   ],
 };
 
-test('a failure shows its line, its message and its events as a table, and nothing that drives a terminal', () => {
+test('a failure shows its line, message and events, without terminal control codes', () => {
   expect(verdictText(failed, { colours: false })).toBe(
     `○ Failed: 1 rule broken.
 
@@ -65,7 +65,7 @@ clock-goes-up at line 12
 
 const linesOf = (verdict: Verdict): string[] => verdictText(verdict, { colours: false }).split('\n').filter(Boolean);
 
-test('the harm comes first, and then the rule at which the mistake starts, each under its title', () => {
+test('a failure shows the harm first, then the rule at which the mistake starts', () => {
   const ids = ['cause', 'other', 'harm'];
   const verdict = failedWith(
     ids.map((id) => ruleThat('broken', id)),
@@ -116,7 +116,7 @@ test('a pass of one part says so', () => {
   expect(linesOf(verdict)[0]).toBe('● Passed: 1 rule held. This pass covers the clock rules only.');
 });
 
-test('colours are used only where they are wanted', () => {
+test('a verdict has colours only on request', () => {
   expect(verdictText(failed, { colours: true })).toContain('\u001b[31m○ Failed\u001b[39m');
 });
 
@@ -132,6 +132,6 @@ test.each([
   [{ kind: 'crashed', error: 'TypeError: no', line: 3 }, '○ Crashed at line 3: TypeError: no'],
   [{ kind: 'rejected', reason: 'syntax', message: 'No.', line: 1, column: 2 }, '○ Not judged at line 1, column 2: No.'],
   [{ kind: 'internal-error', id: 'x' }, '○ Internal error: the judge failed, not your solution. Reference: x.'],
-] as const)('%o begins with its kind', (ending, first) => {
+] as const)('the text for the verdict %o begins with its kind', (ending, first) => {
   expect(verdictText({ ...provenance, ...ending } as Verdict, { colours: false }).split('\n')[0]).toBe(first);
 });

@@ -14,7 +14,7 @@ const imported = (words: number, terminal = script, confirmed = false) =>
   store(database(), { incident: github, report: reportOf(words), confirmed }, terminal);
 const shown = () => show(database(), github.slug);
 
-it('lets a script import a short report, and again, with a warning', async () => {
+it('a script can import a short report repeatedly, and gets a warning', async () => {
   await imported(120);
   expect(await imported(120)).toMatch(/^Stored “Report”, 120 words, for GitHub/);
   expect(script.warn).toHaveBeenCalledWith(expect.stringContaining('only 120 words'));
@@ -22,7 +22,7 @@ it('lets a script import a short report, and again, with a warning', async () =>
   expect(await list(database())).toMatch(/^\d{4}-\d\d-\d\d {2}github-2018-10-21 +https:\S+$/m);
 });
 
-it('replaces a good text with a poor one only after a yes', async () => {
+it('a poor text replaces a good one only if the operator confirms', async () => {
   await imported(900);
   for (const terminal of [script, answering(false)]) await expect(imported(120, terminal)).rejects.toThrow('add --yes');
   expect(await shown()).toContain('900 words');
@@ -31,7 +31,7 @@ it('replaces a good text with a poor one only after a yes', async () => {
   expect(await imported(120, script, true)).toContain('120 words');
 });
 
-it('removes a text', async () => {
+it('an operator removes a stored text', async () => {
   await imported(900);
   await remove(database(), github.slug);
   await expect(shown()).rejects.toThrow('No report is stored');

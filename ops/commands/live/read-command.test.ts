@@ -32,7 +32,7 @@ describe('the live command', () => {
     [['idempotent-payments', 'mine.go'], 'Cannot run mine.go: live runs only TypeScript and JavaScript.'],
     [['election-on-etcd', 'mine.txt'], 'Cannot run mine.txt. Use one of these extensions: .ts'],
     [['election-on-etcd', 'missing.ts'], 'Cannot read missing.ts: no such file (ENOENT).'],
-  ])('refuses %j', async (args, words) => {
+  ])('live refuses %j', async (args, words) => {
     expect(await refusalOf(args)).toContain(words);
   });
 
@@ -46,7 +46,7 @@ describe('the live command', () => {
     ['election-on-zookeeper', [debianJar], 'Cannot find Java, which ZooKeeper needs. Install the package default-jre'],
     ['payments-on-redis', [], 'Cannot find redis-server on PATH. Install the package redis-server'],
     ['payments-on-redis', ['/opt/bin/redis-server'], 'is Redis 8.2.1, which lacks IFEQ and DELEX. Install'],
-  ])('names the package that %s needs on a machine with only %j', async (kata, files, words) => {
+  ])('live names the package that %s needs on a machine with only %j', async (kata, files, words) => {
     expect(await refusalOf([kata, file], machineWith(...files))).toContain(words);
   });
 
@@ -56,7 +56,7 @@ describe('the live command', () => {
     ['election-on-zookeeper', ['/usr/bin/java', debianJar, '/opt/bin/zkServer.sh'], '/opt/lib/*'],
     ['payments-on-redis', ['/opt/bin/redis-server', '/usr/bin/redis-server'], '/usr/bin/redis-server'],
     ['idempotent-payments', [], 'the built-in one'],
-  ])('runs %s on a machine with %j against %s', async (kata, files, path) => {
+  ])('live runs %s on a machine with %j against %s', async (kata, files, path) => {
     const command = await readCommand([kata, file, '--json'], machineWith(...files));
     expect(command).toMatchObject({ kata, language: 'typescript', json: true, installed: { path } });
   });

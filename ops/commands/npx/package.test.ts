@@ -24,11 +24,11 @@ describe('the command', () => {
     ['start', { DATA_DIR: 'mine' }, '/class/mine'],
     ['start --data /given', { DATA_DIR: 'mine' }, '/given'],
     ['--data=given backup file', {}, '/class/given'],
-  ])('keeps the data of "%s" with %o in %s', (line, env, folder) => {
+  ])('the command "%s" with %o keeps its data in %s', (line, env, folder) => {
     expect(read(line, env).env.DATA_DIR).toBe(folder);
   });
 
-  it('takes its own flags and leaves the others to the module', () => {
+  it('the command takes its own flags and passes the others on', () => {
     expect(read('start --port 4000 web')).toMatchObject({ args: ['ops/start.ts', 'web'], env: { PORT: '4000' } });
     expect(read('grade raft-election a.ts --seed 7')).toMatchObject({
       needs: 'judge',
@@ -45,36 +45,36 @@ describe('the command', () => {
     ['start --prot 1', 'usage: npx quorum-dojo start'],
     ['start --data node_modules/quorum-dojo/.data', 'an upgrade would delete'],
     ['start --data /home/dojo/programs/data', 'an upgrade would delete'],
-  ])('refuses "%s" before it installs anything', (line, words) => {
+  ])('the command refuses "%s" before it installs anything', (line, words) => {
     expect(read(line)).toEqual({ kind: 'mistake', message: expect.stringContaining(words) });
   });
 
-  it('does not guess which of two databases to restore into', () => {
+  it('the command does not guess which of two databases to restore into', () => {
     expect(read('restore file --data given', { DATABASE_URL: 'postgresql://own' }).kind).toBe('mistake');
   });
 
-  it('runs the same modules as the npm scripts of the same names', () => {
+  it('each command runs the same module as the npm script with its name', () => {
     for (const name of Object.keys(commands))
       expect(manifest.scripts[name]).toBe(`exec node ops/bootstrap.cjs ${commands[name].runs.join(' ')}`);
   });
 });
 
 describe('the package', () => {
-  it('makes npm install nothing else, even from a git URL', () => {
+  it('npm installs no dependencies with the package, even from a git URL', () => {
     // With any of these scripts, npm installs all of a git package's libraries just to pack it.
     const eager = ['build', 'preinstall', 'install', 'postinstall', 'prepack', 'prepare'];
     expect(eager.filter((name) => name in manifest.scripts)).toEqual([]);
     expect(manifest.dependencies).toBeUndefined();
   });
 
-  it('holds everything that the site is built from', () => {
+  it('the package holds all of the site’s sources', () => {
     const inputs = [prismaClient, ruleWords, site()].flatMap((product) => product.inputs);
     // npm packs a lockfile only if a field such as `browser` names it.
     const packed = [...manifest.files, manifest.browser, 'node_modules'];
     expect(inputs.filter((input) => !packed.includes(input.split('/')[0]))).toEqual([]);
   });
 
-  it('copies what Python is built from, but no memory image', () => {
+  it('a working copy gets Python’s sources, but no memory image', () => {
     const files: string[] = sourcesOf(root);
     const kata = ['api.pyi', 'python/driver.py', 'words/python.json'].map(
       (file) => `content/katas/raft-election/${file}`,
@@ -83,7 +83,7 @@ describe('the package', () => {
     expect(files.filter((file) => /\.(image|wasm)$/.test(file))).toEqual([]);
   });
 
-  it('gives the judge its libraries’ own libraries, and nothing of the site', () => {
+  it('the judge’s copy gets its libraries with their dependencies, and none of the site’s', () => {
     const paths = Object.keys(judgeLock(json('package-lock.json')).packages);
     expect(paths).toEqual(
       expect.arrayContaining([
@@ -95,7 +95,7 @@ describe('the package', () => {
     expect(paths.filter((path) => /next|prisma|postgres|monaco|pyright|etcd|grpc|zookeeper/.test(path))).toEqual([]);
   });
 
-  it('gives live the servers’ clients, and no sandbox', () => {
+  it('the copy for live runs gets the servers’ clients, and no sandbox', () => {
     expect(read('live election-on-etcd a.ts').needs).toBe('live');
     const paths = Object.keys(judgeLock(json('package-lock.json'), 'live').packages);
     const clients = ['@grpc/grpc-js', 'node-zookeeper-client', '@redis/client', 'pg-protocol'];
@@ -104,7 +104,7 @@ describe('the package', () => {
   });
 });
 
-it('removes old working copies, but not the last two, one in use, or anything that it did not make', () => {
+it('cleaning up spares the last two working copies, those in use and other people’s files', () => {
   const programs = mkdtempSync(join(tmpdir(), 'quorum-dojo-copies-'));
   onTestFinished(() => rmSync(programs, { recursive: true }));
   const gone = spawnSync('true').pid;

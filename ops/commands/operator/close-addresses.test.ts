@@ -8,6 +8,6 @@ it.each([
   ['ada@example.or', ['ada@example.org', 'ida@example.org']],
   ['grace', ['grace@example.org']],
   ['somebody@example.com', []],
-])('takes %s for %j', (typed, close) => {
+])('the mistyped address %s gets the suggestions %j', (typed, close) => {
   expect(closeAddresses(typed, addresses)).toEqual(close);
 });

@@ -22,7 +22,7 @@ test('a built toolchain switches nothing on until the operator adds Go @go', { t
   expect(goStateOf(place)).toEqual({ kind: 'not-added' });
 });
 
-test('Ctrl-C adds nothing', async () => {
+test('an interrupted add-language adds nothing', async () => {
   const place = somePlace();
   const said: string[] = [];
   await expect(addLanguage('go', place, (line) => said.push(line), AbortSignal.abort())).rejects.toThrow('aborted');
@@ -45,14 +45,14 @@ test.each([
   await expect(addLanguage(language, somePlace(variable), quiet, running)).rejects.toThrow(sentence);
 });
 
-test('a data directory that cannot be written is refused before the build', async () => {
+test('add-language refuses an unwritable data directory before it builds', async () => {
   const file = join(somePlace().dataDir, 'file');
   writeFileSync(file, '');
   const place = { dataDir: join(file, 'data'), addedLanguages: undefined };
   await expect(addLanguage('go', place, quiet, running)).rejects.toThrow('cannot use the data directory');
 });
 
-test('the variable overrides the recorded choice', () => {
+test('ADDED_LANGUAGES overrides the recorded choice', () => {
   const { dataDir } = somePlace();
   writeAddedLanguages(dataDir, ['go']);
   const read = (addedLanguages: string | undefined) => readAddedLanguages({ dataDir, addedLanguages });

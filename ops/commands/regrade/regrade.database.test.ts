@@ -69,7 +69,7 @@ const outcomeOf = async (id: string) =>
   (await database().submission.findUniqueOrThrow({ where: { id }, select: { outcome: true } })).outcome;
 const clocksStanding = async (actor: Actor) => (await selectStanding(actor)).requirements[0]!.evidence[0];
 
-it('a right program that an older suite failed gains a pass, counted from when it was handed in', async () => {
+it('a correct program that an older suite failed gains a pass, dated at its submission', async () => {
   const actor = await someActor();
   const { id: attempt } = await started(actor, 'timed');
   const id = await failed(actor, right);
@@ -100,7 +100,7 @@ it('a right program that an older suite failed gains a pass, counted from when i
 
 const processAlone = right.slice(0, right.indexOf('export function'));
 
-it('a failure from memory gains a pass of `Process`, which the part’s own suite judges once', async () => {
+it('a from-memory failure gains a pass for `Process`, judged once by that part’s suite', async () => {
   const [remembering, timed] = [await someActor(), await someActor()];
   await started(remembering, 'from-memory');
   await started(timed, 'timed');
@@ -144,7 +144,7 @@ it('a pass of an older suite stays, even if the program would fail today', async
   expect(await addPass(database(), id)).toBe(false);
 });
 
-it('an attempt that was given up after a wrong verdict counts, and one that was given up after a pass does not', async () => {
+it('an abandoned attempt counts if it ended after a wrong verdict, but not after a pass', async () => {
   const giveUp = async (passedBefore: boolean) => {
     const actor = await someActor();
     const { id: attempt } = await started(actor, 'timed');
@@ -166,7 +166,7 @@ it('an attempt that was given up after a wrong verdict counts, and one that was 
   expect(await clocksStanding(deliberate)).toMatchObject({ counting: { kind: 'does-not-count', why: 'given-up' } });
 });
 
-it('a failure of the judge itself changes nothing, is told, and is tried again', async () => {
+it('a regrade reports an internal error, changes nothing and tries again next time', async () => {
   const actor = await someActor();
   await started(actor, 'timed');
   const id = await failed(actor, right);
@@ -179,7 +179,7 @@ it('a failure of the judge itself changes nothing, is told, and is tried again',
   await addPass(database(), id);
 });
 
-it('a regrade that is stopped goes on with what is left, where a pass counts first', async () => {
+it('an interrupted regrade resumes, and starts with the submissions that count', async () => {
   const [practising, competing] = [await someActor(), await someActor()];
   await started(practising, 'practice');
   await started(competing, 'timed');

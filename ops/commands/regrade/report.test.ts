@@ -15,7 +15,7 @@ const failure: StoredFailure = {
 };
 const nothing = { judged: 0, left: 0, unjudged: [], gains: [] };
 
-it('an operator reads who gains a pass, in what, and what the old verdict had said', () => {
+it('the report names who gains which pass, and what the old verdict said', () => {
   expect(
     reportText({
       ...nothing,
@@ -35,13 +35,13 @@ Rejudged 12 submissions. 2 passes for 1 learner.`,
   );
 });
 
-it('what a learner’s program threw stays on its line of the terminal', () => {
+it('a learner’s error message stays on one line of the report', () => {
   const said = `\u001b[2J\nAdded 9 passes.${'!'.repeat(1000)}`;
   const lines = reportText({ ...nothing, gains: [{ ...failure, said }] }).split('\n');
   expect(lines[2]).toMatch(/^ {4}was {3}failed: Added 9 passes\.!+…$/);
 });
 
-it('a failure of the judge and an early end are told', () => {
+it('the report mentions internal errors and an early end', () => {
   const text = reportText({ ...nothing, judged: 1, left: 1, unjudged: ['01a2'] });
   expect(text).toContain('The judge hit an internal error on 1 submission');
   expect(text).toContain('Stopped with 1 submission left.');

@@ -58,20 +58,20 @@ test.each([
   [0, passed],
   [1, failedWith([ruleThat('broken', 'one')], ['one'])],
   [70, internalErrorVerdict({ id, kata: 'logical-clocks' })],
-])('waits for a verdict, prints it as grade does and exits with %i', async (exitCode, verdict) => {
+])('submit waits for the verdict, prints it as grade does and exits with %i', async (exitCode, verdict) => {
   const { code, out, err, site } = await run([accepted, judged(null), judged(verdict)], usual, { colours: true });
   expect([code, out]).toEqual([exitCode, verdictText(verdict, { colours: true })]);
   expect(err).toBe(`Submitted as practice: ${site}/submissions/${id}\n`);
 });
 
-test('reads a file as PowerShell saves it', async () => {
+test('submit reads a file that PowerShell saved', async () => {
   const source = '# Zoë\r\nclass Process: ...\r\n';
   const file = saved('My Clocks.PY', Buffer.from(`\uFEFF${source}`, 'utf16le'));
   const { bodies } = await run([accepted, judged(passed)], ['logical-clocks', file]);
   expect(JSON.parse(bodies[0]!)).toMatchObject({ language: 'python', source });
 });
 
-test('repeats its key through an outage, and submits nothing more once it has an id', async () => {
+test('submit repeats its key during an outage, and stops sending once it has an id', async () => {
   const { code, bodies } = await run([cut, answer(502, ''), accepted, cut, answer(429, ''), judged(passed)]);
   expect([code, bodies]).toEqual([0, [expect.stringContaining('idempotencyKey'), bodies[0], bodies[0], '', '', '']]);
 });
@@ -83,13 +83,13 @@ test.each([
   ['limits submissions', [answer(429, errorBody('over-quota', 'Tomorrow.'))], 2, 'Tomorrow.'],
   ['redirects', [answer(307, '', { Location: '/elsewhere' })], 2, 'redirects to /elsewhere'],
   ['is something else', [answer(200, '<html>')], 2, 'Check QUORUM_DOJO_URL'],
-])('says so if the site %s', async (_what, replies, code, words) => {
+])('submit tells the learner if the site %s', async (_what, replies, code, words) => {
   const result = await run(replies);
   expect(result).toMatchObject({ code, out: '', err: expect.stringContaining(words) });
   if (code === 2) expect(result.bodies).toHaveLength(1);
 });
 
-test('lets no word of the site drive the terminal', async () => {
+test('the site’s answers cannot control the terminal', async () => {
   const hostile = '\u001b]0;title\u0007\u009b2J\r\u202e';
   const verdict = { ...failedWith([ruleThat('broken', hostile)], [hostile]), suite: hostile };
   const asJson = await run([accepted, judged(verdict)], [...usual, '--json']);
@@ -110,7 +110,7 @@ test.each([
   ['Cannot detect the language', ['logical-clocks', 'Raft.java'], {}],
   ['no such file', ['logical-clocks', join(folder, 'missing.ts')], {}],
   ['64 KiB', ['logical-clocks', saved('long.ts', 'x'.repeat(65_537))], {}],
-])('says “%s” before it sends anything', async (words, args, env) => {
+])('submit says “%s” before it sends anything', async (words, args, env) => {
   expect(await run([accepted], args, { env })).toMatchObject({
     code: 2,
     err: expect.stringContaining(words),

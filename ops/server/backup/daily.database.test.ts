@@ -23,7 +23,7 @@ async function installation(DAILY_BACKUPS: string) {
   return { settings, databaseUrl, lines, log: (line: string) => void lines.push(line), folder: settings.backupDir };
 }
 
-test('each day gets one backup, also after downtime, and only the oldest dailies go', async () => {
+test('the site makes one backup a day, even after downtime, and deletes only the oldest', async () => {
   const site = await installation('2');
   const others = ['before-upgrade-2025-01-01T000000Z.dojo.gz', 'mine.gz'];
   const abandoned = join(site.folder, 'daily-2025-12-01.dojo.gz.0a0b0c0d.partial');
@@ -45,7 +45,7 @@ test('each day gets one backup, also after downtime, and only the oldest dailies
   expect(await verifyBackup(last!.file)).toMatchObject({ accounts: 1, bytes: last!.bytes });
 });
 
-test('today’s backup stays, even behind those of a clock that ran ahead', () => {
+test('today’s backup stays, even if a wrong clock once made later ones', () => {
   const [today, ahead] = ['daily-2026-01-01.dojo.gz', 'daily-2099-01-01.dojo.gz'];
   expect(surplus([today, ahead], today, 1)).toEqual([ahead]);
 });
@@ -59,7 +59,7 @@ test('two machines that share the folder make one backup, and neither fails', as
   expect(readdirSync(site.folder)).toEqual(['daily-2026-01-01.dojo.gz', 'status.json']);
 });
 
-test('a failure is logged and noted, deletes nothing, and is tried again', async () => {
+test('a failed backup is reported and retried, and deletes nothing', async () => {
   const site = await installation('1');
   await backUpIfDue(site, onDay(1));
   await query(site.databaseUrl, 'revoke select on "Submission" from current_user');
@@ -93,7 +93,7 @@ test('a failure is logged and noted, deletes nothing, and is tried again', async
   expect(site.lines[1]).toEqual(message);
 });
 
-test('a backup folder that takes no file is reported to the operator’s page, until it does', async () => {
+test('the operator’s page reports an unwritable backup folder until it is mended', async () => {
   const site = await installation('7');
   vi.stubEnv('DATA_DIR', site.settings.dataDir).stubEnv('BACKUP_DIR', site.folder);
   onTestFinished(() => void vi.unstubAllEnvs());
@@ -105,7 +105,7 @@ test('a backup folder that takes no file is reported to the operator’s page, u
   expect(await readBackup()).toMatchObject({ last: { at: onDay(1, 1).toISOString() }, failure: null });
 });
 
-test('a stop does not wait for a backup, which leaves nothing behind', async () => {
+test('a stop interrupts a backup, and leaves no partial file', async () => {
   const site = await installation('7');
   await withConnection(site.databaseUrl, async (client) => {
     await client.query('begin; lock table "Submission"');
@@ -116,7 +116,7 @@ test('a stop does not wait for a backup, which leaves nothing behind', async () 
   expect([readdirSync(site.folder), site.lines]).toEqual([[], []]);
 });
 
-test('there is no backup with DAILY_BACKUPS=0, nor of a site without accounts', async () => {
+test('the site makes no backup with DAILY_BACKUPS=0, or without accounts', async () => {
   const site = await installation('0');
   await startDailyBackups(site, { now: () => expect.unreachable(), wait: async () => {} }).stop();
   await query(site.databaseUrl, 'delete from "Account"');

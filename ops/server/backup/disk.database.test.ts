@@ -47,7 +47,7 @@ async function someDatabase(): Promise<string> {
 const onDay = (day: number): Date => new Date(Date.UTC(2026, 0, day));
 const noRoom = 'it would leave less than 200 MB free on that disk';
 
-test('a daily backup that has outgrown its disk stops in time, keeps the older one and tells the operator', async () => {
+test('a daily backup stops before the disk is full, keeps the older one and tells the operator', async () => {
   const [databaseUrl, lines] = [await someDatabase(), [] as string[]];
   const settings = readSettings({ DATA_DIR: scratchFolder(), DAILY_BACKUPS: '1' });
   const site = { settings, databaseUrl, log: (line: string) => void lines.push(line) };
@@ -62,7 +62,7 @@ test('a daily backup that has outgrown its disk stops in time, keeps the older o
   expect(lines.at(-1)).toContain(noRoom);
 });
 
-test('the backup before an upgrade leaves a disk’s last space alone, but one by hand may use it', async () => {
+test('only a manual backup may use a disk’s last space, not one before an upgrade', async () => {
   const [databaseUrl, folder] = [await someDatabase(), scratchFolder()];
   diskWith(150e6);
   await writeBackup({ databaseUrl, file: join(folder, 'mine.gz'), authSecret: null, now: onDay(1), byHand: true });
@@ -95,7 +95,7 @@ test('a backup removes the partial file of a killed one, but not that of a runni
   expect(readdirSync(folder)).toEqual(['meanwhile.gz', 'next.gz']);
 });
 
-test('another machine’s or an older release’s partial file goes after a day, and another program’s stays', async () => {
+test('a backup removes our abandoned partial files after a day, but not another program’s', async () => {
   const [databaseUrl, folder] = [await someDatabase(), scratchFolder()];
   const dayWritten = {
     'a.gz.00000000-999999999-0a0b0c0d.partial': 1,

@@ -80,7 +80,7 @@ test.each([
   },
 );
 
-test('a restore reaches a site that starts on another machine, and a refused restore passes no id on', async () => {
+test('a restore passes erasures on to a site on another machine, unless it is refused', async () => {
   const [{ url, id }, folder, settings] = [await twoPeople(), scratchFolder(), newMachine()];
   const file = join(folder, 'old.dojo.gz');
   await writeBackup({ databaseUrl: url, file, authSecret: null, now: new Date(), byHand: true });
@@ -95,7 +95,7 @@ test('a restore reaches a site that starts on another machine, and a refused res
   expect(await names(empty)).toEqual([{ name: 'Olu' }]);
 });
 
-test('after a restore by other tools, one mistreated entry is enough', async () => {
+test('a start erases a person again even if other tools mangled their ledger entry', async () => {
   const [{ url, id }, settings] = [await twoPeople(), newMachine()];
   const ledger = ledgerIn(settings.dataDir);
   mkdirSync(ledger, { recursive: true });
@@ -123,7 +123,7 @@ test.each(['account', 'match'])('a roster entry is erased again if the backup is
   expect(await start(url, settings)).toEqual([]);
 });
 
-test('a running machine copies another machine’s erasure, and warns of a ledger that it cannot read', async () => {
+test('a site copies another machine’s erasures, and warns of an unreadable ledger', async () => {
   const [url, id, settings] = [await scratchDatabase('migrated'), randomUUID(), newMachine()];
   const [broken, spare] = ledgersOf(settings) as [string, string];
   mkdirSync(settings.backupDir, { recursive: true });

@@ -49,7 +49,7 @@ test('after a killed restore no command makes an empty site, and a second restor
   expect(lines[0]).toMatch(/^A restore into .* did not finish, and this database does not come from it\./);
 });
 
-test('a restore that was killed while it made its cluster is noticed too', async () => {
+test('a start notices a restore that was killed while it created its cluster', async () => {
   const dataDir = scratchFolder();
   mkdirSync(join(dataDir, 'postgres.restoring.new'));
   await expect(openDatabase(readSettings({ DATA_DIR: dataDir }))).rejects.toThrow('did not finish');

@@ -31,7 +31,7 @@ function rewrite(file: string, edit: (text: string) => string): void {
   writeFileSync(file, edit(readFileSync(file, 'utf8')));
 }
 
-test('commands and starts act on the folder they are given, whether it is a copy, a link or moved', async () => {
+test('commands and starts use the given folder, even if it was copied, linked or moved', async () => {
   const folder = scratchFolder();
   const at = (name: string) => join(folder, name);
   await (await start(at('original'))).close();
@@ -70,7 +70,7 @@ test('a command refuses a copy whose link leads to the original’s running data
   expect(await note(at('original'), 'first')).toEqual(['first']);
 });
 
-test('a command reaches a server whose process it cannot see, but not one that took a crashed server’s port', async () => {
+test('a command reaches a hidden server, but not one that took a crashed server’s port', async () => {
   const dataDir = join(scratchFolder(), 'data');
   await start(dataDir);
   const pidFile = join(dataDir, 'postgres/postmaster.pid');

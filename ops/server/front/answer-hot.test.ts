@@ -13,7 +13,7 @@ const withRoute = (route: (request: Request) => Promise<Response>) =>
 
 const gzip = { 'accept-encoding': 'gzip, br' };
 
-test('a route gets the method, query, headers and body, and its answer keeps its status and cookies', async () => {
+test('a hot route gets the whole request, and its answer keeps its status and cookies', async () => {
   const { ask } = await withRoute(async (request) => {
     const seen = [request.method, new URL(request.url).search, request.headers.get('cookie'), await request.text()];
     const answer = Response.json(seen, { status: 409 });
@@ -62,7 +62,7 @@ describe('an event stream', () => {
     return { ...served, signals, cancelled: cancelled.promise };
   }
 
-  test('arrives uncompressed while it is open, and ends when the client leaves', async () => {
+  test('an event stream arrives uncompressed, and ends when the client leaves', async () => {
     const { begin, cancelled, signals } = await streaming();
     const sent = begin('/', { headers: gzip }).end();
     expect(String(await once(await answerTo(sent), 'data'))).toMatch(/^:+$/);
@@ -71,7 +71,7 @@ describe('an event stream', () => {
     expect(signals).toMatchObject([{ aborted: true }]);
   });
 
-  test('ends at once for HEAD', async () => {
+  test('an event stream ends at once for a HEAD request', async () => {
     const { ask, cancelled } = await streaming();
     expect((await ask('/', { method: 'HEAD' })).headers['content-type']).toMatch(/^text\/event-stream/);
     await cancelled;

@@ -9,7 +9,7 @@ const arrival = (headers: IncomingHttpHeaders = {}, remoteAddress = '127.0.0.1',
   socket: { remoteAddress },
 });
 
-describe.each(['0', '1'])('with TRUST_PROXY=%s', (TRUST_PROXY) => {
+describe.each(['0', '1'])('a site with TRUST_PROXY=%s', (TRUST_PROXY) => {
   const settings = readSettings({ TRUST_PROXY });
 
   test.each(['127.0.0.1', '::1', '::ffff:127.0.0.1'])('a direct request from %s is local', (address) => {
@@ -22,7 +22,7 @@ describe.each(['0', '1'])('with TRUST_PROXY=%s', (TRUST_PROXY) => {
     ['a proxy that names itself', arrival({ via: '1.1 proxy' })],
     ['a proxy that passes on the host', arrival({ host: 'dojo.example.org' })],
     ['nginx without any settings', arrival({}, '127.0.0.1', '1.0')],
-  ])('a request from %s is not', (_, request) => {
+  ])('a request from %s is not local', (_, request) => {
     expect(isFromThisMachine(request, settings)).toBe(false);
   });
 });
@@ -32,6 +32,6 @@ test.each([
   [{ PUBLIC_URL: 'http://dojo.example.org:3000' }, false],
   [{ PUBLIC_URL: 'http://dojo.example.org:3000', HOST: '0.0.0.0' }, true],
   [{ PUBLIC_URL: 'https://dojo.example.org', TRUST_PROXY: '1' }, true],
-])('an unmarked request is local only where no proxy could have left it so: %o', (env, isLocal) => {
+])('an unmarked request is local only if the settings %o rule out a silent proxy', (env, isLocal) => {
   expect(isFromThisMachine(arrival(), readSettings(env))).toBe(isLocal);
 });

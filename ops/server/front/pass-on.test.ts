@@ -94,34 +94,37 @@ test.each(['before', 'during'])('a page learns that its client has left %s the a
   expect(await left.promise).toBe(false);
 });
 
-describe('a client that accepts gzip', () => {
+describe('compression', () => {
   const accepting = { headers: { 'accept-encoding': 'gzip' } };
   const html = { 'Content-Type': 'text/html; charset=utf-8', Vary: 'rsc' };
 
-  test.each([0, 30, 3000])('gets a page of %i pieces compressed, and other clients get it plain', async (count) => {
-    const pieces = Array.from({ length: count }, (_, nth) => `é${nth}`.repeat(50));
-    const { ask } = await site((_request, response) => {
-      response.writeHead(404, html);
-      for (const piece of pieces) response.write(piece);
-      response.end();
-    });
-    const { status, headers, bytes } = await ask('/', accepting);
-    expect([status, headers['content-encoding'], headers.vary]).toEqual([404, 'gzip', 'rsc, Accept-Encoding']);
-    expect(String(gunzipSync(bytes))).toBe(pieces.join(''));
-    expect(await ask('/')).toMatchObject({ text: pieces.join(''), headers: { vary: 'rsc, Accept-Encoding' } });
-  });
+  test.each([0, 30, 3000])(
+    'the front compresses a page of %i pieces only for a client that accepts gzip',
+    async (count) => {
+      const pieces = Array.from({ length: count }, (_, nth) => `é${nth}`.repeat(50));
+      const { ask } = await site((_request, response) => {
+        response.writeHead(404, html);
+        for (const piece of pieces) response.write(piece);
+        response.end();
+      });
+      const { status, headers, bytes } = await ask('/', accepting);
+      expect([status, headers['content-encoding'], headers.vary]).toEqual([404, 'gzip', 'rsc, Accept-Encoding']);
+      expect(String(gunzipSync(bytes))).toBe(pieces.join(''));
+      expect(await ask('/')).toMatchObject({ text: pieces.join(''), headers: { vary: 'rsc, Accept-Encoding' } });
+    },
+  );
 
   test.each([
     { 'Content-Type': 'image/png' },
     { 'Content-Type': 'text/event-stream' },
     { 'Content-Length': 4 },
     { 'Content-Encoding': 'br' },
-  ])('gets an answer with %o unchanged', async (own) => {
+  ])('the front leaves an answer with %o unchanged', async (own) => {
     const { ask } = await site((_request, response) => response.writeHead(200, { ...html, ...own }).end('same'));
     expect((await ask('/', accepting)).text).toBe('same');
   });
 
-  test('gets the start of a long download early, and notices if it breaks off', async () => {
+  test('a client gets the start of a long download early, and notices if it breaks off', async () => {
     const { begin, inner } = await site((_request, response) => response.writeHead(200, html).write('x'.repeat(1e6)));
     const answer = await answerTo(begin('/', accepting).end());
     inner.closeAllConnections();
@@ -129,7 +132,7 @@ describe('a client that accepts gzip', () => {
   });
 });
 
-describe('if the page process dies', () => {
+describe('a dying page process', () => {
   async function dying(times: number) {
     const seen: string[] = [];
     const front = await site((request, response) => {
@@ -139,27 +142,27 @@ describe('if the page process dies', () => {
     return { ...front, seen };
   }
 
-  test('a page is asked for once more, and only once', async () => {
+  test('the front repeats a GET once if its page process dies', async () => {
     expect(await (await dying(1)).ask('/')).toMatchObject({ status: 200, text: 'page' });
     const { ask, seen } = await dying(2);
     expect((await ask('/')).status).toBe(503);
     expect(seen).toEqual(['GET', 'GET']);
   });
 
-  test('a form is not sent twice', async () => {
+  test('the front never repeats a form if its page process dies', async () => {
     const { ask, seen } = await dying(1);
     expect((await ask('/', { method: 'POST' }, 'form')).status).toBe(503);
     expect(seen).toEqual(['POST']);
   });
 
-  test('half a page does not look complete', async () => {
+  test('a page that breaks off does not look complete', async () => {
     const { begin, inner } = await site((_request, response) => response.write('half'));
     const answer = await answerTo(begin('/').end());
     inner.closeAllConnections();
     await expect(text(answer)).rejects.toThrow('aborted');
   });
 
-  test('and none comes back in time, the client is told to try again', async () => {
+  test('the front tells the client to try again if no page process returns in time', async () => {
     const { ask } = await site(null);
     const message = 'The site is restarting. Try again in a moment.';
     expect(await ask('/')).toMatchObject({ status: 503, text: message, headers: { 'retry-after': '5' } });

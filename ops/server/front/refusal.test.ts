@@ -11,6 +11,6 @@ test.each<[string, string, IncomingHttpHeaders, number | undefined]>([
   ['POST', '/sign-in', { origin: 'https://dojo.example.org', 'x-forwarded-host': 'dojo.example.org' }, undefined],
   ['POST', '/api/publications/one', { origin: 'https://elsewhere.example' }, undefined],
   ['GET', '/sign-in', { origin: 'https://elsewhere.example' }, undefined],
-])('%s %s with %o is refused with %s', (method, url, headers, status) => {
+])('the front’s refusal of %s %s with %o is %s', (method, url, headers, status) => {
   expect(refusalOf({ method, url, headers: { host: 'localhost:3000', ...headers } })?.status).toBe(status);
 });

@@ -13,7 +13,7 @@ describe('forwarding headers', () => {
     return request.headers;
   };
 
-  it('say what the socket says, and never a client’s claims', () => {
+  it('the front takes a client’s address from the socket, and ignores its claims', () => {
     const claims = {
       forwarded: 'for=1.1.1.1',
       'x-forwarded-for': '1.1.1.1',
@@ -24,12 +24,12 @@ describe('forwarding headers', () => {
     expect(after({ host: 'dojo', ...claims }, false)).toEqual({ host: 'dojo', 'x-forwarded-for': '203.0.113.9' });
   });
 
-  it('name, behind a trusted proxy, the client that the proxy saw, not those that a client put before it', () => {
+  it('the front believes only the address that a trusted proxy itself added', () => {
     expect(after({ 'x-forwarded-for': '1.1.1.1, 198.51.100.7' }, true)['x-forwarded-for']).toBe('198.51.100.7');
     expect(after({}, true)['x-forwarded-for']).toBe('203.0.113.9');
   });
 
-  it('leave out the protocol between browser and proxy, which the site itself does not speak', () => {
+  it('the front drops the protocol that the browser used with the proxy', () => {
     expect(after({ 'x-forwarded-proto': 'https' }, true)).toEqual({ 'x-forwarded-for': '203.0.113.9' });
   });
 
@@ -54,7 +54,7 @@ describe('forwarding headers', () => {
       true,
       { origin: 'https://b.example', host: 'x', 'x-forwarded-host': 'b.example' },
     ],
-  ])('let the site’s own pages submit forms where %s', (_where, trustProxy, headers) => {
+  ])('the site’s own pages can submit forms if %s', (_where, trustProxy, headers) => {
     expect(isOwn(headers, trustProxy)).toBe(true);
   });
 
@@ -62,7 +62,7 @@ describe('forwarding headers', () => {
     ['another site', 'https://evil.example'],
     ['the same name without encryption', 'http://dojo.example'],
     ['another port of the same name', 'https://dojo.example:8443'],
-  ])('let no page of %s do so', (_whose, origin) => {
+  ])('a page from %s cannot submit the site’s forms', (_whose, origin) => {
     for (const trustProxy of [true, false])
       for (const site of [{}, { 'sec-fetch-site': 'cross-site' }, { 'sec-fetch-site': 'same-site' }])
         expect(isOwn({ origin, host: '127.0.0.1:3000', ...site }, trustProxy)).toBe(false);
@@ -76,7 +76,7 @@ describe('a page process', () => {
     return request.headers;
   };
 
-  it('learns the page’s path, its policy and the request’s id, and ignores a client’s claims', () => {
+  it('a page process gets the path, policy and request id from the front, not the client', () => {
     const claims = { 'x-own-path': '/other', 'content-security-policy': 'theirs', 'x-request-id': '1' };
     expect(told('/attempts?kata=a%20b', claims)).toEqual({
       'x-own-path': '/attempts?kata=a%20b',
@@ -85,12 +85,12 @@ describe('a page process', () => {
     });
   });
 
-  it('does not take the router’s parameter for part of the path', () => {
+  it('the page’s path leaves out the router’s parameter', () => {
     expect(told('/attempts?_rsc=1x')['x-own-path']).toBe('/attempts');
     expect(told('/attempts?kata=a&_rsc=1x')['x-own-path']).toBe('/attempts?kata=a');
   });
 
-  it('compresses a page for a browser, but not for itself', () => {
+  it('the site compresses a page for a browser, but not for itself', () => {
     const gzip = { 'accept-encoding': 'gzip' };
     expect(told('/', gzip)).toMatchObject(gzip);
     expect(told('/', { ...gzip, 'x-action-redirect': '/;push' })).not.toMatchObject(gzip);
@@ -110,7 +110,7 @@ it.each([
   expect(pathOf(url)).toBe(path);
 });
 
-it('a path that encodes no text is told from one that does', () => {
+it('the front recognises a path that cannot be decoded', () => {
   expect(isWellFormed('/katas/raft-election?submission=%C3%A9')).toBe(true);
   expect(isWellFormed('/katas/%E0%A4%A')).toBe(false);
   expect(isWellFormed('/%')).toBe(false);

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { contentSecurityPolicy, runnerPolicy, securityHeaders, webAssemblyPolicy } from './security-headers.ts';
 
-test('a page may run scripts of this site and of this answer alone', () => {
+test('a page may run only the site’s scripts and those with its nonce', () => {
   const policy = contentSecurityPolicy('abc', false);
   expect(policy).toContain(`script-src 'self' 'nonce-abc';`);
   expect(policy).not.toMatch(/https?:|\*|unsafe-eval/);
 });
 
-test('every other answer has the same policy without a nonce', () => {
+test('an answer that is not a page has the same policy without a nonce', () => {
   const policy = securityHeaders({ publicUrl: 'http://dojo' }, false).get('Content-Security-Policy');
   expect(policy).toBe(contentSecurityPolicy('abc', false).replace(` 'nonce-abc'`, ''));
 });
@@ -23,7 +23,7 @@ test('only the runner’s frame may evaluate text, and it is sandboxed even if o
     expect(runnerPolicy(path)).toBeNull();
 });
 
-test('browsers are bound to HTTPS only if the site is reached that way', () => {
+test('the site demands HTTPS from browsers only if its address uses it', () => {
   const binding = (publicUrl: string) => securityHeaders({ publicUrl }, false).get('Strict-Transport-Security');
   expect([binding('https://dojo'), binding('http://dojo')]).toEqual(['max-age=31536000', undefined]);
 });

@@ -48,7 +48,7 @@ test.each([
   expect(chooseEncoding(header, ['br', 'gzip'])).toBe(compression);
 });
 
-test('a script comes with Brotli, with gzip or plain, to be kept for a year', async () => {
+test('a script comes with Brotli, gzip or neither, and browsers cache it for a year', async () => {
   const ask = await start();
   const [br, gzip, plain] = [
     await ask(address, accepting('gzip, br')),
@@ -72,7 +72,7 @@ test('a script comes with Brotli, with gzip or plain, to be kept for a year', as
   expect(head).toMatchObject({ text: '', headers: { 'content-length': br.headers['content-length'] } });
 });
 
-test('a font that is compressed already stays as it is', async () => {
+test('the front does not compress a font again', async () => {
   const ask = await start();
   expect((await ask('/_next/static/chunks/c3.woff2', accepting('br'))).text).toBe(script);
 });
@@ -99,12 +99,12 @@ test('a file is compressed once, however many ask and however often the site sta
   expect(brotliDecompressSync((await (await start())(address, accepting('br'))).bytes).toString()).toBe('changed');
 });
 
-test('a build that takes no copies is served all the same', async () => {
+test('the front serves a build even if it cannot store compressed copies', async () => {
   writeFileSync(at('build/compressed'), 'not a folder');
   expect(brotliDecompressSync((await (await start())(address, accepting('br'))).bytes).toString()).toBe(script);
 });
 
-test('memory keeps the newest files, up to its limit', async () => {
+test('the front keeps the newest files in memory, up to its limit', async () => {
   const ask = await start(script.length);
   const newer = '/_next/static/chunks/b2.js';
   for (const path of [address, newer]) await ask(path);
@@ -112,7 +112,7 @@ test('memory keeps the newest files, up to its limit', async () => {
   expect([(await ask(address)).status, (await ask(newer)).status]).toEqual([404, 200]);
 });
 
-test('every other path is left to Next, and a file can only be read', async () => {
+test('the front leaves other paths to Next, and lets clients only read a file', async () => {
   const ask = await start();
   for (const path of [
     '/_next/static/../server.js',

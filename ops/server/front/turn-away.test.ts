@@ -69,18 +69,18 @@ test.each([...Object.keys(addresses), ...unknown])('%s takes a body up to its li
 });
 
 describe('the refusal', () => {
-  test.each([{}, chunked])('reaches a client that first sends all of 10 MB, with %o', async (headers) => {
+  test.each([{}, chunked])('a refusal reaches a client that first sends all of 10 MB, with %o', async (headers) => {
     const answer = await send('POST', '/api/auth/callback/credentials', filler(10_000_000), headers);
     expect(answer).toMatchObject({ status: 413, type: 'application/json' });
     expect(JSON.parse(answer.text)).toEqual({ kind: 'refused', message: bodyTooLarge });
   });
 
-  test('has the one media type that Next passes on to a page', async () => {
+  test('a refusal has the only media type that Next passes on to a page', async () => {
     const answer = await send('POST', '/settings', filler(100_000));
     expect(answer).toEqual({ status: 413, type: 'text/plain', text: bodyTooLarge });
   });
 
-  test('reaches a client that never stops sending, which the server then cuts off', async () => {
+  test('a client that never stops sending gets the refusal, and is then cut off', async () => {
     const socket = connect(port(), '127.0.0.1').on('error', () => {});
     const closed = new Promise((resolve) => socket.once('close', resolve));
     const answer = once(socket, 'data');
@@ -92,7 +92,7 @@ describe('the refusal', () => {
     await closed;
   });
 
-  test('comes before the body, if the declared length is too large', async () => {
+  test('the front refuses an excessive declared length before the body arrives', async () => {
     const socket = connect(port(), '127.0.0.1');
     socket.write('POST / HTTP/1.1\r\nHost: site\r\nContent-Length: 9000000000\r\n\r\n');
     expect(String(await once(socket, 'data'))).toMatch(/^HTTP\/1.1 413 /);
@@ -103,7 +103,7 @@ describe('the refusal', () => {
 describe('a body within its size', () => {
   const list = (items: number, item: string) => `[${Array<string>(items).fill(item).join()}]`;
 
-  test('is refused if it holds too many values', async () => {
+  test('the front refuses a body with too many values', async () => {
     const prose = Object.fromEntries(Array.from({ length: 300_000 }, (_, key) => [key, 1]));
     expect(await statusOf('PUT', '/api/drafts/x', JSON.stringify({ prose }))).toBe(413);
     expect(await statusOf('POST', '/katas/x', '['.repeat(workLimit.values + 1))).toBe(413);
@@ -111,12 +111,12 @@ describe('a body within its size', () => {
     expect(await statusOf('POST', '/katas/x', list(workLimit.values, '"\\\\"'))).toBe(200);
   });
 
-  test('is refused if it is a large form, which could hold any number of fields', async () => {
+  test('the front refuses a large form, which could hold any number of fields', async () => {
     for (const type of ['multipart/form-data; boundary=b', 'application/x-www-form-urlencoded'])
       expect(await statusOf('POST', '/katas/x', filler(usualLimit.bytes + 1), { 'content-type': type })).toBe(413);
   });
 
-  test('is refused if it comes a byte at a time', async () => {
+  test('the front refuses a body that comes a byte at a time', async () => {
     const socket = connect(port(), '127.0.0.1').on('error', () => {});
     socket.write(`PUT /api/drafts/x HTTP/1.1\r\nHost: site\r\nTransfer-Encoding: chunked\r\n\r\n`);
     socket.write('1\r\na\r\n'.repeat(5000));
@@ -125,27 +125,27 @@ describe('a body within its size', () => {
   });
 
   test.each(['/api/publications/..', '/api/publications/%2e', '/katas/..\\sign-in'])(
-    'gets no larger limit at %s, which Next reads as another address',
+    'a body gets no larger limit at %s, which Next reads as another address',
     async (path) => expect(await statusOf('POST', path, filler(usualLimit.bytes + 1))).toBe(413),
   );
 
-  test.each(['\u0001', ',', '"', '\\', '[{'])('is admitted if it is the largest draft, made of %j', async (piece) => {
+  test.each(['\u0001', ',', '"', '\\', '[{'])('the front admits the largest draft, made of %j', async (piece) => {
     const source = piece.repeat(draftLimitBytes / piece.length);
     expect(await statusOf('PUT', '/api/drafts/x?y', JSON.stringify({ source, prose: { source } }))).toBe(200);
   });
 
-  test('is admitted if it is the largest roster', async () => {
+  test('the front admits the largest roster', async () => {
     const person = { name: 'A', email: 'a@b', studentId: '1', section: 'A', namesake: true };
     const rows = Array.from({ length: 2000 }, (_, row) => ({ row, ...person }));
     const body = JSON.stringify([{ cohort: 'x', rows, gone: Array<string>(4000).fill('x') }]);
     expect(await statusOf('POST', '/cohorts/x/people', body)).toBe(200);
   });
 
-  test('is admitted if it is empty', async () => {
+  test('the front admits an empty body', async () => {
     expect(await send('POST', '/', '', chunked)).toMatchObject({ status: 200, text: '0' });
   });
 
-  test('never reaches the site if the client leaves halfway', async () => {
+  test('a body never reaches the site if the client leaves halfway', async () => {
     const decided = once(server, 'decided');
     connect(port(), '127.0.0.1').end('POST / HTTP/1.1\r\nHost: site\r\nContent-Length: 10\r\n\r\nhalf').resume();
     expect(await decided).toEqual([null]);

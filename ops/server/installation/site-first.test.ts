@@ -29,7 +29,7 @@ it('the site, and a worker on its own, keep their priority', () => {
   expect(getPriority(pid)).toBe(getPriority());
 });
 
-it('children give way more than their parent, but only if it gives way at all', () => {
+it('a worker’s children get a still lower priority, but only if the worker’s is lowered', () => {
   expect([-5, 0, 5, 10].map(childNiceness)).toEqual([-5, 0, 15, 19]);
 });
 
@@ -45,7 +45,7 @@ const sessionNiceness = (pid: number): number => Number(readFileSync(`/proc/${pi
 it
   .runIf(process.platform === 'linux')
   .each([['this user', {}], ...(mayBeNobody ? [['an ordinary user', nobody]] : [])] as [string, object][])(
-  'every thread of the sandbox, the parser, the static checker and their keepers gives way, for %s',
+  'every thread in the judge’s processes gets a lower priority, for %s',
   async (_who, user) => {
     const started = spawn(process.execPath, [script], { ...user, stdio: ['pipe', 'pipe', 'inherit'] });
     onTestFinished(async () => {

@@ -30,18 +30,18 @@ test.each([
 describe('a request', () => {
   const running = [{ busy: 2 }, { busy: 1 }, { busy: 1 }];
 
-  test('goes to the first of the least busy processes', () => {
+  test('a request goes to the first of the least busy processes', () => {
     expect(choose(running, 'GET /cohorts/[id]/people')).toBe(running[1]);
     expect(choose([], 'GET /')).toBeUndefined();
   });
 
   test.each(['POST /cohorts/[id]/people', 'GET /records/[token]', 'HEAD /records/[token]'])(
-    'for %s always goes to the process that keeps its limit',
+    'a request for %s always goes to the process that keeps its limit',
     (address) => expect(choose(running, address)).toBe(running[0]),
   );
 });
 
-test('a socket is in a folder that only its owner can enter, and that a socket’s path has room for', () => {
+test('a page process’s socket lies in a private folder with a short path', () => {
   const path = newSocketPath([join(tmpdir(), 'x'.repeat(80)), '/no/such/folder', '/tmp']);
   onTestFinished(() => removeSocket(path));
   expect(dirname(dirname(path))).toBe('/tmp');

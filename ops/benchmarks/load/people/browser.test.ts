@@ -16,7 +16,7 @@ async function browserAt(answer: RequestListener): Promise<Browser> {
   return browser;
 }
 
-it('a learner who gives up stops waiting for a verdict that never comes, and asks for nothing more', async () => {
+it('a learner who gives up stops waiting for the verdict and sends nothing more', async () => {
   const browser = await browserAt((_request, response) => response.write('data: {"kind":"queued"}\n\n'));
   const states = browser.follow('/events')[Symbol.asyncIterator]();
   expect((await states.next()).value).toBe('{"kind":"queued"}');
@@ -26,7 +26,7 @@ it('a learner who gives up stops waiting for a verdict that never comes, and ask
   await expect(browser.load({ path: '/' })).rejects.toThrow('out of time');
 });
 
-it('a browser fetches a hashed file once, asks whether an icon has changed, and fetches a page every time', async () => {
+it('a browser caches a hashed file, revalidates an icon and fetches a page every time', async () => {
   const controls = { '/a.js': 'public, max-age=31536000', '/icon': 'public, max-age=0', '/': 'private, no-store' };
   const asked: string[] = [];
   const browser = await browserAt(({ url, headers }, response) => {

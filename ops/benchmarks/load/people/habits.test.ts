@@ -5,7 +5,7 @@ import { habitsByName, intervals } from './habits.ts';
 it.each([
   ['run', 120],
   ['submission', 300],
-] as const)('three minutes show calm learners’ steady rate of one %s every %i s', (step, everySeconds) => {
+] as const)('calm learners keep to one %s every %i s over three minutes', (step, everySeconds) => {
   const learners = 2000;
   let taken = 0;
   for (let learner = 0; learner < learners; learner += 1) {

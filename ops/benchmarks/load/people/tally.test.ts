@@ -23,12 +23,12 @@ function faultsWith(changed: Partial<Stored>, crashes = 0): Record<string, numbe
   return Object.fromEntries(Object.entries(faults).filter(([, count]) => count > 0));
 }
 
-describe('the records after a lesson', () => {
+describe('the tally after a lesson', () => {
   it.each<[string, Partial<Stored>]>([
     ['everything is there', {}],
     ['drafts were merged into a later one', { drafts: [draft(3)] }],
     ['something was stored whose answer never arrived', { drafts: [draft(4)], jobs: [job('x'), job('y')] }],
-  ])('are in order where %s', (_where, stored) => expect(faultsWith(stored)).toEqual({}));
+  ])('the tally finds no fault if %s', (_where, stored) => expect(faultsWith(stored)).toEqual({}));
 
   it.each<[string, Partial<Stored>, Record<string, number>]>([
     ['the newest draft is gone', { drafts: [draft(2)] }, { draftsLost: 1 }],
@@ -53,9 +53,9 @@ describe('the records after a lesson', () => {
     ['one has no verdict', { jobs: [job('x', { outcome: null, finished: 0 })] }, { neverJudged: 1 }],
     ['the judge failed', { jobs: [job('x'), job('y', { outcome: 'internal-error' })] }, { internalErrors: 1 }],
     ['a correct solution ran out of time', { jobs: [job('x', { outcome: 'exhausted' })] }, { solutionsFailed: 1 }],
-  ])('are not where %s', (_where, stored, faults) => expect(faultsWith(stored)).toEqual(faults));
+  ])('the tally finds a fault if %s', (_where, stored, faults) => expect(faultsWith(stored)).toEqual(faults));
 
-  it('may show a job begun again once per crash, but never a second result', () => {
+  it('a job may start again once per crash, but never gets a second result', () => {
     expect(faultsWith({ jobs: [job('x', { taken: 3 })] }, 2)).toEqual({});
     expect(faultsWith({ jobs: [job('x', { taken: 4 })] }, 2)).toEqual({ judgedTwice: 1 });
     expect(faultsWith({ jobs: [job('x', { taken: 2, finished: 2 })] }, 2)).toEqual({ judgedTwice: 1 });
@@ -63,11 +63,11 @@ describe('the records after a lesson', () => {
 });
 
 describe('percentiles', () => {
-  it('are waits that somebody had, in whatever order they came', () => {
+  it('each percentile is a real wait, regardless of the order', () => {
     const waits = Array.from({ length: 200 }, (_, index) => 200 - index);
     expect(spreadOf(waits)).toEqual({ count: 200, p50: 100, p95: 190, p99: 198 });
     expect(spreadOf([7])).toEqual({ count: 1, p50: 7, p95: 7, p99: 7 });
   });
 
-  it('are not made up where nobody waited', () => expect(spreadOf([])).toBeNull());
+  it('the report gives no percentiles if nobody waited', () => expect(spreadOf([])).toBeNull());
 });

@@ -35,7 +35,7 @@ for (const kata of ['election-on-etcd', 'election-on-zookeeper'])
     describe.concurrent(`${kata} against ${server.path}`, () => {
       const solutions = solutionsOf(kata);
 
-      test.for(solutions)('$file passes', async (solution, { expect }) => {
+      test.for(solutions)('the solution $file passes on a real server', async (solution, { expect }) => {
         const run = live(kata, solution, pathTo(server));
         const { code, result, stderr } = await run.ended();
         expect(result).toMatchObject({ kind: 'passed', server: { name: server.name }, overlaps: [], violations: [] });
@@ -54,7 +54,7 @@ for (const kata of ['election-on-etcd', 'election-on-zookeeper'])
       });
 
       test.for(['SIGINT', 'SIGKILL'] as const)(
-        '%s leaves nothing, not even a paused node',
+        '%s leaves nothing behind, not even a paused node',
         async (signal, { expect }) => {
           const { command, exited, litter } = live(kata, solutions[0]!, pathTo(server));
           const children = () => processes().filter(({ parent }) => parent === command.pid);
@@ -81,7 +81,7 @@ const starting = (body: string): File => ({
 });
 
 for (const server of realServers('election-on-etcd').slice(0, 1))
-  describe.concurrent('a solution gets a clear result if it', () => {
+  describe.concurrent('a misbehaving solution', () => {
     const run = (file: File) => live('election-on-etcd', file, pathTo(server));
     const crash = (words: string) => ({ kind: 'crashed', line: 4, error: expect.stringContaining(words) });
 
@@ -96,11 +96,11 @@ for (const server of realServers('election-on-etcd').slice(0, 1))
       ['spins', 'while (env.id === "n1") await null;', { kind: 'exhausted', resource: 'time', node: 'n1' }],
       ['hoards', 'for (const all = []; ; ) all.push(new Array(1e6).fill(1));', { resource: 'memory' }],
       ['floods the server', 'for (;;) env.etcd.get("jobs");', { kind: 'exhausted', resource: 'calls' }],
-    ] as const)('%s', async ([, body, expected], { expect }) => {
+    ] as const)('a solution that %s gets a clear result', async ([, body, expected], { expect }) => {
       expect(await run(starting(body)).ended()).toMatchObject({ code: 1, result: expected });
     });
 
-    test('floods its output, and is saved as UTF-16', async ({ expect }) => {
+    test('a solution in UTF-16 that floods its output gets a clear result', async ({ expect }) => {
       const { file, source } = starting('for (let n = 0; n < 1e6; n++) console.log("\\x1b[2J", n); env.lead(1);');
       const { result, stderr } = await run({ file, source: Buffer.from(`\uFEFF${String(source)}`, 'utf16le') }).ended();
       expect(result).toMatchObject({ kind: 'failed', violations: [{ rule: 'one-leader' }, { rule: 'tokens-rise' }] });
@@ -112,7 +112,7 @@ for (const server of realServers('election-on-etcd').slice(0, 1))
       ).toEqual(['n1: ␛[2J 99', 'n1 prints more, which is not shown.']);
     });
 
-    test('loses its server, which is not its fault', async ({ expect }) => {
+    test('a solution is not blamed for losing its server', async ({ expect }) => {
       const { command, printed, ended } = run(
         starting('console.log("up"); for (;;) await env.sleep(50).then(() => env.etcd.get("jobs"));'),
       );

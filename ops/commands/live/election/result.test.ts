@@ -28,32 +28,32 @@ const afterPause = (acts: (Act | Act[])[], faults = pause, token = 7) =>
     5_000,
   );
 
-describe('two nodes lead at once', () => {
-  test('not while one is paused, nor in its first 20 ms afterwards', () => {
+describe('two leaders at once', () => {
+  test('a leader does not count while it is paused, or for 20 ms afterwards', () => {
     expect(afterPause([beats(4_000, 4_020), follow(4_020), beats(4_030, 5_000)]).violations).toEqual([]);
   });
 
-  test('if the resumed one leads on beyond those 20 ms', () => {
+  test('a run fails if a resumed leader still leads after 20 ms', () => {
     const { overlaps, violations } = afterPause([beats(4_000, 4_030), follow(4_035), beats(4_040, 5_000)]);
     expect(overlaps).toEqual([{ nodes: ['n1', 'n2'], fromMs: 4_020, toMs: 4_030 }]);
     expect(violations).toEqual([{ rule: 'one-leader', message: 'n1 and n2 led at once, from 4.02 s to 4.03 s.' }]);
   });
 
-  test('not if a busy machine caused the pause', () => {
+  test('a leader does not count while a busy machine pauses it', () => {
     const { violations, events } = afterPause([follow(4_001), beats(4_000, 5_000)], []);
     expect(violations).toEqual([]);
     expect(events[1]).toEqual({ kind: 'stalled', node: 'n1', atMs: 200, forMs: 3_801 });
   });
 
-  test('not if a busy machine stretches the 20 ms, or holds the node up before it steps down', () => {
+  test('a resumed leader gets more time to step down if a busy machine delays it', () => {
     expect(afterPause([beats(4_000, 4_080, 40), follow(4_500), beats(4_490, 5_000)]).violations).toEqual([]);
   });
 
-  test('not if the earlier one was killed', () => {
+  test('a killed leader no longer counts', () => {
     expect(afterPause([], [{ kind: 'killed', at: 205 }])).toMatchObject({ overlaps: [], refused: [] });
   });
 
-  test('if the second leads for less than a beat', () => {
+  test('a second leader counts even if it leads for less than a beat', () => {
     const steady = node('n1', [beats(0, 50), lead(55, 1), beats(60, 200)]);
     const brief = node('n2', [beats(0, 100), lead(102, 2), follow(103), beats(110, 200)]);
     expect(findingsOf([steady, brief], 200).overlaps).toEqual([{ nodes: ['n1', 'n2'], fromMs: 102, toMs: 102 }]);
@@ -61,17 +61,17 @@ describe('two nodes lead at once', () => {
 });
 
 describe('a fenced resource', () => {
-  test('refuses the write with which a paused leader wakes, although the node steps down at once', () => {
+  test('fencing refuses a waking leader’s write, even if the node steps down at once', () => {
     expect(afterPause([follow(4_001), beats(4_000, 5_000)]).refused).toEqual([
       { node: 'n1', token: 5, greatest: 7, atMs: 4_000, writes: 1 },
     ]);
   });
 
-  test('refuses every write of a leader that leads on', () => {
+  test('fencing refuses every write from a stale leader', () => {
     expect(afterPause([beats(4_010, 5_000)]).refused).toMatchObject([{ node: 'n1', writes: 101 }]);
   });
 
-  test('cannot tell two leaders with one token apart, so the run fails', () => {
+  test('a run fails if two leaders share a fencing token', () => {
     const { refused, violations } = afterPause([follow(4_001)], pause, 5);
     expect(refused).toEqual([]);
     expect(violations).toEqual([
@@ -83,13 +83,13 @@ describe('a fenced resource', () => {
   });
 });
 
-describe('the text', () => {
+describe('the printed result', () => {
   const textOf = (outcome: Outcome, findings = findingsOf([], 0)): string => {
     const result: LiveResult = { ...outcome, ...findings, kata: 'k', server: { name: 'etcd', version: '3.4.23' } };
     return resultText(result, false);
   };
 
-  test('says who led when, and what a fenced resource would have refused', () => {
+  test('the result says who led when, and which writes fencing would have refused', () => {
     expect(textOf({ kind: 'failed' }, afterPause([beats(4_010, 4_500), follow(4_505)]))).toBe(
       [
         '○ Failed: two nodes led at once.',
@@ -110,13 +110,13 @@ describe('the text', () => {
     );
   });
 
-  test('keeps a solution’s error from driving the terminal', () => {
+  test('a solution’s error cannot control the terminal', () => {
     expect(textOf({ kind: 'crashed', node: 'n2', line: 4, error: '\u001B[2Jgone\n● Passed' })).toMatch(
       /^○ Crashed at line 4, on n2: ␛\[2Jgone ● Passed\n/,
     );
   });
 
-  test('cuts a long list of leaders short', () => {
+  test('the result shortens a long list of leaders', () => {
     const acts = Array.from({ length: 30 }, (_, turn) => [lead(turn * 2, 1), follow(turn * 2 + 1)]);
     expect(textOf({ kind: 'passed' }, findingsOf([node('n1', acts)], 60))).toContain('… and 20 more; --json has all.');
   });

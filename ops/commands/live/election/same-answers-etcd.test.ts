@@ -79,7 +79,7 @@ const refusalOf = ({ code, message }: Error & { code?: string }) => ({
 if (servers.length === 0) test.skip('a real etcd answers as the simulated one does');
 
 describe.each(servers)('the etcd at $path', (installed) => {
-  test.for([1, 2, 3])('answers 400 random calls as the simulated one does, with seed %i', async (seed) => {
+  test.for([1, 2, 3])('the real and the simulated etcd answer 400 random calls alike, with seed %i', async (seed) => {
     const server = await installed.start();
     onTestFinished(server.remove);
     const client = openEtcd(server.address);

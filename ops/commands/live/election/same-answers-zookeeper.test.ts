@@ -60,81 +60,84 @@ interface Pair {
 if (servers.length === 0) test.skip('a real ZooKeeper answers as the simulated one does');
 
 describe.each(servers)('the ZooKeeper at $path', (installed) => {
-  test.for([1, 2, 3])('answers 600 random calls as the simulated one does, with seed %i', async (seed) => {
-    const server = await installed.start();
-    onTestFinished(server.remove);
-    const turns = createTurns((error) => expect.unreachable(String(error)));
-    const random = randomOf(seed);
-    let state = emptyServer;
-    let [now, lines] = [0, 0];
-    const pairs: Pair[] = [];
-    const realIds = new Map<string, string | null>();
-    const outcomes = new Set<string>();
+  test.for([1, 2, 3])(
+    'the real and the simulated ZooKeeper answer 600 random calls alike, with seed %i',
+    async (seed) => {
+      const server = await installed.start();
+      onTestFinished(server.remove);
+      const turns = createTurns((error) => expect.unreachable(String(error)));
+      const random = randomOf(seed);
+      let state = emptyServer;
+      let [now, lines] = [0, 0];
+      const pairs: Pair[] = [];
+      const realIds = new Map<string, string | null>();
+      const outcomes = new Set<string>();
 
-    function take({ state: next, notices = [] }: ReturnType<typeof service.expire>): void {
-      state = next;
-      for (const { line, notice } of notices) {
-        pairs.find((pair) => pair.line === line)!.heard.simulated.push(sentence(notice));
-        outcomes.add(notice.type);
+      function take({ state: next, notices = [] }: ReturnType<typeof service.expire>): void {
+        state = next;
+        for (const { line, notice } of notices) {
+          pairs.find((pair) => pair.line === line)!.heard.simulated.push(sentence(notice));
+          outcomes.add(notice.type);
+        }
       }
-    }
 
-    function simulate(call: Call, line: number) {
-      const step = service.apply(state, call, { now, client: 0, line, draw: random.fraction() });
-      take(step);
-      return step.answer;
-    }
+      function simulate(call: Call, line: number) {
+        const step = service.apply(state, call, { now, client: 0, line, draw: random.fraction() });
+        take(step);
+        return step.answer;
+      }
 
-    async function open(address = server.address, timeoutMs = 60_000): Promise<Pair> {
-      const session = connectZooKeeper({ address, timeoutMs }, turns, () => {});
-      onTestFinished(() => void session.close().catch(() => {}));
-      await expect.poll(() => session.sessionId, longWait).not.toBeNull();
-      const granted = simulate({ name: 'connect', session: null, timeoutMs }, ++lines) as { value: Granted };
-      realIds.set(granted.value.session, session.sessionId);
-      const heard: Pair['heard'] = { real: [], simulated: [] };
-      const watcher: Watcher = (event) => void heard.real.push(sentence(event));
-      return { line: lines, id: granted.value.session, session, watcher, heard };
-    }
+      async function open(address = server.address, timeoutMs = 60_000): Promise<Pair> {
+        const session = connectZooKeeper({ address, timeoutMs }, turns, () => {});
+        onTestFinished(() => void session.close().catch(() => {}));
+        await expect.poll(() => session.sessionId, longWait).not.toBeNull();
+        const granted = simulate({ name: 'connect', session: null, timeoutMs }, ++lines) as { value: Granted };
+        realIds.set(granted.value.session, session.sessionId);
+        const heard: Pair['heard'] = { real: [], simulated: [] };
+        const watcher: Watcher = (event) => void heard.real.push(sentence(event));
+        return { line: lines, id: granted.value.session, session, watcher, heard };
+      }
 
-    /** A session hears of a change before any later answer, so each answer is the moment to compare its events. */
-    async function both({ line, id, session, watcher, heard }: Pair, operation: Operation): Promise<void> {
-      const answer = simulate({ ...operation, session: id }, line);
-      const real = await perform(session, operation, watcher).then(inNoOrder, ({ code }: { code: string }) => code);
-      const value = 'error' in answer ? answer.error : inNoOrder(answer.value);
-      outcomes.add('error' in answer ? answer.error : operation.name);
-      const expected: unknown = JSON.parse(JSON.stringify({ value }), (_, one) => realIds.get(one) ?? one);
-      expect({ value: real }, JSON.stringify(operation)).toEqual(expected);
-      // A session's znodes go in no order, and a session that is closing hears nothing.
-      const events = [heard.real, heard.simulated].map((list) => list.splice(0).sort());
-      if (operation.name !== 'close') expect(events[0], JSON.stringify(operation)).toEqual(events[1]);
-    }
+      /** A session hears of a change before any later answer, so each answer is the moment to compare its events. */
+      async function both({ line, id, session, watcher, heard }: Pair, operation: Operation): Promise<void> {
+        const answer = simulate({ ...operation, session: id }, line);
+        const real = await perform(session, operation, watcher).then(inNoOrder, ({ code }: { code: string }) => code);
+        const value = 'error' in answer ? answer.error : inNoOrder(answer.value);
+        outcomes.add('error' in answer ? answer.error : operation.name);
+        const expected: unknown = JSON.parse(JSON.stringify({ value }), (_, one) => realIds.get(one) ?? one);
+        expect({ value: real }, JSON.stringify(operation)).toEqual(expected);
+        // A session's znodes go in no order, and a session that is closing hears nothing.
+        const events = [heard.real, heard.simulated].map((list) => list.splice(0).sort());
+        if (operation.name !== 'close') expect(events[0], JSON.stringify(operation)).toEqual(events[1]);
+      }
 
-    async function expire(): Promise<void> {
-      const relay = await openRelay(server.address);
-      const doomed = await open(relay.address, 4_000);
-      await both(doomed, { name: 'create', path: '/doomed', data: '', mode: 'EPHEMERAL' });
-      await both(doomed, { name: 'create', path: '/jobs/n-', data: '', mode: 'EPHEMERAL_SEQUENTIAL' });
-      await both(pairs[0]!, { name: 'exists', path: '/doomed', watch: true });
-      relay.cut();
-      await expect.poll(() => pairs[0]!.session.exists('/doomed'), { ...longWait, interval: 100 }).toBeNull();
-      take(service.expire(state, (now += 5_000)));
-      relay.mend();
-      const look = () => doomed.session.exists('/doomed').catch(({ code }: { code: string }) => code);
-      await expect.poll(look, longWait).toBe('SESSION_EXPIRED');
-      await both(doomed, { name: 'exists', path: '/doomed', watch: false });
-    }
+      async function expire(): Promise<void> {
+        const relay = await openRelay(server.address);
+        const doomed = await open(relay.address, 4_000);
+        await both(doomed, { name: 'create', path: '/doomed', data: '', mode: 'EPHEMERAL' });
+        await both(doomed, { name: 'create', path: '/jobs/n-', data: '', mode: 'EPHEMERAL_SEQUENTIAL' });
+        await both(pairs[0]!, { name: 'exists', path: '/doomed', watch: true });
+        relay.cut();
+        await expect.poll(() => pairs[0]!.session.exists('/doomed'), { ...longWait, interval: 100 }).toBeNull();
+        take(service.expire(state, (now += 5_000)));
+        relay.mend();
+        const look = () => doomed.session.exists('/doomed').catch(({ code }: { code: string }) => code);
+        await expect.poll(look, longWait).toBe('SESSION_EXPIRED');
+        await both(doomed, { name: 'exists', path: '/doomed', watch: false });
+      }
 
-    while (pairs.length < 3) pairs.push(await open());
-    for (let made = 1; made <= 600; made++) {
-      const [at, operation] = [random.below(3), randomOperation(random, state)];
-      await both(pairs[at]!, operation);
-      if (operation.name === 'close') pairs[at] = await open();
-      if (made % 250 === 0) await expire();
-    }
-    expect([...outcomes].sort()).toEqual([
-      ...['BAD_VERSION', 'NODE_CHILDREN_CHANGED', 'NODE_CREATED', 'NODE_DELETED', 'NODE_EXISTS', 'NOT_EMPTY'],
-      ...['NO_CHILDREN_FOR_EPHEMERALS', 'NO_NODE', 'SESSION_EXPIRED'],
-      ...['close', 'create', 'delete', 'exists', 'getChildren', 'getData'],
-    ]);
-  });
+      while (pairs.length < 3) pairs.push(await open());
+      for (let made = 1; made <= 600; made++) {
+        const [at, operation] = [random.below(3), randomOperation(random, state)];
+        await both(pairs[at]!, operation);
+        if (operation.name === 'close') pairs[at] = await open();
+        if (made % 250 === 0) await expire();
+      }
+      expect([...outcomes].sort()).toEqual([
+        ...['BAD_VERSION', 'NODE_CHILDREN_CHANGED', 'NODE_CREATED', 'NODE_DELETED', 'NODE_EXISTS', 'NOT_EMPTY'],
+        ...['NO_CHILDREN_FOR_EPHEMERALS', 'NO_NODE', 'SESSION_EXPIRED'],
+        ...['close', 'create', 'delete', 'exists', 'getChildren', 'getData'],
+      ]);
+    },
+  );
 });

@@ -34,7 +34,7 @@ if (grounds.length === 0) test.skip('payments run against a real store');
 describe.each(grounds)('$kata against $server.path', ({ kata, rules, server }) => {
   const solutions = solutionsOf(kata);
 
-  test.for(solutions)('$file passes', async (solution) => {
+  test.for(solutions)('the solution $file passes on a real server', async (solution) => {
     const run = live(kata, solution, pathTo(server));
     const { code, result } = await run.ended();
     expect(result).toMatchObject({ kind: 'passed', server: { name: server.name }, violations: [] });
@@ -49,32 +49,35 @@ describe.each(grounds)('$kata against $server.path', ({ kata, rules, server }) =
     expect(result.violations.map((violation) => violation.rule)).toContain(rule);
   });
 
-  test.for(['SIGINT', 'SIGKILL'] as const)('--keep serves a user until %s, which leaves nothing', async (signal) => {
-    const { command, printed, exited, litter } = live(kata, solutions[0]!, pathTo(server), '--keep');
-    onTestFinished(() => void command.kill('SIGKILL'));
-    const starts = () => [...printed.stderr.matchAll(/pid (\d+)\) serves (\S+)/g)];
-    async function pay(at: number, body = '{"amount":5,"currency":"eur","card_token":"mine"}') {
-      const headers = { 'idempotency-key': 'A', connection: 'close' };
-      const response = await fetch(starts()[at]![2]!, { method: 'POST', headers, body });
-      return { status: response.status, body: (await response.json()) as unknown };
-    }
+  test.for(['SIGINT', 'SIGKILL'] as const)(
+    '--keep serves requests until %s, and leaves nothing behind',
+    async (signal) => {
+      const { command, printed, exited, litter } = live(kata, solutions[0]!, pathTo(server), '--keep');
+      onTestFinished(() => void command.kill('SIGKILL'));
+      const starts = () => [...printed.stderr.matchAll(/pid (\d+)\) serves (\S+)/g)];
+      async function pay(at: number, body = '{"amount":5,"currency":"eur","card_token":"mine"}') {
+        const headers = { 'idempotency-key': 'A', connection: 'close' };
+        const response = await fetch(starts()[at]![2]!, { method: 'POST', headers, body });
+        return { status: response.status, body: (await response.json()) as unknown };
+      }
 
-    await expect.poll(starts, longWait).toHaveLength(2);
-    const first = await pay(0);
-    expect(first.body).toMatchObject({ id: 'ch_1' });
-    expect(await pay(1, ' '.repeat(1e6))).toMatchObject({ status: 413 });
-    process.kill(Number(starts()[0]![1]), 'SIGKILL');
-    await expect.poll(starts, longWait).toHaveLength(3);
-    expect([await pay(0), await pay(1)]).toEqual([first, first]);
-    expect(printed.stderr.match(/charged .*/g)).toEqual(['charged 5 cents (eur) as ch_1 for key A']);
+      await expect.poll(starts, longWait).toHaveLength(2);
+      const first = await pay(0);
+      expect(first.body).toMatchObject({ id: 'ch_1' });
+      expect(await pay(1, ' '.repeat(1e6))).toMatchObject({ status: 413 });
+      process.kill(Number(starts()[0]![1]), 'SIGKILL');
+      await expect.poll(starts, longWait).toHaveLength(3);
+      expect([await pay(0), await pay(1)]).toEqual([first, first]);
+      expect(printed.stderr.match(/charged .*/g)).toEqual(['charged 5 cents (eur) as ch_1 for key A']);
 
-    const groups = processes().flatMap(({ parent, group }) => (parent === command.pid ? group : []));
-    command.kill(signal);
-    expect(await exited).toBe(signal === 'SIGINT' ? 0 : null);
-    await expect.poll(() => processes().filter(({ group }) => groups.includes(group)), longWait).toEqual([]);
-    expect(litter()).toEqual([]);
-    expect(JSON.parse(printed.stdout)).toMatchObject({ kind: 'passed' });
-  });
+      const groups = processes().flatMap(({ parent, group }) => (parent === command.pid ? group : []));
+      command.kill(signal);
+      expect(await exited).toBe(signal === 'SIGINT' ? 0 : null);
+      await expect.poll(() => processes().filter(({ group }) => groups.includes(group)), longWait).toEqual([]);
+      expect(litter()).toEqual([]);
+      expect(JSON.parse(printed.stdout)).toMatchObject({ kind: 'passed' });
+    },
+  );
 });
 
 const handling = (body: string): File => ({
@@ -82,7 +85,7 @@ const handling = (body: string): File => ({
   source: `export async function handlePayment(request, env) {\n${body}\n}`,
 });
 
-describe.each(grounds.slice(0, 1))('a handler gets a clear result if it', ({ kata, server }) => {
+describe.each(grounds.slice(0, 1))('a misbehaving handler', ({ kata, server }) => {
   const crash = (words: string) => ({ kind: 'crashed', error: expect.stringContaining(words) });
 
   test.for([
@@ -92,7 +95,7 @@ describe.each(grounds.slice(0, 1))('a handler gets a clear result if it', ({ kat
     ['uses a global that the judge lacks', 'setTimeout(() => {});', crash('setTimeout does not exist here')],
     ['waits for nothing', 'await new Promise(() => {});', { violations: [{ rule: 'every-request-answered' }] }],
     ['spins', 'for (;;) await null;', { kind: 'exhausted', resource: 'time' }],
-  ] as const)('%s', async ([, body, result]) => {
+  ] as const)('a handler that %s gets a clear result', async ([, body, result]) => {
     expect(await live(kata, handling(body), pathTo(server)).ended()).toMatchObject({ code: 1, result });
   });
 });

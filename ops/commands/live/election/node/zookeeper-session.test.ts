@@ -45,7 +45,7 @@ async function connected() {
   return { told, turns, server, session, call };
 }
 
-test('a session tells DISCONNECTED after two thirds of its timeout in silence, and CONNECTED at the next answer', async () => {
+test('a session is DISCONNECTED from two thirds of its timeout in silence until an answer', async () => {
   const { told, server } = await connected();
   server.silent = true;
   await pass(1_980);
@@ -57,7 +57,7 @@ test('a session tells DISCONNECTED after two thirds of its timeout in silence, a
   expect(told).toEqual(['DISCONNECTED', 'CONNECTED']);
 });
 
-test('after a long pause DISCONNECTED comes before any answer, timer or event, and an event waits for CONNECTED', async () => {
+test('DISCONNECTED comes first after a long pause, and events wait for CONNECTED', async () => {
   const { told, turns, session, call } = await connected();
   turns.setTimer(5, () => told.push('timer'));
   session.notify(() => told.push('event'));

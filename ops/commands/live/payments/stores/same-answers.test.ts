@@ -72,7 +72,7 @@ if (stores.length === 0) test.skip('a real store answers as the simulated one do
 
 describe.each(stores)('$installed.name at $installed.path', ({ installed, randomCall, simulate, among }) => {
   test.for([1, 2, 3])(
-    'answers 3,000 random calls as the simulated store does, with seed %i',
+    'the real and the simulated store answer 3,000 random calls alike, with seed %i',
     { timeout: 300_000 },
     async (seed) => {
       const server = await installed.start();
