@@ -26,7 +26,7 @@ function addressOf(file: string): string | null {
   return `/${folders.filter((folder) => folder !== '.' && !folder.startsWith('(')).join('/')}`;
 }
 
-it('lists what each role gets from every page and route, each of which has one implementation', async () => {
+it('the access table lists every page and route, and each has one implementation', async () => {
   const found = Object.keys(hotRoutes);
   for (const file of files) {
     const address = /(^|\/)(page\.tsx|route\.ts)$/.test(file) ? addressOf(file) : null;
@@ -42,7 +42,7 @@ it('lists what each role gets from every page and route, each of which has one i
   expect(Object.keys(addresses).toSorted()).toEqual(found.toSorted());
 });
 
-it('lists what each role gets from every server action', async () => {
+it('the access table lists every server action', async () => {
   const found: string[] = [];
   for (const file of files.filter((name) => /\.tsx?$/.test(name) && !name.includes('.test.'))) {
     if (!/^\s*'use server';/m.test(readFileSync(join(app, file), 'utf8'))) continue;

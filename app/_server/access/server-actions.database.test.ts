@@ -53,7 +53,7 @@ async function effectOf(call: Promise<unknown>): Promise<Effect> {
 const names = Object.keys(serverActions) as (keyof typeof serverActions)[];
 
 // access.test.ts checks that `names` lists every action.
-it.each(names)('%s does for each role what the table says, through answerForm or answerJson', async (name) => {
+it.each(names)('%s treats each role as the access table says, through answerForm or answerJson', async (name) => {
   const found: string[] = [];
   let unchanged: Scene | undefined;
   for (const role of roles) {
@@ -110,7 +110,7 @@ const changesNobodyElse: readonly string[] = [
   'roster/joinByLink',
 ];
 
-it.each(acts.filter((name) => !changesNobodyElse.includes(name)))('%s is in the log of changes', async (name) => {
+it.each(acts.filter((name) => !changesNobodyElse.includes(name)))('%s writes to the change log', async (name) => {
   const role = (serverActions[name] as Row<Effect>)[3] === 'done' ? 'instructor' : 'operator';
   const scene = await enterAs(role);
   const before = await database().change.count();
@@ -118,7 +118,7 @@ it.each(acts.filter((name) => !changesNobodyElse.includes(name)))('%s is in the 
   expect(await database().change.count()).toBe(before + 1);
 });
 
-it('lets invited people create an account while sign-up is closed', async () => {
+it('invited people can create an account while sign-up is closed', async () => {
   vi.stubEnv('SIGN_UP', 'closed');
   const scene = await enterAs('signed out');
   expect(await effectOf(calls['account/signUp'](scene))).toBe('refused');

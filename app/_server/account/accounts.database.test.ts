@@ -36,7 +36,7 @@ async function signedUp(): Promise<{ id: string; email: string }> {
 }
 
 describe('the first account', () => {
-  it('is not made through an expired, an unknown or a malformed link', async () => {
+  it('an expired, unknown or malformed set-up link creates no account', async () => {
     for (const token of [await printedLink(inMs(-1)), newToken(), '', '\u0000'.repeat(50)]) {
       expect(await selectOptionalSetUpLink(token)).toBeNull();
       const creation = await createFirstAccount(database(), token, {
@@ -49,7 +49,7 @@ describe('the first account', () => {
     expect(await installationIsNew()).toBe(true);
   });
 
-  it('is one, however many use the links at the same moment', async () => {
+  it('simultaneous uses of set-up links create only one account', async () => {
     const links = [await printedLink(), await printedLink()];
     expect(await selectOptionalSetUpLink(links[0]!)).not.toBeNull();
     const creations = await Promise.all(
@@ -69,20 +69,20 @@ describe('the first account', () => {
 });
 
 describe('an account', () => {
-  it('is one per e-mail, however many are made at the same moment', async () => {
+  it('simultaneous sign-ups with one email create only one account', async () => {
     const account = { name: 'Twin', email: 'twin@example.test', password };
     const creations = await Promise.all([1, 2, 3].map(() => createAccount(database(), account)));
     expect(creations.map(({ kind }) => kind).sort()).toEqual(['created', 'email-taken', 'email-taken']);
   });
 
-  it('accepts its password regardless of the email’s case, and stores no readable password', async () => {
+  it('sign-in ignores the email’s case, and the database holds no readable password', async () => {
     const { id, email } = await signedUp();
     expect(await authenticate({ email: email.toUpperCase(), password }, 'a')).toMatchObject({ accountId: id });
     const { passwordHash } = await database().account.findUniqueOrThrow({ where: { id } });
     expect(passwordHash).toMatch(/^\$argon2id\$v=19\$m=19456,t=2,p=1\$/);
   });
 
-  it('gives a session that ends with every raise of its version', async () => {
+  it('raising an account’s session version ends its sessions', async () => {
     const { id } = await signedUp();
     expect(await actorOf(id, 1)).toMatchObject({ id, operator: false });
     await endSessions(database(), id);
@@ -92,7 +92,7 @@ describe('an account', () => {
     expect(await actorOf(id, 3)).not.toBeNull();
   });
 
-  it('loses its sessions, sign-in, sign-up and leisure drafts when removed, but keeps its records', async () => {
+  it('a removed account loses its access and standalone drafts, but keeps its work', async () => {
     const { id, email } = await signedUp();
     const { id: attemptId } = await someAttempt(database(), id);
     const solution = { kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() };
@@ -114,7 +114,7 @@ describe('an account', () => {
     expect(await database().leisureDraft.count({ where: { accountId: id } })).toBe(0);
   });
 
-  it('is opened again by its old password once it is restored, and by no session of before', async () => {
+  it('a restored account accepts its old password, but none of its old sessions', async () => {
     const { id, email } = await signedUp();
     await database().completionRecord.create({
       data: { accountId: id, token: id, name: 'Lin', evidence: {}, issuedAt: new Date() },

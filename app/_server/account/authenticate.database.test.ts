@@ -30,7 +30,7 @@ async function guess(email: string, times: number, address: string, browser?: Kn
   return said;
 }
 
-it('says how many tries are left, the same for an e-mail that nobody has', async () => {
+it('a failed sign-in says how many tries are left, even for an unknown email', async () => {
   const { email } = await signedUp();
   const known = await guess(email, 6, 'c');
   expect(known).toEqual(await guess('nobody@example.test', 6, 'c'));
@@ -44,18 +44,21 @@ it('says how many tries are left, the same for an e-mail that nobody has', async
   expect(await say(email, password, 'c')).toBe(known[5]);
 });
 
-it('resets the count after the right password', async () => {
+it('the right password resets the count of tries', async () => {
   const { email } = await signedUp();
   await guess(email, 4, 'd');
   expect(await say(email, password, 'd')).toBe('in');
   expect(await say(email, 'wrong', 'd')).toContain('4 tries left');
 });
 
-it.each([undefined, {}, { email: 'x', password: 'y' }, { email: ['a'], password: {} }])('refuses %j', async (given) => {
-  expect(await authenticate(given, 'g')).toMatchObject({ kind: 'refused' });
-});
+it.each([undefined, {}, { email: 'x', password: 'y' }, { email: ['a'], password: {} }])(
+  'sign-in refuses the credentials %j',
+  async (given) => {
+    expect(await authenticate(given, 'g')).toMatchObject({ kind: 'refused' });
+  },
+);
 
-describe('while a stranger guesses, the owner signs in', () => {
+describe('a stranger’s guesses', () => {
   let owner: { id: string; email: string };
   let browser: KnownBrowser | null;
   beforeAll(async () => {
@@ -64,23 +67,23 @@ describe('while a stranger guesses, the owner signs in', () => {
     expect((await guess(owner.email, 6, 'stranger')).at(-1)).toContain('Too many tries');
   });
 
-  it('from another address', async () => {
+  it('the owner signs in from another address while a stranger guesses', async () => {
     expect(await say(owner.email, password, 'owner')).toBe('in');
   });
 
-  it('from the same address, with a browser that has signed in before', async () => {
+  it('the owner signs in from the guesser’s address with a known browser', async () => {
     expect(await say(owner.email, password, 'stranger')).toContain('Too many tries');
     expect(await say(owner.email, password, 'stranger', browser)).toBe('in');
   });
 
-  it('but a known browser does not guess for ever, nor does it open other accounts', async () => {
+  it('a known browser has limited tries, and no advantage at other accounts', async () => {
     expect((await guess(owner.email, 11, 'owner', browser)).at(-1)).toContain('Too many tries');
     const other = await signedUp();
     expect((await guess(other.email, 6, 'stranger', browser)).at(-1)).toContain('Too many tries');
   });
 });
 
-it('knows a browser by a cookie that we sealed, and by no other', async () => {
+it('only a cookie that the site sealed marks a browser as known', async () => {
   const [one, two] = [randomUUID(), randomUUID()];
   const first = await openBrowser(await sealBrowser(null, one, secret), secret);
   const both = await openBrowser(await sealBrowser(first, two, secret), secret);

@@ -32,7 +32,7 @@ function send(actor: Actor, email: string, current = password) {
   return changeEmailByForm({ kind: 'idle' }, data);
 }
 
-it('signs in with the new address from then on, and the old one is free for somebody else', async () => {
+it('a user signs in with their new email, and the old one becomes free', async () => {
   const [lin, other] = [await withPassword(), await withPassword()];
   expect(await send(lin, ` New.${lin.email.toUpperCase()} `)).toMatchObject({ kind: 'done' });
   expect(await authenticate({ email: `new.${lin.email}`, password }, 'a')).toMatchObject({ accountId: lin.id });
@@ -40,7 +40,7 @@ it('signs in with the new address from then on, and the old one is free for some
   expect(await send(other, lin.email)).toMatchObject({ kind: 'done' });
 });
 
-it('shows the instructors of a cohort the new name and address', async () => {
+it('instructors see a learner’s new name and email', async () => {
   const [ines, lin] = [await someActor(), await someActor()];
   const { id: cohortId } = await database().cohort.create({ data: { name: 'Class', joinCode: 'DETAILS' } });
   await database().membership.create({ data: { cohortId, accountId: ines.id, role: 'instructor' } });
@@ -57,13 +57,13 @@ it('shows the instructors of a cohort the new name and address', async () => {
   });
 });
 
-it('changes no address without the password', async () => {
+it('changing an email needs the password', async () => {
   const lin = await withPassword();
   expect(await send(lin, `new.${lin.email}`, 'a guess')).toMatchObject({ kind: 'refused', field: 'current' });
   expect(await database().account.count({ where: { email: lin.email } })).toBe(1);
 });
 
-it('refuses the address of another account in the same words, removed or not, and soon all of them', async () => {
+it('a taken email gets one refusal whether or not its account is removed, and tries are limited', async () => {
   const [lin, other, removed] = [await withPassword(), await someActor(), await someActor()];
   await database().account.update({ where: { id: removed.id }, data: { removedAt: new Date() } });
   const answers = [await send(lin, other.email), await send(lin, removed.email)];

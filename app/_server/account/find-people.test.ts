@@ -18,11 +18,11 @@ const people = [
 
 const found = (find: string) => findPeople(people, find).map(({ name }) => name);
 
-it('lists those who wait for a password first, and the removed last', () => {
+it('the People page lists password requests first, and removed accounts last', () => {
   expect(found('')).toEqual(['Carla Early', 'Ben Late', 'aiko Lower', 'Daniel Novák', 'Zoë Removed']);
 });
 
-it('finds a name without its accents, and a part of an address', () => {
+it('an operator finds a person by an unaccented name or part of an email', () => {
   expect(found('novak')).toEqual(['Daniel Novák']);
   expect(found('  DANIEL   nov ')).toEqual(['Daniel Novák']);
   expect(found('dojo_100%')).toEqual(['aiko Lower']);

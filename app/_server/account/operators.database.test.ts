@@ -10,7 +10,7 @@ withServerDatabase();
 const operators = async (...ids: string[]): Promise<number> =>
   database().account.count({ where: { id: { in: ids }, operator: true, removedAt: null } });
 
-it('makes a second operator, who may dismiss the first', async () => {
+it('an operator can appoint a second one, who may dismiss the first', async () => {
   const [olga, lin] = [await someActor(true), await someActor()];
   expect(await makeOperator(database(), lin.id, olga.id)).toEqual({ kind: 'done' });
   expect(await makeOperator(database(), lin.id, olga.id)).toMatchObject({ kind: 'refused' });
@@ -23,7 +23,7 @@ it('makes a second operator, who may dismiss the first', async () => {
   ]);
 });
 
-it('makes no operator of a removed account, nor of the demo’s', async () => {
+it('a removed or demo account cannot become an operator', async () => {
   const [removed, demo] = [await someActor(), await someActor()];
   await database().account.update({ where: { id: removed.id }, data: { removedAt: new Date() } });
   await database().account.update({ where: { id: demo.id }, data: { demo: true } });
@@ -34,13 +34,13 @@ it('makes no operator of a removed account, nor of the demo’s', async () => {
 it.each([
   ['dismiss', (id: string, by: string) => dismissOperator(database(), id, by)],
   ['remove', (id: string, by: string) => removeAndEndSessions(database(), id, by)],
-])('never stands without one, though two operators %s each other at the same moment', async (_what, end) => {
+])('one operator remains if two %s each other at the same moment', async (_what, end) => {
   const [olga, otto] = [await someActor(true), await someActor(true)];
   await Promise.all([end(olga.id, otto.id), end(otto.id, olga.id)]);
   expect(await operators(olga.id, otto.id)).toBe(1);
 });
 
-it('lists 600 people in parts, and finds each by what their cohorts say of them', async () => {
+it('the People page lists 600 people in parts, and finds each with their cohort role', async () => {
   const [olga, ines] = [await someActor(true), await someActor()];
   const names = Array.from({ length: 600 }, (_, index) => `Learner ${index + 1}`);
   await database().account.createMany({

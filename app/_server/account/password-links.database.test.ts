@@ -26,7 +26,7 @@ async function linkFor(accountId: string, by: string | null = null): Promise<str
 const use = (token: string, to = password) => usePasswordLink(database(), token, to);
 const stateOf = async (token: string) => (await selectPasswordLink(database(), token)).kind;
 
-it('sets the password once, ends all earlier sessions, and names the account', async () => {
+it('a password link works once, ends all earlier sessions and names its account', async () => {
   const lin = await someActor();
   const session = { id: randomUUID(), accountId: lin.id, version: 1, endsAt: hoursLater(1) };
   expect(await actorOf(session)).not.toBeNull();
@@ -38,7 +38,7 @@ it('sets the password once, ends all earlier sessions, and names the account', a
   expect(await authenticate({ email: lin.email, password }, 'a')).toMatchObject({ accountId: lin.id });
 });
 
-it('sets one password, however many use the link at the same moment', async () => {
+it('simultaneous uses of a password link set only one password', async () => {
   const { id, email } = await someActor();
   const token = await linkFor(id);
   const passwords = [1, 2, 3, 4].map((each) => `sentence number ${each}`);
@@ -49,7 +49,7 @@ it('sets one password, however many use the link at the same moment', async () =
   expect((await database().account.findUniqueOrThrow({ where: { id } })).sessionVersion).toBe(2);
 });
 
-it('allows an immediate sign-in after the old password’s tries were used up', async () => {
+it('a password link allows an immediate sign-in after the old password’s tries were used up', async () => {
   const { id, email } = await someActor();
   await setPassword(database(), id, 'correct horse battery');
   for (let tries = 0; tries < 5; tries += 1) await authenticate({ email, password: `perhaps ${tries}` }, 'e');
@@ -59,7 +59,7 @@ it('allows an immediate sign-in after the old password’s tries were used up', 
   expect(await authenticate({ email, password }, 'e')).toMatchObject({ accountId: id });
 });
 
-it('works for 24 hours, and leaves the old password good until it is used', async () => {
+it('a password link works for 24 hours, and leaves the old password good until it is used', async () => {
   const { id, email } = await someActor();
   await setPassword(database(), id, 'correct horse battery');
   const token = await withClock(noon, () => linkFor(id));
@@ -68,7 +68,7 @@ it('works for 24 hours, and leaves the old password good until it is used', asyn
   expect(await withClock(hoursLater(24), () => use(token))).toEqual({ kind: 'expired' });
 });
 
-it('is void once there is a newer one, even if both are created at once', async () => {
+it('a newer password link cancels the older one, even if both are created at once', async () => {
   const { id } = await someActor();
   const first = await withClock(noon, () => linkFor(id));
   const both = await withClock(hoursLater(1), () => Promise.all([linkFor(id), linkFor(id)]));
@@ -78,7 +78,7 @@ it('is void once there is a newer one, even if both are created at once', async 
   });
 });
 
-it('is void once its owner has changed the password themself, or the account is removed', async () => {
+it('a password link stops working after a password change or the account’s removal', async () => {
   const [lin, mallory] = [await someActor(), await someActor()];
   const [ofLin, ofMallory] = [await linkFor(lin.id), await linkFor(mallory.id)];
   await setPassword(database(), lin.id, 'correct horse battery');
@@ -89,7 +89,7 @@ it('is void once its owner has changed the password themself, or the account is 
   for (const guess of ['', 'a guess', '\u0000'.repeat(50)]) expect(await use(guess)).toEqual({ kind: 'unknown' });
 });
 
-it('is stored only as a hash, and logged with its creator and recipient', async () => {
+it('a password link is stored only as a hash, and logged with its creator and recipient', async () => {
   const [olga, lin] = [await someActor(true), await someActor()];
   const token = await linkFor(lin.id, olga.id);
   await linkFor(lin.id);
@@ -104,7 +104,7 @@ it('is stored only as a hash, and logged with its creator and recipient', async 
   expect(JSON.stringify(changes)).not.toContain(token);
 });
 
-it('is asked for on the sign-in page: the operator sees who waits first, until the password is set', async () => {
+it('the operator sees a password request first in the list, until the password is set', async () => {
   const [olga, lin] = [await someActor(true), await someActor()];
   const seen = async () => {
     const { waiting, rows } = await listPeople(olga, { find: '', most: 1 });

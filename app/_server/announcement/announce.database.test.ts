@@ -31,7 +31,7 @@ async function listHeardCohorts(accountId: string, kata: string) {
   return heard;
 }
 
-it('sends a notice to an open attempt as it is posted, changed and removed, even from memory', async () => {
+it('an open attempt hears when a notice is posted, changed or removed, even from memory', async () => {
   const [own, other] = [await someClass(), await someClass('Evening')];
   const learner = await own.admit();
   await listening();
@@ -48,7 +48,7 @@ it('sends a notice to an open attempt as it is posted, changed and removed, even
   await stream.close();
 });
 
-it('tells a whole class without one read by their streams, and what it tells agrees with the next read', async () => {
+it('an announcement reaches a whole class without a read, and agrees with the next read', async () => {
   const { admit, post, note } = await someClass();
   const learners = await Promise.all(Array.from({ length: 20 }, () => admit()));
   await listening();
@@ -70,7 +70,7 @@ it('tells a whole class without one read by their streams, and what it tells agr
   await Promise.all(streams.map(({ close }) => close()));
 });
 
-it.each(['with', 'without'])('takes one statement for the stream of a learner %s a cohort', async (kind) => {
+it.each(['with', 'without'])('an attempt’s stream takes one statement for a learner %s a cohort', async (kind) => {
   const actor = kind === 'with' ? await (await someClass()).admit() : await someActor();
   const { id } = await someAttempt(database(), actor.id);
   await listening();
@@ -82,7 +82,7 @@ it.each(['with', 'without'])('takes one statement for the stream of a learner %s
   expect(statements).toHaveLength(1);
 });
 
-it('tells an instructor who watches an attempt nothing about the learner’s other cohorts', async () => {
+it('an instructor who watches an attempt learns nothing about the learner’s other cohorts', async () => {
   const [own, other] = [await someClass(), await someClass('Evening')];
   const learner = await other.admit(await own.admit(undefined, { sharesSince: new Date() }));
   const stream = await watch(own.instructor, (await someAttempt(database(), learner.id)).id);
@@ -90,7 +90,7 @@ it('tells an instructor who watches an attempt nothing about the learner’s oth
   await stream.close();
 });
 
-it('lists a notice per open cohort, and none of a cohort that is archived or that the learner has left', async () => {
+it('a learner gets one notice per open cohort, and none from an archived or former one', async () => {
   const learner = await someActor();
   for (const name of ['Day', 'Evening', 'Archived', 'Left']) {
     const { admit, post, archive } = await someClass(name);
@@ -102,7 +102,7 @@ it('lists a notice per open cohort, and none of a cohort that is archived or tha
   expect(heard.map(({ notice }) => notice?.text)).toEqual(['For Day.', 'For Evening.']);
 });
 
-it('logs each change once, and changes nothing in an archived cohort', async () => {
+it('the site logs each announcement once, and refuses any in an archived cohort', async () => {
   const { cohort, post, note, archive } = await someClass();
   for (const text of ['', 'Room 4.', 'Room 4.', '']) await post(text);
   for (const text of ['', 'Slide 4.', 'Slide 4.', '']) await note('a', text);
@@ -118,7 +118,7 @@ it('logs each change once, and changes nothing in an archived cohort', async () 
   ]);
 });
 
-it('keeps a notice to one paragraph, and fits the longest into a notification', async () => {
+it('a notice is one paragraph, and the longest fits into a notification', async () => {
   const { post } = await someClass();
   expect(noticeTextSchema.parse('Room 4.\r\n\r\n  Bring\0 a pen.')).toBe('Room 4. Bring a pen.');
   expect(noticeTextSchema.safeParse('字'.repeat(noticeLengthMax + 1)).success).toBe(false);

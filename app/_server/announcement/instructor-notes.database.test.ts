@@ -42,7 +42,7 @@ async function textsFor(learner: Actor, id: string): Promise<string[]> {
   return notes.map(({ cohort, text }) => `${cohort}: ${text}`);
 }
 
-it('sends the notes on the rules that a submission breaks, with or without a counterexample, and no others', async () => {
+it('a learner gets only the notes on rules that they broke, with or without a counterexample', async () => {
   const { admit, note } = await someClass();
   const learner = await admit();
   const rules = [ruleThat('broken', 'a'), ruleThat('broken', 'b'), ruleThat('held', 'c'), ruleThat('not-reached', 'd')];
@@ -62,7 +62,7 @@ it('sends the notes on the rules that a submission breaks, with or without a cou
   expect(await textsFor(learner, failed)).toEqual(['Autumn: Changed.']);
 });
 
-it('sends a note from each of the learner’s open cohorts, and from no other', async () => {
+it('a learner gets notes from each of their open cohorts, and from no other', async () => {
   const learner = await someActor();
   for (const name of ['Day', 'Evening', 'Archived', 'Left', 'Taught', 'Foreign']) {
     const { admit, note, archive } = await someClass(name);
@@ -74,18 +74,21 @@ it('sends a note from each of the learner’s open cohorts, and from no other', 
   expect(await textsFor(learner, await judged(learner, breaksA))).toEqual(['Day: On a.', 'Evening: On a.']);
 });
 
-it.each(['logical-clocks', 'raft-election'])('sends none until a from-memory attempt at %s has ended', async (kata) => {
-  const { admit, note } = await someClass();
-  const learner = await admit();
-  await note('a', 'On a.');
-  const id = await judged(learner, breaksA, kata === 'logical-clocks' ? fromMemory : ended);
-  if (kata !== 'logical-clocks') await someAttempt(database(), learner.id, { ...fromMemory, kata });
-  expect(await textsFor(learner, id)).toEqual([]);
-  await database().attempt.updateMany({ where: { accountId: learner.id }, data: ended });
-  expect(await textsFor(learner, id)).toEqual(['Autumn: On a.']);
-});
+it.each(['logical-clocks', 'raft-election'])(
+  'a learner gets no notes until their from-memory attempt at %s has ended',
+  async (kata) => {
+    const { admit, note } = await someClass();
+    const learner = await admit();
+    await note('a', 'On a.');
+    const id = await judged(learner, breaksA, kata === 'logical-clocks' ? fromMemory : ended);
+    if (kata !== 'logical-clocks') await someAttempt(database(), learner.id, { ...fromMemory, kata });
+    expect(await textsFor(learner, id)).toEqual([]);
+    await database().attempt.updateMany({ where: { accountId: learner.id }, data: ended });
+    expect(await textsFor(learner, id)).toEqual(['Autumn: On a.']);
+  },
+);
 
-it('keeps one cohort’s notes from the instructors of the learner’s other cohort', async () => {
+it('instructors cannot read the notes from a learner’s other cohort', async () => {
   const [own, other] = [await someClass(), await someClass('Evening')];
   const learner = await other.admit(await own.admit(undefined, { sharesSince: new Date() }));
   await other.note('a', 'On a.');
@@ -97,7 +100,7 @@ it('keeps one cohort’s notes from the instructors of the learner’s other coh
   expect((await answerInstructorNotes(null, id)).status).toBe(401);
 });
 
-it('streams a failure to a learner without a cohort in one statement', async () => {
+it('a failed verdict reaches a learner without a cohort in one statement', async () => {
   const actor = await someActor();
   const id = await judged(actor, breaksA);
   await listening();

@@ -20,7 +20,7 @@ const password = 'a sentence that is newer';
 const wanted = { name: 'Laptop', scope: 'read', days: 7 } as const;
 
 describe('a token', () => {
-  it('names its owner, notes its use and outlives their sessions, and is stored nowhere', async () => {
+  it('a token names its owner, notes its use, outlives sessions and is never stored', async () => {
     const actor = await someActor();
     const { ask, token } = await clientOf(actor, 'read');
     expect(await listOwnTokens(actor.id)).toMatchObject([{ usedAt: null }]);
@@ -34,7 +34,7 @@ describe('a token', () => {
     expect(inspect(await database().$queryRaw`select t::text from "PersonalToken" t`)).not.toContain(token.slice(-20));
   });
 
-  it('counts only whole, in the Bearer header, and before it expires', async () => {
+  it('a token works only if it is whole, unexpired and in the Bearer header', async () => {
     const { ask, said, token } = await clientOf(await someActor(), 'read');
     for (const authorization of ['', token, `Basic ${token}`, `Bearer ${token.slice(0, -1)}`]) {
       const answer = await ask(`/me?access_token=${token}`, { headers: { authorization } });
@@ -55,14 +55,14 @@ describe('a token', () => {
       'the account is removed and restored': async (id) =>
         (await removeAndEndSessions(database(), id, null)) && restoreAccount(database(), id, null),
     }),
-  )('ends when %s', async (_when, end) => {
+  )('a token ends when %s', async (_when, end) => {
     const actor = await someActor();
     const [own, other] = [await clientOf(actor, 'read'), await clientOf(await someActor(), 'read')];
     await end(actor.id);
     expect([await own.said('/me'), await other.said('/me')]).toEqual(['401 unauthenticated', '200']);
   });
 
-  it('works only within 30 days of its owner’s last sign-on', async () => {
+  it('a token works only within 30 days of its owner’s last sign-on', async () => {
     const { id } = await someActor();
     await database().account.update({ where: { id }, data: { passwordHash: null } });
     await database().identity.create({
@@ -74,7 +74,7 @@ describe('a token', () => {
     expect(await said('/me')).toBe('200');
   });
 
-  it('is not created by a session that has just ended, or beyond the limit', async () => {
+  it('a user cannot create a token from an ended session, or beyond the limit', async () => {
     const { id } = await someActor();
     await endSessions(database(), id);
     const create = async (sessionVersion = 2) => (await createToken(database(), { id, sessionVersion }, wanted)).kind;
@@ -85,7 +85,7 @@ describe('a token', () => {
   });
 });
 
-it('says what is wrong with a request', async () => {
+it('the API says what is wrong with a request', async () => {
   const { ask } = await clientOf(await someActor(), 'practise');
   const post = (body: BodyInit, headers = {}) => ({ method: 'POST', body, headers });
   const inLatin1 = Buffer.from(JSON.stringify({ ...practice, source: '// Zoë' }), 'latin1');
@@ -115,7 +115,7 @@ it('says what is wrong with a request', async () => {
 it.each([
   ['api', 299, '/me'],
   ['api-export', 29, '/cohorts/00000000-0000-0000-0000-000000000000/export/matrix.csv'],
-])('applies the limit %s to all of an account’s tokens together', async (limit, points, path) => {
+])('the API applies the limit %s to all of an account’s tokens together', async (limit, points, path) => {
   const actor = await someActor();
   await database().rateLimit.create({ data: { key: `${limit}:${actor.id}`, points, expire: inDays(1).getTime() } });
   expect(await (await clientOf(actor, 'read')).said(path)).not.toBe('429 rate-limited');
@@ -123,7 +123,7 @@ it.each([
   expect([said, headers.get('retry-after')]).toEqual(['429 rate-limited', expect.stringMatching(/^86\d{3}$/)]);
 });
 
-it('answers 503 if the database fails, and logs no token', async () => {
+it('the API answers 503 if the database fails, and logs no token', async () => {
   const { ask, token } = await clientOf(await someActor(), 'read');
   const logged = vi.spyOn(console, 'error').mockReturnValue();
   await database().$executeRaw`alter table "PersonalToken" rename to away`;

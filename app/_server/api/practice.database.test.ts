@@ -24,7 +24,7 @@ async function someLearner() {
   return { actor, count, ...(await clientOf(actor, 'practise')) };
 }
 
-it('opens a practice attempt, queues the code and keeps its every character', async () => {
+it('an API submission opens a practice attempt, queues the code and keeps its every character', async () => {
   const { submit, ask } = await someLearner();
   const source = '\uFEFF// Zoë\r\n\u0000';
   const { body } = await submit({ source });
@@ -32,7 +32,7 @@ it('opens a practice attempt, queues the code and keeps its every character', as
   expect(await queuedJobs(body.id)).toHaveLength(1);
 });
 
-it('leaves the editor its draft and its language, and ending practice still submits that draft', async () => {
+it('an API submission leaves the editor’s draft and language, and ending practice submits that draft', async () => {
   const { actor, submit } = await someLearner();
   const { id } = await started(actor, 'practice');
   await saved(actor, id, startedAt);
@@ -43,7 +43,7 @@ it('leaves the editor its draft and its language, and ending practice still subm
   expect(await end(actor, { attempt: id, as: 'handed-in' })).toMatchObject({ submission: expect.any(String) });
 });
 
-it('is not repeated at the end of practice if it equals the draft', async () => {
+it('ending practice does not resubmit a draft that the API has submitted', async () => {
   const { actor, submit } = await someLearner();
   const { id } = await started(actor, 'practice');
   await saved(actor, id, startedAt);
@@ -52,7 +52,7 @@ it('is not repeated at the end of practice if it equals the draft', async () => 
 });
 
 it.each(['timed', 'from-memory'])(
-  'is refused during a %s attempt at that kata, and is never its overtime',
+  'an API submission is refused during a %s attempt at that kata, and is never its overtime',
   async (mode) => {
     const { actor, submit, ask, count } = await someLearner();
     const { id } = await started(actor, mode);
@@ -63,7 +63,7 @@ it.each(['timed', 'from-memory'])(
   },
 );
 
-it('is refused if a timed attempt starts at the same moment', async () => {
+it('an API submission is refused if a timed attempt starts at the same moment', async () => {
   const { actor, submit, count } = await someLearner();
   await started(actor, 'practice');
   const waiting = () => database().$queryRaw`
@@ -81,7 +81,7 @@ it('is refused if a timed attempt starts at the same moment', async () => {
   expect([(await answer).said, await count()]).toEqual(['409 attempt-open', 0]);
 });
 
-it('is refused while the kata is locked, even if practice is open', async () => {
+it('an API submission is refused while the kata is locked, even if practice is open', async () => {
   const { cohortId, member } = await someTerm();
   const [early, late] = [await clientOf(await member('A'), 'practise'), await clientOf(await member('B'), 'practise')];
   expect((await early.submit({ kata: raft })).said).toBe('202');
@@ -91,7 +91,7 @@ it('is refused while the kata is locked, even if practice is open', async () => 
   expect((await late.all('/katas')).find(({ slug }) => slug === raft).lockedUntil).toBe('2099-01-01T08:00:00.000Z');
 });
 
-it('submits once per key, even if requests overlap or a timed attempt has started', async () => {
+it('the API submits once per key, even if requests overlap or a timed attempt has started', async () => {
   const { actor, submit, count } = await someLearner();
   const keyed = { idempotencyKey: randomUUID() };
   const answers = await Promise.all([submit(keyed), submit(keyed), submit(keyed)]);
@@ -104,7 +104,7 @@ it('submits once per key, even if requests overlap or a timed attempt has starte
   expect([(await other.submit(keyed)).said, await other.count()]).toEqual(['202', 1]);
 });
 
-it('refuses what a page would refuse', async () => {
+it('the API refuses what a page would refuse', async () => {
   const { actor, submit, count } = await someLearner();
   for (const [over, said] of [
     [{ kata: 'raft' }, '404 not-found'],
@@ -119,7 +119,7 @@ it('refuses what a page would refuse', async () => {
   expect([(await submit()).said, await count()]).toEqual(['429 over-quota', 0]);
 });
 
-it('shares the pages’ limit on submissions', async () => {
+it('the API shares the pages’ limit on submissions', async () => {
   const { actor, submit } = await someLearner();
   await database().rateLimit.create({
     data: { key: `submission:${actor.id}`, points: 29, expire: Date.now() + 600_000 },

@@ -10,14 +10,14 @@ import { clientOf } from './testing/client.ts';
 
 withServerDatabase();
 
-it('pages the katas, with the reader’s extra time and only the languages on offer', async () => {
+it('the API pages the katas, with the reader’s extra time and only the languages on offer', async () => {
   const learner = await (await someTerm()).member('Ada', { extraMinutes: 5 });
   const katas = await (await clientOf(learner, 'practise')).all('/katas');
   expect(katas.map(({ slug }) => slug)).toEqual(catalogue.map(({ slug }) => slug));
   expect(katas[0]).toMatchObject({ limitMinutes: 25, languages: ['typescript', 'javascript', 'python'] });
 });
 
-it('pages submissions of the same moment without a gap or a repeat, while more arrive', async () => {
+it('the API pages submissions of the same moment without a gap or a repeat, while more arrive', async () => {
   const actor = await someActor();
   const ids: string[] = [];
   for (let made = 0; made < 5; made++) ids.push((await submitted(actor, startedAt)).id);
@@ -25,7 +25,7 @@ it('pages submissions of the same moment without a gap or a repeat, while more a
   expect((await all('/submissions', submit)).map(({ id }) => id)).toEqual(ids.toSorted().toReversed());
 });
 
-it('gives a learner their standing, and their instructor every kind of row in the gradebook', async () => {
+it('the API gives a learner their standing, and their instructor every kind of row in the gradebook', async () => {
   const { cohortId, instructor, member, invite } = await someTerm();
   const [ada, shy] = [await member('Ada'), await member('Shy', { sharesSince: null })];
   await invite('Ada', '007', { accountId: ada.id });
@@ -54,7 +54,7 @@ it('gives a learner their standing, and their instructor every kind of row in th
   ]);
 });
 
-it('serves every export, and no gradebook of an archived cohort', async () => {
+it('the API serves every export, and no gradebook of an archived cohort', async () => {
   const { cohortId, instructor, member } = await someTerm();
   await pass(await member('Ada'), raft, '2020-10-01');
   const { ask, said } = await clientOf(instructor, 'read');
@@ -66,7 +66,7 @@ it('serves every export, and no gradebook of an archived cohort', async () => {
     expect(await said(`/cohorts/${cohortId}/${path}`)).toBe('409 archived');
 });
 
-it('shows a learner’s work only to their instructor’s read token, and only while it is shared', async () => {
+it('the API shows a learner’s work only to their instructor’s read token, and only while it is shared', async () => {
   const { cohortId, instructor, member } = await someTerm();
   const ada = await member('Ada');
   const { id } = await submitted(ada, startedAt);
@@ -83,7 +83,7 @@ it('shows a learner’s work only to their instructor’s read token, and only w
   for (const path of [one, list]) expect(await reading.said(path)).toBe('404 not-found');
 });
 
-it('hides old work and the other rules during an attempt from memory', async () => {
+it('the API hides old work and the other rules during an attempt from memory', async () => {
   const actor = await someActor();
   const old = await submitted(actor, startedAt);
   await started(actor, 'from-memory', new Date());

@@ -37,14 +37,14 @@ test('a cohort whose instructor changed nothing asks what the standard asks', ()
 });
 
 describe('the next step', () => {
-  test('is no variant that has only been given a date, which the cohort’s page does not count either', () => {
+  test('a variant that only has a date is never the next step', () => {
     const dated = see([someCourse({ [etcd]: { due: wall(1) } })]);
     expect(dated.requirements).toEqual(requirementsOf([]));
     expect([dated.step.kata, dated.dates[etcd]?.kind]).toEqual([clocks, 'due']);
     expect(see([someCourse({ [etcd]: { due: wall(1), points: 5 } })]).step.kata).toBe(etcd);
   });
 
-  test('leads through the set katas, their sentences and the set variants before the rest of the standard', () => {
+  test('next steps cover the set katas, sentences and variants before the rest of the standard', () => {
     const course = someCourse({ ...others, [raft]: { points: 20 }, [etcd]: {} });
     const journey = [[], [pass], [pass, sentence], [pass, sentence, submission(attempt(etcd, 'timed'))]];
     expect(journey.map((work) => see([course], work).step).map(({ kind, kata }) => [kind, kata])).toEqual([
@@ -55,13 +55,13 @@ describe('the next step', () => {
     ]);
   });
 
-  test('asks again for a pass in a language that earns points, and says why', () => {
+  test('the next step asks again for a pass in a language that earns points, and says why', () => {
     const python = someCourse(others, { languages: ['python'] });
     for (const courses of [[python], [someCourse(others), python]])
       expect(see(courses, done).step).toMatchObject({ kata: raft, text: expect.stringContaining('Only Python earns') });
   });
 
-  test('is never a locked kata, and the learner waits once nothing else is left', () => {
+  test('the next step is never a locked kata, and the learner waits once nothing else is left', () => {
     const lock = { opens: wall(7), locked: true };
     const one = see([someCourse({ [clocks]: lock })]);
     expect([one.step.kata, stepForKata(one.requirements, one.katas, clocks)]).toEqual([raft, null]);
@@ -72,25 +72,25 @@ describe('the next step', () => {
 });
 
 describe('a due date', () => {
-  test('stays until the sentence is in, but only in a course with points', () => {
+  test('a due date stays until the sentence is in, but only in a course with points', () => {
     const [plain, scored] = [1, 20].map((points) => [someCourse({ [raft]: { due: wall(1), points } })]);
     expect([see(plain!).date, see(plain!, [pass]).date]).toEqual(['due', undefined]);
     expect([see(scored!, [pass]).date, see(scored!, [pass, sentence]).date]).toEqual(['due', undefined]);
   });
 
-  test('makes a learner late only after its minute', () => {
+  test('a due date makes a learner late only after its minute', () => {
     const course = someCourse({ [raft]: { due: '2027-02-12T23:59' } });
     const dates = ['2027-02-12T23:59:59Z', '2027-02-13T00:00Z'].map((at) => see([course], [], Date.parse(at)).date);
     expect(dates).toEqual(['due', 'late']);
   });
 
-  test('stays late after the work is done, until it is excused', () => {
+  test('finished work stays late until an instructor excuses it', () => {
     const terms = { [raft]: { due: wall(-1) } };
     expect(see([someCourse(terms)], done).date).toBe('submitted-late');
     expect(see([someCourse(terms, { excused: [raft] })], done).date).toBe('excused');
   });
 
-  test('has no effect on a kata that is not set', () => {
+  test('a due date has no effect on a kata that is not set', () => {
     expect(see([someCourse({ [raft]: { due: wall(-1), isSet: false } })]).dates).toEqual({});
   });
 });
@@ -106,7 +106,7 @@ test('a learner sees what their points still need, per cohort', () => {
   ]);
 });
 
-test('a kata opens in a language that earns points in every cohort, if there is one, and warns of the others', () => {
+test('a kata opens in a language that earns points in every cohort, and warns about the others', () => {
   const kata = findKata(raft)!;
   const spring = someCourse({}, { languages: ['typescript', 'python'] });
   const evening = someCourse({}, { name: 'Evening', languages: ['python'] });

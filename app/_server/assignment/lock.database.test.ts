@@ -47,7 +47,7 @@ test('a lock refuses every way into a new attempt until the kata opens', async (
   expect(await started(learner, 'timed', new Date(`${opens}Z`))).toMatchObject({ number: 1 });
 });
 
-test('practice that was open goes on, and a refused start of the clock does not end it', async () => {
+test('open practice continues under a lock, and a refused timed start does not end it', async () => {
   const learner = await someActor();
   const { id } = await started(learner, 'practice');
   await lockFor(learner);
@@ -59,7 +59,7 @@ test('practice that was open goes on, and a refused start of the clock does not 
   expect(await attemptsOf(learner)).toMatchObject([{ endedAt: null }]);
 });
 
-test('a timed attempt that was open keeps its overtime', async () => {
+test('an open timed attempt keeps its overtime under a lock', async () => {
   const learner = await someActor();
   const { id } = await started(learner, 'timed');
   await lockFor(learner);

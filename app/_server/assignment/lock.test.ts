@@ -30,7 +30,7 @@ test('another cohort lifts a lock once it has opened the kata, but not if it lea
   expect(until(locking, someCourse({ [raft]: { isSet: false } }))).toBe(terms.opens);
 });
 
-test('a refusal says when the kata opens, and by which clock', () => {
+test('a lock’s refusal says when the kata opens, and in which time zone', () => {
   const course = someCourse({ [raft]: terms }, { timeZone: 'America/New_York' });
   expect(mayOpenAttempt([course], findKata(raft)!, earlyMs)).toEqual({
     kind: 'denied',

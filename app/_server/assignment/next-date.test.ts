@@ -31,32 +31,32 @@ const told = (now: number, ...all: (CohortDates & Partial<DatedWork>)[]) => {
   return next && `${next.kind} ${next.atMs} ${next.cohort}`;
 };
 
-describe('of a kata’s dates a learner is told', () => {
-  it('when it opens, then when it is due, then that it is late', () => {
+describe('a kata’s next date', () => {
+  it('a learner sees when a kata opens, then when it is due, then that it is late', () => {
     const spring = dates(10, 20);
     const answers = [9, 10, 19, 20].map((now) => told(now, spring));
     expect(answers).toEqual(['opens 10 Spring', 'due 20 Spring', 'due 20 Spring', 'late 20 Spring']);
   });
 
-  it('before it opens, when it is due, too', () => {
+  it('a learner sees the due date before the kata opens', () => {
     expect([5, 15].map((now) => nextDateOf([owing(now, dates(10, 20))], null, now)?.due?.atMs)).toEqual([
       20,
       undefined,
     ]);
   });
 
-  it('nothing if no date is ahead', () => {
+  it('a learner sees no date if none is ahead', () => {
     expect(told(5, dates(1, null))).toBeNull();
     expect(told(5)).toBeNull();
   });
 
-  it('the earliest of two cohorts: it is open once one of them has opened it', () => {
+  it('a learner in two cohorts sees the earlier date, and either cohort opens the kata', () => {
     const [spring, evening] = [dates(10, 40), dates(20, 30, 'Evening')];
     const answers = [5, 15, 35].map((now) => told(now, spring, evening));
     expect(answers).toEqual(['opens 10 Spring', 'due 30 Evening', 'late 30 Evening']);
   });
 
-  it('of work that another cohort still expects, before any lateness that is past', () => {
+  it('work that another cohort still expects comes before past lateness', () => {
     const done = { ...dates(null, 10), owed: false, lateness: 'late' } as const;
     const excused = { ...dates(null, 5, 'Evening'), lateness: 'excused' } as const;
     expect(told(20, done, dates(null, 30, 'Evening'))).toBe('due 30 Evening');
@@ -65,12 +65,12 @@ describe('of a kata’s dates a learner is told', () => {
   });
 });
 
-it('owes nothing for what is met, and something for half of it', () => {
+it('a learner owes work for a half-met requirement, but not for a met one', () => {
   const once = [submission(attempt('logical-clocks', 'timed')), submission(attempt('raft-election', 'timed'))];
   expect(requirementsOf(once).map(isOwed)).toEqual([true, false, true, true, true]);
 });
 
-it('leads first to what is due first, and last to what opens later', () => {
+it('the kata that is due first comes first, and unopened katas come last', () => {
   const date = (kind: NextDate['kind'], atMs: number): NextDate => ({ kind, due: null, ...at(atMs)! });
   const ordered = inOrderOfDates(requirementsOf([]), {
     'logical-clocks': date('opens', 5),

@@ -10,7 +10,7 @@ withServerDatabase();
 
 const kata = 'raft-election';
 
-it('tells a learner what their open cohorts have due, at the moment that each cohort’s clock says', async () => {
+it('a learner sees each open cohort’s due dates by that cohort’s time zone', async () => {
   const learner = await someActor();
   const place = (name: string, timeZone: string, due: string, more: object = {}, archivedAt: Date | null = null) =>
     database().cohort.create({
@@ -35,7 +35,7 @@ it('tells a learner what their open cohorts have due, at the moment that each co
   expect(course).toMatchObject({ dates: { [kata]: { cohort: 'Taipei' } }, mixed: true });
 });
 
-it('tells a learner of their own excuse, and of nobody else’s', async () => {
+it('a learner sees their own excuse, and nobody else’s', async () => {
   const learners = [await someActor(), await someActor()];
   await database().cohort.create({
     data: {

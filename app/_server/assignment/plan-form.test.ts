@@ -6,7 +6,7 @@ const seen = JSON.stringify({ zone: 'UTC', katas: {} });
 const read = (fields: Record<string, string>) =>
   planFormSchema.safeParse({ cohort, seen, zone: 'New York', ...fields });
 
-it('reads days and times as they were typed, with the usual time if none is given', () => {
+it('the course form reads days and times as they were typed, with the usual time if none is given', () => {
   const { data } = read({
     'due-day:raft-election': '2027-02-12',
     'due-time:raft-election': '',
@@ -16,7 +16,7 @@ it('reads days and times as they were typed, with the usual time if none is give
   expect(data?.mine.katas['raft-election']).toMatchObject({ opens: null, due: '2027-02-12T23:59' });
 });
 
-it('reads ticks and points, and a tick outweighs a new date', () => {
+it('the course form reads ticks and points, and a tick outweighs a new date', () => {
   const { data } = read({
     ...{ 'set:election-on-etcd': 'off', 'due-day:election-on-etcd': '2027-02-12' },
     ...{ 'points:raft-election': ' 25 ', 'locked:raft-election': 'on' },
@@ -34,6 +34,6 @@ it.each([
   [{ 'opens-day:raft-election': '2027-02-12', 'opens-time:raft-election': '25:00' }, 'opens-day:raft-election'],
   [{ zone: 'Atlantis' }, 'zone'],
   [{ seen: 'nothing' }, 'cohort'],
-] as [Record<string, string>, string][])('refuses %j, and names the field', (fields, field) => {
+] as [Record<string, string>, string][])('the course form refuses %j, and names the field', (fields, field) => {
   expect(read(fields).error?.issues.map(({ path }) => path[0])).toEqual([field]);
 });

@@ -32,8 +32,8 @@ const changesOf = (cohortId: string) =>
     select: { kind: true, detail: true, byId: true },
   });
 
-describe('an instructor who plans a cohort’s work', () => {
-  it('finds the dates as they set them, clears them again, and every change is in the log', async () => {
+describe('a cohort’s dates', () => {
+  it('an instructor sets and clears dates, and the log shows every change', async () => {
     const { instructor, id, saved } = await someCohort();
     const empty = await saved();
     const mine = { ...withTerms(empty, 'raft-election', { due: friday }), zone: 'America/New_York' };
@@ -53,7 +53,7 @@ describe('an instructor who plans a cohort’s work', () => {
     ]);
   });
 
-  it('replaces what somebody else has just saved only when they save again', async () => {
+  it('an instructor must save again to overwrite a colleague’s change', async () => {
     const { instructor, id, saved } = await someCohort();
     const seen = await saved();
     const [theirs, mine] = [friday, monday].map((due) => withTerms(seen, 'logical-clocks', { due }));
@@ -67,7 +67,7 @@ describe('an instructor who plans a cohort’s work', () => {
     expect(await saved()).toEqual(mine);
   });
 
-  it('loses nothing when two save at once', async () => {
+  it('two instructors who save at once lose nothing', async () => {
     const { instructor, id, saved } = await someCohort();
     const seen = await saved();
     const katas = ['logical-clocks', 'raft-election', 'idempotent-payments'];
@@ -99,7 +99,7 @@ describe('the form', () => {
     return { ...cohort, post, save, stored };
   }
 
-  it('saves and logs each term, keeps those of an unticked kata, and changes nothing if it is unchanged', async () => {
+  it('the course form saves and logs only changed terms, and keeps an unticked kata’s', async () => {
     const { id, save, saved, stored } = await someForm();
     expect([await save({}), await stored()]).toEqual(['No changes to save.', { languages: [], assignments: [] }]);
     const terms = { [`points:${raft}`]: '25', [`opens-day:${raft}`]: '2027-02-01', [`locked:${raft}`]: 'on' };
@@ -120,7 +120,7 @@ describe('the form', () => {
     ]);
   });
 
-  it('refuses a course that makes no sense, and saves none of it', async () => {
+  it('the course form refuses an invalid course, and saves none of it', async () => {
     const { save, stored } = await someForm();
     const refusals: [Record<string, string>, string][] = [
       [unticked('set', 'logical-clocks', raft, 'idempotent-payments', 'outage-postmortem'), 'No kata is set.'],
@@ -138,14 +138,14 @@ describe('the form', () => {
     expect(await save({ [`points:${raft}`]: '1,000', [`points:${etcd}`]: '0' })).toBe('Saved.');
   });
 
-  it('refuses changes that make sense only without those of a colleague', async () => {
+  it('the course form refuses changes that a colleague’s changes make invalid', async () => {
     const { save, saved } = await someForm();
     const seen = await saved();
     await save({ [`set:${etcd}`]: 'on' });
     expect(await save(unticked('language', 'typescript', 'javascript'), seen)).toMatch(/^Someone else.*etcd needs/);
   });
 
-  it('works as it was released: a date sets a variant, and nothing else moves', async () => {
+  it('the released form still works: a date sets a variant, and nothing else changes', async () => {
     const { post, save, saved } = await someForm();
     await save({ [`points:${raft}`]: '25', ...unticked('set', 'logical-clocks'), ...unticked('language', 'python') });
     const before = await saved();

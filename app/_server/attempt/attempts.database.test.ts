@@ -26,8 +26,8 @@ withServerDatabase();
 
 const payments = 'idempotent-payments';
 
-describe('starting', () => {
-  it('begins the clock and writes the job that ends it', async () => {
+describe('an attempt’s start', () => {
+  it('starting a timed attempt starts its clock and queues its deadline', async () => {
     const actor = await someActor();
     const attempt = await started(actor, 'timed');
     expect(attempt).toMatchObject({ kata, mode: 'timed', number: 1, startedAt, deadlineAt, limitSeconds: 1200 });
@@ -35,13 +35,13 @@ describe('starting', () => {
     expect(await deadlineJobs(attempt.id)).toEqual([{ startAfter: after(deadlineAt, graceMs + settleMs) }]);
   });
 
-  it('in practice has no clock', async () => {
+  it('a practice attempt has no clock', async () => {
     const attempt = await started(await someActor(), 'practice');
     expect(attempt).toMatchObject({ mode: 'practice', deadlineAt: null, limitSeconds: null });
     expect(await deadlineJobs(attempt.id)).toEqual([]);
   });
 
-  it('leaves no attempt if its job cannot be written', async () => {
+  it('a start leaves no attempt if its deadline cannot be queued', async () => {
     const actor = await someActor();
     await database().$executeRaw`alter table pgboss.job_common add constraint refuse_all check (name = '') not valid`;
     try {
@@ -52,7 +52,7 @@ describe('starting', () => {
     expect(await database().attempt.count({ where: { accountId: actor.id } })).toBe(0);
   });
 
-  it('ten times at once is one attempt', async () => {
+  it('ten simultaneous starts create one attempt', async () => {
     const actor = await someActor();
     const starts = Array.from({ length: 10 }, (_, index) =>
       start(actor, { kata, mode: index % 2 === 0 ? 'timed' : 'from-memory' }),
@@ -66,7 +66,7 @@ describe('starting', () => {
     expect(await deadlineJobs(only!.id)).toHaveLength(1);
   });
 
-  it('with a clock gives up an open practice attempt, and nothing else', async () => {
+  it('a timed start gives up an open practice attempt, but no other kind', async () => {
     const actor = await someActor();
     const practice = await started(actor, 'practice');
     await saved(actor, practice.id, after(startedAt, 1000));
@@ -82,7 +82,7 @@ describe('starting', () => {
       });
   });
 
-  it('is possible for different katas, and different learners, at the same time', async () => {
+  it('attempts at different katas, and by different learners, can be open at once', async () => {
     const [one, two] = [await someActor(), await someActor()];
     await started(one, 'timed');
     expect((await started(two, 'timed')).number).toBe(1);
@@ -94,15 +94,15 @@ describe('starting', () => {
     [{ kata, mode: 'forever' }, 'Invalid request to start an attempt.'],
     [{ kata, mode: 'timed', incident: 'some-outage' }, 'This kata has no incidents.'],
     [undefined, 'Invalid request to start an attempt.'],
-  ])('refuses %j', async (given, message) => {
+  ])('the site refuses to start %j', async (given, message) => {
     expect(await start(await someActor(), given)).toEqual({ kind: 'refused', message });
   });
 });
 
-describe('the editor opens', () => {
+describe('the editor’s first text', () => {
   const oneFamily = ({ typescript, javascript }: Work['sources']) => ({ typescript, javascript });
 
-  it('a timed attempt with the starter, one from memory with the signatures, practice with the last work', async () => {
+  it('the editor opens with the starter if timed, signatures from memory, and the last work in practice', async () => {
     const actor = await someActor();
     const texts = await readKataTexts(kata);
     const [starters, signatures] = [oneFamily(texts.starters), oneFamily(texts.signatures)];
@@ -126,7 +126,7 @@ describe('the editor opens', () => {
     expect((await started(actor, 'practice', after(startedAt, 5000))).work).toEqual(work);
   });
 
-  it('with a submission if it is newer than the draft, separately for each language', async () => {
+  it('the editor opens with the newer of draft and submission in each language', async () => {
     const actor = await someActor();
     const { id } = await started(actor, 'timed');
     await saved(actor, id, after(startedAt, 1000), { source: 'draft', prose: { argument: 'because' } });
@@ -144,7 +144,7 @@ describe('the editor opens', () => {
   });
 });
 
-it('says that the prompt has changed under an open attempt, and changes nothing else', async () => {
+it('an open attempt reports a changed prompt, and otherwise stays the same', async () => {
   const actor = await someActor();
   const attempt = await started(actor, 'timed');
   expect(attempt.contentChanged).toBe(false);
@@ -155,7 +155,7 @@ it('says that the prompt has changed under an open attempt, and changes nothing 
   expect((await submitted(actor, startedAt)).attempt).toBe(attempt.id);
 });
 
-it('lists attempts newest first, with their outcomes', async () => {
+it('a learner sees their attempts newest first, with their outcomes', async () => {
   const actor = await someActor();
   const first = await started(actor, 'timed');
   const early = await submitted(actor, after(startedAt, 60_000));

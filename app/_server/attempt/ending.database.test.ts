@@ -20,7 +20,7 @@ describe('a submission', () => {
     [0, true],
     [graceMs, true],
     [graceMs + 1, false],
-  ])('%s ms after the deadline goes into the attempt; in time: %s', async (ms, inTime) => {
+  ])('a submission %s ms after the deadline joins the attempt (in time: %s)', async (ms, inTime) => {
     const actor = await someActor();
     const { id } = await started(actor, 'timed');
     const submission = await submitted(actor, after(deadlineAt, ms));
@@ -33,7 +33,7 @@ describe('a submission', () => {
     });
   });
 
-  it('and a run, outside an attempt open one for practice', async () => {
+  it('a submission or a run outside an attempt opens a practice attempt', async () => {
     for (const kind of ['submission', 'run'] as const) {
       const actor = await someActor();
       const outcomes = await Promise.all(
@@ -47,7 +47,7 @@ describe('a submission', () => {
     }
   });
 
-  it('continues in an expired attempt, but never enters a timed one that its page does not know', async () => {
+  it('a submission joins an expired attempt, but never a timed one that its page does not know', async () => {
     const actor = await someActor();
     const { id } = await started(actor, 'timed');
     await database().attempt.update({ where: { id }, data: { endedAt: deadlineAt, end: 'expired' } });
@@ -60,7 +60,7 @@ describe('a submission', () => {
     expect((await submitted(actor, after(deadlineAt, 180_000), { attempt: next.id })).attempt).toBe(next.id);
   });
 
-  it('for an attempt that was ended in another tab is not lost: it is practice', async () => {
+  it('a submission goes into practice if another tab has ended its attempt', async () => {
     const actor = await someActor();
     const { id } = await started(actor, 'timed');
     await withClock(after(startedAt, 1000), () => end(actor, { attempt: id, as: 'abandoned' }));
@@ -69,12 +69,12 @@ describe('a submission', () => {
   });
 });
 
-describe('ending', () => {
+describe('an attempt’s end', () => {
   const soon = after(startedAt, 60_000);
   const ended = (actor: Actor | null, attempt: string, as: string, at = soon) =>
     withClock(at, () => end(actor, { attempt, as }));
 
-  it('hands in the draft that was not handed in yet, with its job, once', async () => {
+  it('ending an attempt submits and queues its unsubmitted draft once', async () => {
     const actor = await someActor();
     const { id } = await started(actor, 'timed');
     await submitted(actor, after(startedAt, 1000));
@@ -94,7 +94,7 @@ describe('ending', () => {
     expect(await selectOpenAttempt(actor, kata)).toBeNull();
   });
 
-  it('hands in nothing twice', async () => {
+  it('ending an attempt does not submit the same code twice', async () => {
     const actor = await someActor();
     const { id } = await started(actor, 'timed');
     await saved(actor, id, after(startedAt, 1000));
@@ -103,7 +103,7 @@ describe('ending', () => {
     expect(await database().submission.count({ where: { attemptId: id } })).toBe(1);
   });
 
-  it('by giving up hands in nothing and keeps the draft', async () => {
+  it('giving up submits nothing and keeps the draft', async () => {
     const actor = await someActor();
     const { id } = await started(actor, 'timed');
     await saved(actor, id, after(startedAt, 1000));
@@ -113,7 +113,7 @@ describe('ending', () => {
     expect((await selectOptionalAttempt(actor, id))?.draft?.source).toBe('a draft');
   });
 
-  it('is left to the deadline once that has passed, and is never open to other people', async () => {
+  it('a learner cannot end an attempt past its deadline, or another learner’s', async () => {
     const [actor, other] = [await someActor(), await someActor(true)];
     const { id } = await started(actor, 'timed');
     expect(await ended(other, id, 'handed-in')).toMatchObject({ kind: 'refused' });
@@ -124,7 +124,7 @@ describe('ending', () => {
     expect(await ended(actor, id, 'handed-in', after(deadlineAt, graceMs))).toMatchObject({ kind: 'ended' });
   });
 
-  it('of kata 3 takes the argument along, and waits for one that is too short', async () => {
+  it('ending a payments attempt submits its argument, and refuses one that is too short', async () => {
     const actor = await someActor();
     const { id } = await started(actor, 'timed', startedAt, { kata: payments });
     const argument = (words: number) => ({ source: 'code', prose: { argument: 'word '.repeat(words) } });

@@ -31,7 +31,7 @@ async function waiting(kata = raft, mode = 'timed') {
 }
 
 describe('giving up', () => {
-  it.each(['timed', 'from-memory'])('is refused after a pass in a %s attempt', async (mode) => {
+  it.each(['timed', 'from-memory'])('a learner cannot give up a %s attempt after a pass', async (mode) => {
     const { actor, attempt, submission } = await waiting(raft, mode);
     await judge(submission, 'passed');
     await judge((await submitted(actor, second(2), { kata: raft })).id, 'failed');
@@ -39,28 +39,31 @@ describe('giving up', () => {
     expect([await endOf(attempt), await met(actor)]).toEqual([null, 1]);
   });
 
-  it.each(['queued', 'running'] as const)('is refused while a submission is %s, so its pass counts', async (state) => {
-    const { actor, attempt, submission } = await waiting();
-    await database().submission.update({ where: { id: submission }, data: { state } });
-    expect(await ended(actor, attempt, 'abandoned')).toMatchObject(refusal('still being judged'));
-    await judge(submission, 'passed');
-    expect(await met(actor)).toBe(1);
-  });
+  it.each(['queued', 'running'] as const)(
+    'a learner cannot give up while a submission is %s, so its pass counts',
+    async (state) => {
+      const { actor, attempt, submission } = await waiting();
+      await database().submission.update({ where: { id: submission }, data: { state } });
+      expect(await ended(actor, attempt, 'abandoned')).toMatchObject(refusal('still being judged'));
+      await judge(submission, 'passed');
+      expect(await met(actor)).toBe(1);
+    },
+  );
 
-  it.each(['failed', 'internal-error'])('is allowed after the verdict %s', async (kind) => {
+  it.each(['failed', 'internal-error'])('a learner can give up after the verdict %s', async (kind) => {
     const { actor, attempt, submission } = await waiting();
     await judge(submission, kind);
     await ended(actor, attempt, 'abandoned');
     expect(await endOf(attempt)).toBe('abandoned');
   });
 
-  it('ends practice at any time, because practice keeps its pass', async () => {
+  it('giving up ends practice at any time, because practice keeps its pass', async () => {
     const { actor, attempt, submission } = await waiting(raft, 'practice');
     await judge(submission, 'passed');
     expect(await ended(actor, attempt, 'abandoned')).toMatchObject({ kind: 'ended' });
   });
 
-  it('changes nothing in overtime, and nor does starting again', async () => {
+  it('giving up changes nothing in overtime, and nor does starting again', async () => {
     const { actor, attempt, submission } = await waiting();
     await judge(submission, 'passed');
     await database().attempt.update({ where: { id: attempt }, data: { endedAt: second(30), end: 'expired' } });
@@ -69,7 +72,7 @@ describe('giving up', () => {
     expect([await endOf(attempt), await met(actor)]).toEqual(['expired', 1]);
   });
 
-  it('does not cost the pass that a regrade adds at the same moment', async () => {
+  it('giving up does not cost the pass that a regrade adds at the same moment', async () => {
     const { actor, attempt, submission } = await waiting();
     await judge(submission, 'failed');
     await database().regrade.create({
@@ -112,7 +115,7 @@ it('an attempt that a released version gave up after its pass stays given up', a
 });
 
 describe('a payments attempt without an argument', () => {
-  it('stays open after a pass, until the argument is written', async () => {
+  it('a passed payments attempt stays open until its argument is written', async () => {
     const { actor, attempt, submission } = await waiting(payments);
     expect(await ended(actor, attempt, 'handed-in')).toMatchObject(refusal('still being judged'));
     await judge(submission, 'passed');
@@ -124,7 +127,7 @@ describe('a payments attempt without an argument', () => {
     expect([await endOf(attempt), await met(actor)]).toEqual(['handed_in', 1]);
   });
 
-  it('stays open if ending would submit code, and can still be given up', async () => {
+  it('a learner without an argument cannot finish with unsubmitted code, but can give up', async () => {
     const actor = await someActor();
     const { id: attempt } = await started(actor, 'timed', startedAt, { kata: payments });
     await saved(actor, attempt, second(2));
@@ -135,7 +138,7 @@ describe('a payments attempt without an argument', () => {
   it.each([
     ['timed', 'failed'],
     ['practice', 'passed'],
-  ])('may end if it is %s and has %s', async (mode, kind) => {
+  ])('a payments attempt may end without an argument if it is %s and has %s', async (mode, kind) => {
     const { actor, attempt, submission } = await waiting(payments, mode);
     await judge(submission, kind);
     expect(await ended(actor, attempt, 'handed-in')).toMatchObject({ kind: 'ended' });

@@ -12,7 +12,7 @@ import { selectOpenAttempt } from './queries.ts';
 withServerDatabase();
 
 describe('extra minutes', () => {
-  it('move the deadline, every grant of two at once counted, and say who granted them', async () => {
+  it('two simultaneous grants both move the deadline, and each names its granter', async () => {
     const [actor, operator] = [await someActor(), await someActor(true)];
     const { id: attempt } = await started(actor, 'timed');
     await Promise.all([5, 2].map((minutes) => withClock(startedAt, () => grant(operator, { attempt, minutes }))));
@@ -26,7 +26,7 @@ describe('extra minutes', () => {
     expect((await selectOptionalSubmission(actor, late.id))?.attempt.inTime).toBe(true);
   });
 
-  it('come from an instructor of the learner’s open cohort, and from no other learner', async () => {
+  it('an instructor in the learner’s open cohort can grant minutes, and a classmate cannot', async () => {
     const [actor, instructor] = [await someActor(), await someActor()];
     const { id: attempt } = await started(actor, 'timed');
     const granting = () => withClock(startedAt, () => grant(instructor, { attempt, minutes: 5 }));
@@ -43,14 +43,14 @@ describe('extra minutes', () => {
     expect(await granting()).toMatchObject({ kind: 'refused' });
   });
 
-  it.each([0, -5, 1.5, 241, '5', Infinity])('are not %s', async (minutes) => {
+  it.each([0, -5, 1.5, 241, '5', Infinity])('the site refuses a grant of %s minutes', async (minutes) => {
     const actor = await someActor();
     const { id: attempt } = await started(actor, 'timed');
     expect(await grant(await someActor(true), { attempt, minutes })).toMatchObject({ kind: 'refused' });
     expect(await database().grant.count({ where: { attemptId: attempt } })).toBe(0);
   });
 
-  it('are not granted if there is no clock, or no longer', async () => {
+  it('nobody can grant minutes in practice, or after the attempt has ended', async () => {
     const [actor, operator] = [await someActor(), await someActor(true)];
     const practice = await started(actor, 'practice');
     const timed = await started(actor, 'timed');

@@ -15,7 +15,7 @@ const at = (seconds: number): Date => after(startedAt, seconds * 1000);
 const percentOf = async ({ id }: { id: string }): Promise<number | null> =>
   (await database().submission.findUniqueOrThrow({ where: { id } })).pastedPercent;
 
-it('a solution that is pasted and handed in at once is pasted, and so is what is handed in after a little typing', async () => {
+it('a pasted solution counts as pasted, even after a little typing', async () => {
   const actor = await someActor();
   await started(actor, 'timed');
   expect(await percentOf(await submitted(actor, at(600), { source: solution, unsavedMs: 300 }))).toBeGreaterThan(90);
@@ -40,7 +40,7 @@ it('a paste is not lost among the drafts that its editor saves shortly before an
   expect(await percentOf(await submitted(actor, at(30), { source: texts.at(-1), unsavedMs: 0 }))).toBeGreaterThan(90);
 });
 
-it('typing is typing: in many saves that are merged, and in one after ten minutes without a connection', async () => {
+it('typed code counts as typed across merged saves, and after ten minutes offline', async () => {
   const [steady, offline] = [await someActor(), await someActor()];
   const { id } = await started(steady, 'timed');
   const editor = { tab: randomUUID(), unsavedMs: 9000 };

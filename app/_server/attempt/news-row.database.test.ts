@@ -8,7 +8,7 @@ import { selectNewsRow } from './news-row.ts';
 
 withServerDatabase();
 
-test('reads that come together share one statement, and each gets its own answer', async () => {
+test('simultaneous reads of attempts share one statement, and each gets its own answer', async () => {
   const [ada, bob] = [await someActor(), await someActor()];
   const [hers, his] = [await someAttempt(database(), ada.id), await someAttempt(database(), bob.id)];
   const statements = await statementsOf(async () => {

@@ -12,7 +12,7 @@ import { selectOpenAttempt } from './queries.ts';
 withServerDatabase();
 
 describe('hints', () => {
-  it('are noted once each, with the time', async () => {
+  it('the site records each opened hint once, with its time', async () => {
     const actor = await someActor();
     const { id: attempt } = await started(actor, 'timed');
     await withClock(after(startedAt, 1000), () => noteHint(actor, { attempt, hint: 2 }));
@@ -27,7 +27,7 @@ describe('hints', () => {
     expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ hintsOpened: 2 }]);
   });
 
-  it('opened without a connection are noted when there is one, also after the end, at the time at which they were opened', async () => {
+  it('a hint opened offline is recorded later with its true time, even after the attempt ends', async () => {
     const actor = await someActor();
     const { id: attempt } = await started(actor, 'timed');
     await withClock(after(startedAt, 60_000), () => end(actor, { attempt, as: 'abandoned' }));
@@ -42,7 +42,7 @@ describe('hints', () => {
     expect(uses.map(({ openedAt }) => openedAt)).toEqual([after(startedAt, 40_000), startedAt]);
   });
 
-  it('are neither noted from memory, nor for somebody else, nor if there are none', async () => {
+  it('the site records no hint from memory, for another learner, or that does not exist', async () => {
     const [actor, other] = [await someActor(), await someActor()];
     const { id: attempt } = await started(actor, 'from-memory');
     const theirs = await started(other, 'timed');

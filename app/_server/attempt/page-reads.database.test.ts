@@ -28,7 +28,7 @@ async function learnerAtWork(): Promise<Actor> {
   return actor;
 }
 
-it('reads an open attempt with its draft, hints, extra time and work in three statements', async () => {
+it('a page reads an open attempt with its draft, hints, extra time and work in three statements', async () => {
   const actor = await learnerAtWork();
   expect(await selectOpenAttempt(actor, kata)).toMatchObject({
     draft: { revision: 1, source: 'a draft' },
@@ -39,13 +39,13 @@ it('reads an open attempt with its draft, hints, extra time and work in three st
   expect(await count(() => selectOpenAttempt(actor, kata))).toBe(3);
 });
 
-it('reads the work in all languages in one statement, and a list of attempts in three', async () => {
+it('a page reads the work in all languages in one statement, and a list of attempts in three', async () => {
   const actor = await learnerAtWork();
   expect(await count(() => selectPracticeWork(actor, kata))).toBe(1);
   expect(await count(() => listAttempts(actor, { limit: 40 }))).toBe(3);
 });
 
-it('reads a learner’s cohorts in one statement, and their records in three, or four with written work', async () => {
+it('a page reads a learner’s cohorts in one statement and their work in three, or four with texts', async () => {
   const actor = await learnerAtWork();
   expect(await count(() => listOwnMemberships(actor.id))).toBe(1);
   expect(await count(() => selectLearnerWork(actor))).toBe(3);

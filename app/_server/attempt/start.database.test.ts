@@ -23,7 +23,7 @@ it('a form posted before hydration starts the attempt, and leads to it in the re
   expect(await database().attempt.findMany({ where: { accountId: actor.id } })).toMatchObject([{ mode: 'timed' }]);
 });
 
-it('leads to the analysis that is open, whichever was asked for', async () => {
+it('the start form leads to the open analysis, even if it asked for another incident', async () => {
   const actor = await someActor();
   const post = (incident: string) => startByForm(actor, form({ kata: 'outage-postmortem', mode: 'timed', incident }));
   const open = { kind: 'open', path: '/katas/outage-postmortem/github-2018-10-21#begun' };
@@ -31,7 +31,7 @@ it('leads to the analysis that is open, whichever was asked for', async () => {
   expect(await post('gitlab-2017-01-31')).toEqual(open);
 });
 
-it('says why not', async () => {
+it('the start form refuses a signed-out user and invalid fields', async () => {
   const actor = await someActor();
   const malformed = new FormData();
   malformed.set('kata', new File(['x'], 'x'));

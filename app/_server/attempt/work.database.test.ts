@@ -9,7 +9,7 @@ import { selectLastLanguage } from './work.ts';
 
 withServerDatabase();
 
-it('offers the language last used for this kata, or else for any kata', async () => {
+it('the start page offers the language last used for this kata, or else for any kata', async () => {
   const actor = await someActor();
   const lastFor = (slug: string, who = actor) => selectLastLanguage(who, findKata(slug)!);
   const source = Buffer.from('// work');

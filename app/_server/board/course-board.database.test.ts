@@ -63,7 +63,7 @@ async function tried(
   });
 }
 
-it('has a column per set kata and variant, and asks only for their explanations', async () => {
+it('the board has a column per set kata and variant, and asks only for their explanations', async () => {
   const learner = await someActor();
   await tried(learner, etcd, 1, [passed]);
   const { columns, work, times } = await cohortOf([learner], { [raft]: {}, [etcd]: {} });
@@ -76,7 +76,7 @@ it('has a column per set kata and variant, and asks only for their explanations'
   expect(times.map(({ kata }) => kata)).toEqual([raft, etcd]);
 });
 
-it('counts no try, time, rule or trouble outside the course’s katas and languages', async () => {
+it('the board counts no try, time, rule or trouble outside the course’s katas and languages', async () => {
   const [python, elsewhere, inside] = [await someActor(), await someActor(), await someActor()];
   const failures = Array.from({ length: 5 }, () => broke('single-leader-per-term'));
   await tried(python, raft, 1, [...failures, passed], 'python');
@@ -100,7 +100,7 @@ it('counts no try, time, rule or trouble outside the course’s katas and langua
   expect((await withClock(now, () => selectLearnerSheet(instructor, place))).work!.stuck).toEqual([]);
 });
 
-it('calls nobody inactive who has done all that is set, or all that is unlocked', async () => {
+it('a learner who has done all set or unlocked work is not shown as inactive', async () => {
   const learner = await someActor();
   await tried(learner, etcd, 9, [passed]);
   const marksWith = async (set: Record<string, Terms>) =>
@@ -110,7 +110,7 @@ it('calls nobody inactive who has done all that is set, or all that is unlocked'
   expect(await marksWith({ [raft]: { opens: wall(3), locked: true } })).toEqual(['inactive 8 days']);
 });
 
-it('keeps a late pass late, and counts a missing explanation only in a course with points', async () => {
+it('the board keeps a late pass late, and counts a missing explanation only in a course with points', async () => {
   const learners = [await someActor(), await someActor(), await someActor()];
   await tried(learners[0]!, raft, 5, [passed]);
   await tried(learners[1]!, raft, 1, [passed]);
@@ -122,7 +122,7 @@ it('keeps a late pass late, and counts a missing explanation only in a course wi
   expect(await cellsWith(10)).toEqual(['partly overdue', 'partly overdue', 'open overdue']);
 });
 
-it('ranks a rule that one learner still breaks above one that all have fixed', async () => {
+it('the board ranks a rule that one learner still breaks above one that all have fixed', async () => {
   const learners = [await someActor(), await someActor()];
   await tried(learners[0]!, raft, 1, [broke('a-fixed-rule'), passed]);
   await tried(learners[1]!, raft, 1, [broke('a-fixed-rule'), broke('still-broken')]);
@@ -133,7 +133,7 @@ it('ranks a rule that one learner still breaks above one that all have fixed', a
   ]);
 });
 
-it('has begun once a date has passed, or someone has submitted a kata that is open', async () => {
+it('a course has begun once a date has passed, or someone has submitted a kata that is open', async () => {
   const [idle, early] = [await someActor(), await someActor()];
   await tried(early, raft, 1, [passed]);
   const begun = async (learner: Actor, terms: Terms) => (await cohortOf([learner], { [raft]: terms })).begun;

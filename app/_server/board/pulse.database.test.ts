@@ -14,7 +14,7 @@ import { selectOptionalPulse } from './pulse.ts';
 
 withServerDatabase();
 
-it('changes with everything that a cohort’s page shows, and with nothing else', async () => {
+it('a cohort’s pulse changes with everything that its page shows, and with nothing else', async () => {
   const [operator, learner, stranger] = [await someActor(true), await someActor(), await someActor()];
   const made = await makeCohort(operator, 'Spring');
   if (made.kind === 'refused') throw new Error(made.message);

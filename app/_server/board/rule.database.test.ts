@@ -68,7 +68,7 @@ beforeAll(async () => {
   cohort = (await database().cohort.create({ data: { name: 'Systems', joinCode: randomUUID(), memberships } })).id;
 });
 
-it('lists who broke the rule, how often and whether they fixed it, and omits unshared work', async () => {
+it('a rule’s page lists who broke the rule, how often and whether they fixed it, and omits unshared work', async () => {
   const mended = await learns([
     failed(violation(rule, 5)),
     failed(violation(other, 2), violation(rule, 4)),
@@ -88,7 +88,7 @@ it('lists who broke the rule, how often and whether they fixed it, and omits uns
   expect((await selectOptionalClearest(found))!.message).toBe('4 events break it.');
 });
 
-it('counts as the submissions do, one by one', async () => {
+it('a rule’s page agrees with a count of the single submissions', async () => {
   const verdicts = [
     passed,
     crashed,
@@ -118,7 +118,7 @@ it('counts as the submissions do, one by one', async () => {
   expect(medianOf(breakers.filter(({ mended }) => mended).map(({ tries }) => tries))).not.toBeNull();
 });
 
-it('agrees with the cohort’s page that a rule is not fixed if a verdict had no room for it', async () => {
+it('a rule’s page and the board agree that a rule is not fixed if a verdict had no room for it', async () => {
   const full = failed(...['a', 'b', 'c', 'd', 'e'].map((name) => violation(name, 3)));
   const learner = await learns([failed(violation('one-event-per-tick', 3)), full]);
   const found = (await asked(instructor, 'one-event-per-tick'))!;
@@ -128,27 +128,27 @@ it('agrees with the cohort’s page that a rule is not fixed if a verdict had no
   expect(rules.find((one) => one.rule === 'one-event-per-tick')).toMatchObject({ learners: 1, still: 1 });
 });
 
-it('shows a class a short story rather than a single dot', async () => {
+it('a rule’s page shows a class a short story rather than a single dot', async () => {
   const tries = [1, 1, 1, 40, 3].map((events) => failed(violation('stamps-never-change', events)));
   await learns(tries);
   const found = (await asked(instructor, 'stamps-never-change'))!;
   expect((await selectOptionalClearest(found))!.message).toBe('3 events break it.');
 });
 
-it('shows no code if a rule is about the code itself', async () => {
+it('a rule’s page shows no code if a rule is about the code itself', async () => {
   await learns([failed(violation('stamps-well-formed', 1, []))]);
   const found = (await asked(instructor, 'stamps-well-formed'))!;
   expect(await selectOptionalClearest(found)).toBeNull();
 });
 
-it('has a page for a rule that nobody broke, and none for an unknown rule', async () => {
+it('a rule that nobody broke has a page, and an unknown rule has none', async () => {
   const found = (await asked(instructor, 'delivered-once'))!;
   expect(found.board.breakers).toEqual([]);
   expect(await selectOptionalClearest(found)).toBeNull();
   expect(await asked(instructor, 'single-leader-per-term')).toBeNull();
 });
 
-it('uses the names of the language in which most learners broke a rule, and shows an execution in it', async () => {
+it('a rule’s page takes its names and execution from the language in which most learners broke it', async () => {
   const [payments, long] = ['idempotent-payments', 'handler-under-30-lines'];
   const breaks = (language: Language, events: number) =>
     learns(
@@ -169,7 +169,7 @@ it('uses the names of the language in which most learners broke a rule, and show
   expect(whyStuck(typescript)).toContain('broke “handlePayment is under');
 });
 
-it('lists the concepts that sharing learners miss', async () => {
+it('the concepts page lists the concepts that sharing learners miss', async () => {
   const { id, concepts, tempting } = stories.find((one) => one.concepts.length === 1)!;
   const picked = [tempting[0]!.id];
   const answer = async (accountId: string) =>
@@ -182,7 +182,7 @@ it('lists the concepts that sharing learners miss', async () => {
   ]);
 });
 
-it('exists only for the cohort’s managers, and shows no work once it is archived', async () => {
+it('a rule’s page exists only for the cohort’s managers, and shows no work once it is archived', async () => {
   const learner = await someActor();
   await database().membership.create({
     data: { cohortId: cohort, accountId: learner.id, role: 'learner', sharesSince: new Date() },

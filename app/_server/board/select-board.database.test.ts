@@ -66,12 +66,12 @@ const judgedBy = ({ id: accountId }: Actor, kata: string): Promise<Submission[]>
   });
 
 describe('a cohort’s dashboard', () => {
-  it('has a row per learner, with only the name of one who shares nothing', () => {
+  it('the board has a row per learner, with only the name of one who shares nothing', () => {
     expect(board.rows.map(({ id }) => id).toSorted()).toEqual([...learners, reserved].map(({ id }) => id).toSorted());
     expect(board.rows.filter(({ work }) => work === null).map(({ id }) => id)).toEqual([reserved.id]);
   });
 
-  it('matches the cohort’s count on the learner’s home page, with the fastest time that counts', async () => {
+  it('the board matches the cohort’s count on the learner’s home page, with the fastest time that counts', async () => {
     let met = 0;
     for (const learner of learners) {
       const { requirements } = standingOf(forCohort((await selectLearnerWork(learner)).work));
@@ -91,7 +91,7 @@ describe('a cohort’s dashboard', () => {
     expect(met).toBeGreaterThan(3);
   });
 
-  it('counts judged submissions and submitted texts as tries', async () => {
+  it('the board counts judged submissions and submitted texts as tries', async () => {
     for (const learner of learners) {
       const { id: accountId } = learner;
       const [clocks, raft, payments, analyses, sentences] = workOf(learner).cells.map(({ tries }) => tries);
@@ -115,7 +115,7 @@ describe('a cohort’s dashboard', () => {
     return passes.length > 0 ? [Math.min(...passes)] : [];
   }
 
-  it('shows each learner’s best time of a kata, and their median', async () => {
+  it('the board shows each learner’s best time of a kata, and their median', async () => {
     expect(board.times.map(({ kata, limitMs }) => `${kata} ${limitMs / minuteMs}`)).toEqual([
       'logical-clocks 20',
       'raft-election 60',
@@ -131,7 +131,7 @@ describe('a cohort’s dashboard', () => {
     }
   });
 
-  it('counts who broke a rule, who still does, and the tries of those who mended it', async () => {
+  it('the board counts who broke a rule, who still does, and the tries of those who mended it', async () => {
     for (const { kata, rule, ...figures } of board.rules) {
       const [still, triesOfMended]: [string[], number[]] = [[], []];
       for (const learner of learners) {
@@ -158,7 +158,7 @@ describe('a cohort’s dashboard', () => {
     expect(board.rules.map(({ rule }) => rule)).not.toContain('a-bonus');
   });
 
-  it('says when a learner’s work last reached the server', async () => {
+  it('the board says when a learner’s work last reached the server', async () => {
     for (const learner of learners) expect(workOf(learner).seenMs).toBe(now.getTime());
     const [learner] = learners;
     await database().writing.updateMany({ where: { accountId: learner!.id }, data: { createdAt: new Date(0) } });
@@ -170,7 +170,7 @@ describe('a cohort’s dashboard', () => {
     expect(work!.seenMs).toBe(Math.max(submission!.createdAt.getTime(), attempt!.startedAt.getTime()));
   });
 
-  it('marks learners as late if they owe work for a kata that is overdue in the cohort’s zone', async () => {
+  it('the board marks learners as late if they owe work for a kata that is overdue in the cohort’s zone', async () => {
     const lateOf = async (due: string) => {
       const where = { cohortId_kata: { cohortId, kata: 'raft-election' } };
       const create = { cohortId, kata: 'raft-election', due };
@@ -192,7 +192,7 @@ describe('a cohort’s dashboard', () => {
     expect(await lateOf('2026-03-10T07:59')).toEqual(owing.toSorted());
   });
 
-  it('names who is stuck and at work', async () => {
+  it('the board names who is stuck and at work', async () => {
     const learner = await someActor();
     await database().membership.create({ data: { cohortId, ...joined(learner) } });
     const startedAt = new Date(now.getTime() - 30 * minuteMs);
@@ -221,7 +221,7 @@ describe('a cohort’s dashboard', () => {
     ]);
   });
 
-  it('is visible only to the cohort’s managers, and to nobody while it is archived', async () => {
+  it('the board is visible only to the cohort’s managers, and to nobody while it is archived', async () => {
     expect(await selectOptionalBoard(learners[0]!, cohortId)).toBeNull();
     expect(await selectOptionalBoard(await someActor(), cohortId)).toBeNull();
     expect(await selectOptionalBoard(await someActor(true), cohortId)).not.toBeNull();

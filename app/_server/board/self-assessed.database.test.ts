@@ -90,7 +90,7 @@ async function readRecord(token: string): Promise<{ holds: boolean; by: (string 
 }
 
 describe('work that a learner assessed before joining', () => {
-  it('is in review on the dashboard and on the learner’s page, while the argument counts', async () => {
+  it('self-assessed work shows as in review on the board and the learner’s page, but an argument counts', async () => {
     const { cohort, learner } = await joinedComplete();
     const { met, cells, stuck } = await cohort.work();
     const states = ['met', 'met', 'met', 'in-review', 'in-review'];
@@ -101,7 +101,7 @@ describe('work that a learner assessed before joining', () => {
     expect(writings.filter(({ review }) => review.kind === 'accepted').map(({ kind }) => kind)).toEqual(['argument']);
   });
 
-  it('is in review in the exports', async () => {
+  it('self-assessed work is in review in the exports', async () => {
     const { cohort } = await joinedComplete();
     expect(await cohort.exported('matrix')).toMatchObject([
       { requirements_met: 3, requirement_4_state: 'in-review', requirement_4_counted: 0, requirement_5_counted: 0 },
@@ -114,7 +114,7 @@ describe('work that a learner assessed before joining', () => {
     ]);
   });
 
-  it('waits in the queue of the cohort’s instructors, marked as self-assessed, and in no operator’s', async () => {
+  it('self-assessed work waits, marked as such, in the instructors’ queue and in no operator’s', async () => {
     const { cohort, analyses, sentences } = await joinedComplete();
     expect((await cohort.queue()).toSorted()).toEqual([...analyses, ...sentences].toSorted());
     for (const waiting of await listWaiting(cohort.instructor))
@@ -124,7 +124,7 @@ describe('work that a learner assessed before joining', () => {
     expect((await selectOptionalWriting(operator, analyses[0]!))!.may.review).toBe(false);
   });
 
-  it('counts once an instructor accepts it, and the cohort’s page hears of that', async () => {
+  it('self-assessed work counts once an instructor accepts it, and the cohort’s page hears of that', async () => {
     const { cohort, learner, analyses, sentences } = await joinedComplete();
     const pulse = await selectOptionalPulse(cohort.instructor, cohort.id);
     for (const id of [...analyses, ...sentences]) await cohort.review(id, 'accepted');
@@ -134,7 +134,7 @@ describe('work that a learner assessed before joining', () => {
     expect((await readRecord(await issue(learner))).by).toEqual(Array(6).fill('Somebody'));
   });
 
-  it('gives the learner two counts, until they leave or the cohort is archived', async () => {
+  it('self-assessed work gives the learner two counts, until they leave or the cohort is archived', async () => {
     const { cohort, learner } = await joinedComplete();
     expect(await selectProgress(learner)).toMatchObject({
       standing: { met: 5 },
@@ -150,7 +150,7 @@ describe('work that a learner assessed before joining', () => {
 });
 
 describe('a self-assessed text that an instructor returns', () => {
-  it('stays in the learner’s standing and records, which say that the learner assessed it', async () => {
+  it('a returned text stays in the learner’s standing and record as self-assessed', async () => {
     const { cohort, learner, argument, analyses, sentences } = await joinedComplete();
     const before = await issue(learner);
     for (const id of [argument, ...analyses, ...sentences]) await cohort.review(id, 'returned');
@@ -168,7 +168,7 @@ describe('a self-assessed text that an instructor returns', () => {
     expect(await readRecord(await issue(learner))).toEqual(selfAssessed);
   });
 
-  it('is the learner’s next step, and the cohort counts the new version once it is accepted', async () => {
+  it('a returned text is the learner’s next step, and counts once its new version is accepted', async () => {
     const { cohort, learner, analyses } = await joinedComplete();
     const [roblox, github] = analyses as [string, string];
     const record = await issue(learner);
@@ -199,7 +199,7 @@ describe('a self-assessed text that an instructor returns', () => {
     expect((await readRecord(await issue(learner))).by.slice(0, 2)).toEqual(['Somebody', 'Somebody']);
   });
 
-  it('leaves its kata as late as it was submitted, for the instructor and the learner alike', async () => {
+  it('returning a text does not change its kata’s lateness, for instructor or learner', async () => {
     const { cohort, learner, analyses } = await joinedComplete();
     const kata = 'outage-postmortem';
     await database().assignment.create({ data: { cohortId: cohort.id, kata, due: '2020-01-01T12:00' } });
@@ -209,7 +209,7 @@ describe('a self-assessed text that an instructor returns', () => {
     expect((await selectProgress(learner)).course.dates[kata]?.kind).toBe('submitted-late');
   });
 
-  it('does not support a record that names the instructor who first accepted it', async () => {
+  it('a returned text no longer supports a record that names the instructor who accepted it', async () => {
     const { cohort, learner, sentences } = await joinedComplete();
     await cohort.review(sentences[0]!, 'accepted');
     const record = await issue(learner);

@@ -76,7 +76,7 @@ describe.each([
   ['crashed', unfinished],
   ['failed', standIn],
 ])('unfinished verdicts that are stored as %s', (_, verdictAt) => {
-  it('show how far a learner is, who is not stuck while they advance', async () => {
+  it('the board shows a learner’s stage, and does not call them stuck while they advance', async () => {
     const { board, work, sheet, history, timeline } = await after([0, 0, 1, 1, 1, 2, 2].map(verdictAt));
     expect(work.stuck).toEqual([]);
     expect(work.cells.flatMap(({ stages }) => stages ?? [])).toEqual(['2 of 4']);
@@ -86,7 +86,7 @@ describe.each([
     expect([history.outcome, timeline.last]).toEqual(['right-so-far', 'right-so-far']);
   });
 
-  it('make a learner stuck who stays at one stage, but blame no code', async () => {
+  it('a learner who stays at one stage is stuck, but their page blames no code', async () => {
     const { work, sheet } = await after([1, 2, 2, 2, 2, 2, 2].map(verdictAt));
     expect(work.stuck).toEqual([
       { mark: '6 tries, same stage', why: 'Lamport and vector clocks: still at 2 of 4 stages after 6 tries.' },
@@ -95,14 +95,14 @@ describe.each([
   });
 });
 
-it('takes a rule for fixed only if the verdict that skips stages judged it', async () => {
+it('a verdict that skips stages fixes a rule only if it judged that rule', async () => {
   for (const verdict of [unfinished(1), partPassed]) {
     const { board } = await after([failedWith([], [early, late]), verdict]);
     expect(Object.fromEntries(board.rules.map(({ rule, still }) => [rule, still]))).toEqual({ [early]: 0, [late]: 1 });
   }
 });
 
-it('sets no time for a pass of a part, which is only half of the requirement', async () => {
+it('a pass of a part sets no time, and meets only half of the requirement', async () => {
   const { instructor, board, work, sheet, timeline } = await after([partPassed], 'from_memory');
   expect(work.cells[0]).toMatchObject({ state: 'partly', have: 1, bestMs: null, stages: null });
   expect(board.times[0]).toMatchObject({ kata, timesMs: [], medianMs: null });
@@ -112,7 +112,7 @@ it('sets no time for a pass of a part, which is only half of the requirement', a
   expect((await after([passedWith([])])).board.times[0]!.timesMs).toEqual([60_000]);
 });
 
-it('names a rule by its title on pages, and by its id in exports', async () => {
+it('pages name a rule by its title, and exports by its id', async () => {
   const { title } = (await findRule(kata, early))!;
   const { board, work, sheet, exported } = await after(Array.from({ length: 4 }, () => failedWith([], [early, late])));
   const broke = 'Lamport and vector clocks: each of the last 4 tries broke';

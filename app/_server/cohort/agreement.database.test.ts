@@ -37,7 +37,7 @@ async function earlierMember(): Promise<Class> {
   return { id, code: joinCode, instructor, learner };
 }
 
-it('asks an earlier member, and shows nothing more of them until they agree', async () => {
+it('an earlier member is asked to share, and shows nothing more until they agree', async () => {
   const { id, instructor, learner } = await earlierMember();
   expect(await selectOptionalQuestion(learner)).toEqual({ id, name: 'Autumn' });
   expect(await listPlaces(learner)).toMatchObject([
@@ -46,7 +46,7 @@ it('asks an earlier member, and shows nothing more of them until they agree', as
   expect(await seesWorkOf(instructor, learner.id)).toBe(false);
 });
 
-it('shows the work of those who agree, and asks them no more', async () => {
+it('a learner who agrees shares their work, and is not asked again', async () => {
   const { id, instructor, learner } = await earlierMember();
   expect(await withClock(agreedAt, () => answerSharing(learner, id, true))).toEqual({ kind: 'done' });
   expect(await selectOptionalQuestion(learner)).toBeNull();
@@ -57,7 +57,7 @@ it('shows the work of those who agree, and asks them no more', async () => {
   expect(await seesWorkOf(instructor, learner.id)).toBe(true);
 });
 
-it('asks nobody again who said “not now”, and lets them agree later', async () => {
+it('a learner who says “not now” is not asked again, and can agree later', async () => {
   const { id, instructor, learner } = await earlierMember();
   expect(await answerSharing(learner, id, false)).toEqual({ kind: 'done' });
   expect(await selectOptionalQuestion(learner)).toBeNull();
@@ -67,7 +67,7 @@ it('asks nobody again who said “not now”, and lets them agree later', async 
   expect(await seesWorkOf(instructor, learner.id)).toBe(true);
 });
 
-it('treats rejoining as agreement, because the join page lists what is shared', async () => {
+it('rejoining counts as agreement, because the join page lists what is shared', async () => {
   const { id, code, instructor, learner } = await earlierMember();
   await answerSharing(learner, id, false);
   await leaveCohort(learner, id);
@@ -81,7 +81,7 @@ it('treats rejoining as agreement, because the join page lists what is shared', 
   expect(await seesWorkOf(instructor, learner.id)).toBe(false);
 });
 
-it('tells learners who left what their instructors still see', async () => {
+it('a learner who has left learns what their instructors still see', async () => {
   const { id, learner } = await earlierMember();
   const sentence = 'A leader needs a majority, majorities share a node, and no node votes twice in a term.';
   expect(await receiveExplanation(learner, { kata: 'raft-election', sentence })).toMatchObject({ kind: 'accepted' });
@@ -89,7 +89,7 @@ it('tells learners who left what their instructors still see', async () => {
   expect(await listPlaces(learner)).toMatchObject([{ id, kind: 'left' }]);
 });
 
-it('neither asks nor shows those who came to instruct the cohort', async () => {
+it('a learner who becomes an instructor is neither asked to share nor shown', async () => {
   const { id, instructor, learner } = await earlierMember();
   await appointInstructor(instructor, id, learner.email);
   expect(await selectOptionalQuestion(learner)).toBeNull();
@@ -98,7 +98,7 @@ it('neither asks nor shows those who came to instruct the cohort', async () => {
   expect(await listPlaces(learner)).toMatchObject([{ kind: 'instructs' }]);
 });
 
-it('asks nobody about an archived cohort, whose instructors see no work', async () => {
+it('nobody is asked to share with an archived cohort, whose instructors see no work', async () => {
   const { id, code, instructor } = await earlierMember();
   const learner = await someActor();
   await joinCohort(learner, code);

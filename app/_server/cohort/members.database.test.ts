@@ -32,7 +32,7 @@ async function someClass(): Promise<Class> {
 }
 
 describe('an instructor', () => {
-  it('sees whose address it is before they appoint somebody', async () => {
+  it('an instructor sees who owns an email before appointing them', async () => {
     const { id, instructor, learner } = await someClass();
     const { createdAt } = await database().account.findUniqueOrThrow({ where: { id: learner.id } });
     expect(await findAppointee(instructor, id, learner.email)).toEqual({
@@ -44,20 +44,20 @@ describe('an instructor', () => {
     expect(await findAppointee(learner, id, instructor.email)).toEqual(refused('Cohort not found'));
   });
 
-  it('steps down, unless nobody would be left to review what the learners write', async () => {
+  it('an instructor can step down, unless they are the only one', async () => {
     const { id, operator, instructor } = await someClass();
     expect(await stepDown(instructor, id)).toEqual(done);
     expect(await selectOptionalCohort(instructor, id)).toBeNull();
     expect(await stepDown(operator, id)).toEqual(refused('only instructor'));
   });
 
-  it('is never the last of two who step down at the same moment', async () => {
+  it('one instructor remains if two step down at the same moment', async () => {
     const { id, operator, instructor } = await someClass();
     const both = await Promise.all([stepDown(instructor, id), stepDown(operator, id)]);
     expect(both.map(({ kind }) => kind).toSorted()).toEqual(['done', 'refused']);
   });
 
-  it('dismisses a learner, who keeps their work and comes back only with a code that works', async () => {
+  it('a dismissed learner keeps their work, and needs a valid code to return', async () => {
     const { id, instructor, learner } = await someClass();
     const code = await joinCodeOf(id);
     expect(await dismissMember(instructor, id, learner.id)).toEqual(done);
@@ -67,7 +67,7 @@ describe('an instructor', () => {
     expect(await joinCohort(learner, await joinCodeOf(id))).toMatchObject(done);
   });
 
-  it('dismisses another instructor, but neither themselves nor anybody from a cohort of others', async () => {
+  it('an instructor can dismiss a colleague, but not themselves or another cohort’s members', async () => {
     const { id, operator, instructor, learner } = await someClass();
     expect(await dismissMember(instructor, id, instructor.id)).toEqual(refused('step down'));
     expect(await dismissMember(learner, id, instructor.id)).toEqual(refused('Cohort not found'));
@@ -76,7 +76,7 @@ describe('an instructor', () => {
   });
 });
 
-it('logs each change for the cohort’s managers', async () => {
+it('a cohort’s managers see each change in its log', async () => {
   const { id, operator, instructor, learner } = await someClass();
   await renameCohort(instructor, id, 'Autumn 2026');
   await renameCohort(instructor, id, 'Autumn 2026');

@@ -5,8 +5,8 @@ const newYork = 'America/New_York';
 const utc = (text: string) => Date.parse(`${text}Z`);
 const inTaipei = (ms: number) => wallAt(ms, 'Asia/Taipei');
 
-describe('a date of a cohort in New York', () => {
-  it('is an hour earlier for a learner in Taipei once New York has summer time', () => {
+describe('dates in New York', () => {
+  it('a New York date is an hour earlier for a learner in Taipei once New York has summer time', () => {
     const dueOn = (day: string) => inTaipei(momentOf(`${day}T23:59`, newYork, 'due'));
     expect(dueOn('2027-03-13')).toBe('2027-03-14T12:59');
     expect(dueOn('2027-03-14')).toBe('2027-03-15T11:59');
@@ -14,7 +14,7 @@ describe('a date of a cohort in New York', () => {
     expect(dueOn('2027-11-07')).toBe('2027-11-08T12:59');
   });
 
-  it('at an hour that the clocks skip opens before the gap, and is due after it', () => {
+  it('a date in a skipped hour opens before the gap, and is due after it', () => {
     const skipped = '2027-03-14T02:30';
     expect(momentOf(skipped, newYork, 'opens')).toBe(utc('2027-03-14T06:30'));
     expect(momentOf(skipped, newYork, 'due')).toBe(utc('2027-03-14T07:30'));
@@ -22,7 +22,7 @@ describe('a date of a cohort in New York', () => {
     expect(oddHourOf(skipped, newYork, 'due')).toEqual({ kind: 'skipped', shown: '2027-03-14T03:30' });
   });
 
-  it('at an hour that comes twice opens the first time, and is due the second', () => {
+  it('a date in a repeated hour opens the first time, and is due the second', () => {
     const twice = '2027-11-07T01:30';
     expect(momentOf(twice, newYork, 'opens')).toBe(utc('2027-11-07T05:30'));
     expect(momentOf(twice, newYork, 'due')).toBe(utc('2027-11-07T06:30'));
@@ -31,7 +31,7 @@ describe('a date of a cohort in New York', () => {
   });
 });
 
-it('knows the next clock change, and which zones have none', () => {
+it('the site knows the next clock change, and which zones have none', () => {
   const january = utc('2027-01-20T00:00');
   expect(nextClockChange(january, newYork)).toEqual({ wall: '2027-03-14T03:00', direction: 'forward' });
   expect(nextClockChange(utc('2027-06-01T00:00'), newYork)).toEqual({ wall: '2027-11-07T01:00', direction: 'back' });

@@ -85,20 +85,20 @@ it('a learner sees their own work', async () => {
   expect(await seenBy(learner)).toEqual(everything);
 });
 
-it('so do the instructors of an open cohort in which they share it', async () => {
+it('instructors see the work that a learner shares in their open cohort', async () => {
   expect(await seenBy(await instructorOf({}))).toEqual(everything);
 });
 
-describe('nothing is seen by', () => {
+describe('people without access', () => {
   it.each([
     ['the instructor of an archived cohort', { archivedAt: new Date() }],
     ['the instructor of a cohort that they have left', { leftAt: new Date() }],
     ['the instructor of a cohort in which they do not share it', { sharesSince: null }],
-  ])('%s', async (_who, over) => {
+  ])('a learner’s work is hidden from %s', async (_who, over) => {
     expect(await seenBy(await instructorOf(over))).toEqual(nothing);
   });
 
-  it('a stranger, an instructor of others, or somebody who learns beside them', async () => {
+  it('a learner’s work is hidden from strangers, classmates and other cohorts’ instructors', async () => {
     expect(await seenBy(await someActor())).toEqual(nothing);
     const instructor = await someActor();
     const memberships = { create: { accountId: instructor.id, role: 'instructor' } } as const;
@@ -140,7 +140,7 @@ it('a viewer of an attempt also sees the learner’s other attempts, and cannot 
 describe('an open attempt from memory', () => {
   const fromMemory = { mode: 'from_memory', endedAt: null } as const;
 
-  it('of the learner hides their older work from them, and not from their instructor', async () => {
+  it('a learner’s from-memory attempt hides their older work from them, but not from their instructor', async () => {
     const instructor = await instructorOf({});
     const { id } = await someAttempt(database(), learner.id, fromMemory);
     expect(await sightOfSubmission(learner, submission)).toMatchObject({ kind: 'hidden' });
@@ -148,7 +148,7 @@ describe('an open attempt from memory', () => {
     await database().attempt.delete({ where: { id } });
   });
 
-  it('of the instructor hides the learner’s work at the same kata', async () => {
+  it('an instructor’s from-memory attempt hides learners’ work on the same kata', async () => {
     const instructor = await instructorOf({});
     await someAttempt(database(), instructor.id, fromMemory);
     expect(await sightOfAttempt(instructor, attempt)).toMatchObject({ kind: 'hidden' });

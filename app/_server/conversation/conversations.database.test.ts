@@ -60,7 +60,7 @@ async function someClass() {
   };
 }
 
-it('takes a question to the instructor, the answer to the learner, and a follow-up back', async () => {
+it('a learner asks, the instructor answers, and the learner follows up', async () => {
   const { learner, instructor, cohort, submission, write, waiting, mark, seenBy } = await someClass();
   const pulses = [await selectOptionalPulse(instructor, cohort)];
   await write(learner, 'Why is\n`term` stale?');
@@ -88,14 +88,14 @@ it('takes a question to the instructor, the answer to the learner, and a follow-
   ]);
 });
 
-it('tells a learner of a comment that they did not ask for', async () => {
+it('a learner hears of a comment that they did not ask for', async () => {
   const { learner, instructor, write, waiting } = await someClass();
   await write(instructor, 'Stop here.', { place: step(0) });
   expect(await listUnread(learner.id)).toMatchObject([{ place: step(0), asked: false }]);
   expect(await waiting()).toEqual([]);
 });
 
-it('ends a wait without a word from either side, but never over a comment that crossed it', async () => {
+it('either side can end a wait without a comment, unless a new comment has just arrived', async () => {
   const { learner, instructor, cohort, write, waiting, mark } = await someClass();
   await write(learner, 'Why?');
   await closeRequest(learner, await mark());
@@ -113,14 +113,14 @@ it('ends a wait without a word from either side, but never over a comment that c
   expect(await listUnread(learner.id)).toHaveLength(1);
 });
 
-it('makes one comment of a double submit', async () => {
+it('a comment that is sent twice appears once', async () => {
   const { learner, instructor, write, seenBy } = await someClass();
   for (const author of [learner, instructor])
     expect(await Promise.all([write(author, 'Once'), write(author, 'Once')])).toEqual(['done', 'done']);
   expect(await seenBy(learner)).toMatchObject([{ comments: [{ side: 'learner' }, { side: 'instructor' }] }]);
 });
 
-it('refuses a place that the submission does not have, and a text that is empty or too long', async () => {
+it('the site refuses a comment that is empty, too long or on a place that does not exist', async () => {
   const { learner, write } = await someClass();
   const at = (place: object) => write(learner, 'Why?', { place });
   expect([await at(line(3)), await at(step(0))]).toEqual(['done', 'done']);
@@ -131,7 +131,7 @@ it('refuses a place that the submission does not have, and a text that is empty 
   expect(await write(learner, 'a'.repeat(2001))).toBe('Keep a comment to 2,000 characters or fewer.');
 });
 
-it('leaves a full conversation’s last comment to the instructor', async () => {
+it('only the instructor can write a full conversation’s last comment', async () => {
   const { learner, instructor, write, mark } = await someClass();
   await write(learner, 'Why?');
   const comment = { conversationId: (await mark()).conversation, authorId: learner.id, createdAt: new Date() };
@@ -141,7 +141,7 @@ it('leaves a full conversation’s last comment to the instructor', async () => 
   expect(await write(instructor, 'More')).toMatch(/is full/);
 });
 
-it('limits a learner’s waiting questions, a submission’s conversations and the rate of comments', async () => {
+it('the site limits a learner’s waiting questions, a submission’s conversations and the rate of comments', async () => {
   const { learner, instructor, cohort: cohortId, submission: submissionId, write } = await someClass();
   const add = (count: number, waitingSince: Date | null) =>
     database().conversation.createMany({ data: Array(count).fill({ cohortId, submissionId, line: 1, waitingSince }) });
@@ -154,7 +154,7 @@ it('limits a learner’s waiting questions, a submission’s conversations and t
   expect(answers.at(-1)).toMatch(/^Too many comments/);
 });
 
-it('keeps one cohort’s conversation from the instructors of the learner’s other cohort', async () => {
+it('instructors cannot read a conversation from the learner’s other cohort', async () => {
   const { learner, instructor, cohort, submission, write, seenBy, mark } = await someClass();
   const other = await cohortOf(learner);
   expect((await selectDiscussion(learner, submission))?.cohorts.map(({ id }) => id)).toEqual([other.cohort, cohort]);
@@ -176,22 +176,25 @@ const endings: Record<string, (cohortId: string, accountId: string) => Promise<u
   'is in an archived cohort': (id) => database().cohort.update({ where: { id }, data: { archivedAt: new Date() } }),
 };
 
-it.each(Object.keys(endings))('shows instructors nothing of a learner who %s, who keeps it all', async (ending) => {
-  const { learner, instructor, cohort, write, waiting, seenBy } = await someClass();
-  await write(instructor, 'Look here.');
-  await write(learner, 'Why?');
-  expect(await canAsk(learner)).toBe(true);
-  await endings[ending]!(cohort, learner.id);
-  expect([await seenBy(instructor), await seenBy(await someActor(true))]).toEqual([undefined, undefined]);
-  expect([await waiting(), await canAsk(learner)]).toEqual([[], false]);
-  expect(await write(instructor, 'Because.')).toBe('Submission not found.');
-  expect(await write(learner, 'Hello?')).toMatch(/^You can ask only in an open cohort/);
-  const kept = [{ comments: [{ text: 'Look here.' }, { text: 'Why?' }] }];
-  expect(await seenBy(learner)).toMatchObject(kept);
-  expect(await ownLists['conversations']!(learner.id)).toMatchObject(kept);
-});
+it.each(Object.keys(endings))(
+  'a learner who %s keeps their conversations, and instructors see none',
+  async (ending) => {
+    const { learner, instructor, cohort, write, waiting, seenBy } = await someClass();
+    await write(instructor, 'Look here.');
+    await write(learner, 'Why?');
+    expect(await canAsk(learner)).toBe(true);
+    await endings[ending]!(cohort, learner.id);
+    expect([await seenBy(instructor), await seenBy(await someActor(true))]).toEqual([undefined, undefined]);
+    expect([await waiting(), await canAsk(learner)]).toEqual([[], false]);
+    expect(await write(instructor, 'Because.')).toBe('Submission not found.');
+    expect(await write(learner, 'Hello?')).toMatch(/^You can ask only in an open cohort/);
+    const kept = [{ comments: [{ text: 'Look here.' }, { text: 'Why?' }] }];
+    expect(await seenBy(learner)).toMatchObject(kept);
+    expect(await ownLists['conversations']!(learner.id)).toMatchObject(kept);
+  },
+);
 
-it('hides every comment during a from-memory attempt at any kata, and shows it afterwards', async () => {
+it('a from-memory attempt at any kata hides every comment until it ends', async () => {
   const { learner, instructor, cohort, submission, write, mark, seenBy } = await someClass();
   await write(learner, 'Why?');
   const before = await mark();
@@ -215,7 +218,7 @@ it('hides every comment during a from-memory attempt at any kata, and shows it a
   expect(await listConversationsOf(learner, place)).toMatchObject([{ opening: 'The secret' }]);
 });
 
-it('streams a question to the instructor’s page, and the answer to the learner’s attempt alone', async () => {
+it('the site streams a question to the instructor’s page, and the answer to the learner’s attempt alone', async () => {
   const { learner, instructor, attempt, submission, write } = await someClass();
   await listening();
   const page = statesOf(await discussionEvents(sessionFor(instructor), submission, request));
@@ -231,7 +234,7 @@ it('streams a question to the instructor’s page, and the answer to the learner
   await Promise.all([page.close(), desk.close(), watched.close()]);
 });
 
-it('lists a cohort’s requests oldest first, in one statement, without those of removed accounts', async () => {
+it('one statement lists a cohort’s help requests, oldest first and without removed accounts', async () => {
   const { learner, cohort, submission, write, waiting } = await someClass();
   await write(learner, 'First', { place: step(0) });
   await write(learner, `\u202eSecond ${'long '.repeat(100)}`);

@@ -28,7 +28,7 @@ async function learnerWith(over: object = {}): Promise<{ actor: Actor; attempt: 
 const revisionOf = (outcome: SaveOutcome): number => (outcome.kind === 'saved' ? outcome.revision : NaN);
 
 describe('ten tabs that save at once', () => {
-  it('have one winner per revision, and every text of every tab is kept', async () => {
+  it('ten tabs that save at once have one winner per revision, and lose no text', async () => {
     const { actor, attempt } = await learnerWith();
     const waiting = new Map(Array.from({ length: 10 }, (_, index) => [randomUUID() as string, `tab ${index}`]));
     let base = 0;
@@ -55,7 +55,7 @@ describe('ten tabs that save at once', () => {
 });
 
 describe('a save', () => {
-  it('from an older base is answered with the whole newer draft', async () => {
+  it('a save from an older base is answered with the whole newer draft', async () => {
     const { actor, attempt } = await learnerWith();
     const theirs = { source: 'theirs', prose: { argument: 'why' }, tab: randomUUID() };
     await saveDraft(actor, { attempt: attempt.id }, content('', theirs));
@@ -69,7 +69,7 @@ describe('a save', () => {
     expect((await selectOptionalDraft(actor, attempt.id, 1))?.source).toBe('theirs');
   });
 
-  it('by one tab that types on replaces the revision before, and the timeline keeps one for each half minute', async () => {
+  it('continued typing replaces the last revision, and the timeline keeps one per half minute', async () => {
     const { actor, attempt } = await learnerWith();
     let base = 0;
     const save = async (seconds: number, source: string): Promise<void> => {
@@ -83,7 +83,7 @@ describe('a save', () => {
     expect(kept.map(({ revision }) => revision)).toEqual([15, 30, 45, 60, 61]);
   });
 
-  it('by ever new tabs is kept ten times a minute at most, and the newest always', async () => {
+  it('saves from many tabs leave at most ten revisions a minute, always including the newest', async () => {
     const { actor, attempt } = await learnerWith();
     let base = 0;
     for (let index = 0; index < 60; index += 1) {
@@ -96,7 +96,7 @@ describe('a save', () => {
     expect((await selectOptionalDraft(actor, attempt.id, 60))?.source).toBe('59');
   });
 
-  it('after a submission leaves the draft from before it', async () => {
+  it('a save after a submission leaves the draft from before it', async () => {
     const { actor, attempt } = await learnerWith();
     const save = (seconds: number, base: number) =>
       withClock(at(seconds), () => saveDraft(actor, { attempt: attempt.id }, content(`at ${seconds}`, { base })));
@@ -108,7 +108,7 @@ describe('a save', () => {
     expect((await listDrafts(actor, attempt.id)).map(({ revision }) => revision)).toEqual([1, 2]);
   });
 
-  it('keeps 256 KiB of source; a larger save leaves the previous draft', async () => {
+  it('a save keeps 256 KiB of source; a larger save leaves the previous draft', async () => {
     const { actor, attempt } = await learnerWith();
     const save = (bytes: number, base: number, over = {}) =>
       saveDraft(actor, { attempt: attempt.id }, content('é'.repeat(bytes / 2), { base, ...over }));
@@ -122,7 +122,7 @@ describe('a save', () => {
     expect((await listDrafts(actor, attempt.id)).map(({ bytes }) => bytes)).toEqual([262_144]);
   });
 
-  it('keeps U+0000, a byte order mark and carriage returns, and half a character as U+FFFD', async () => {
+  it('a save keeps U+0000, a byte order mark and carriage returns, and half a character as U+FFFD', async () => {
     const { actor, attempt } = await learnerWith();
     const source = '\ufeffa\u0000b\r\n\ud800c𝒜';
     await saveDraft(actor, { attempt: attempt.id }, content(source, { prose: { argument: source } }));
@@ -132,7 +132,7 @@ describe('a save', () => {
     expect(draft!.prose!['argument']).toBe(source);
   });
 
-  it('finds neither another learner’s attempt nor a missing one', async () => {
+  it('a save finds neither another learner’s attempt nor a missing one', async () => {
     const [{ actor }, { attempt }] = [await learnerWith(), await learnerWith()];
     for (const id of [attempt.id, randomUUID()])
       expect(await saveDraft(actor, { attempt: id }, content('x'))).toMatchObject({
@@ -144,7 +144,7 @@ describe('a save', () => {
 });
 
 describe('an attempt that has ended', () => {
-  it('takes no draft, and names the one that does', async () => {
+  it('an ended attempt refuses a draft, and names the attempt that would take it', async () => {
     const { actor, attempt } = await learnerWith({ endedAt: at(60), end: 'handed_in' });
     const save = () => saveDraft(actor, { attempt: attempt.id }, content('late'));
     const ended = { kind: 'ended', end: 'handed-in', endedAt: at(60).getTime() };
@@ -153,7 +153,7 @@ describe('an attempt that has ended', () => {
     expect(await save()).toEqual({ ...ended, current: newest.id });
   });
 
-  it('by its deadline takes drafts in overtime until another begins', async () => {
+  it('an expired attempt takes drafts in overtime until another begins', async () => {
     const clock = { mode: 'timed', limitSeconds: 60, deadlineAt: at(60), endedAt: at(60), end: 'expired' };
     const { actor, attempt } = await learnerWith(clock);
     const save = (source: string, base: number) => saveDraft(actor, { attempt: attempt.id }, content(source, { base }));
@@ -169,7 +169,7 @@ describe('an attempt that has ended', () => {
 describe('the first draft outside an attempt', () => {
   const kata = 'logical-clocks';
 
-  it('opens one for practice, one however many tabs save at once', async () => {
+  it('the first draft opens one practice attempt, even if many tabs save at once', async () => {
     const actor = await someActor();
     const saves = Array.from({ length: 5 }, (_, index) =>
       saveDraft(actor, { kata }, content(`tab ${index}`, { tab: randomUUID() })),
@@ -180,7 +180,7 @@ describe('the first draft outside an attempt', () => {
     expect(attempts).toMatchObject([{ mode: 'practice', number: 1, deadlineAt: null, endedAt: null }]);
   });
 
-  it('is never put into an attempt whose clock was started elsewhere', async () => {
+  it('a practice draft never enters a timed attempt that was started elsewhere', async () => {
     const clock = { mode: 'from_memory', limitSeconds: 1e9, deadlineAt: new Date('2060-01-01') };
     const { actor, attempt } = await learnerWith(clock);
     const outcome = await saveDraft(actor, { kata }, content('with all the help there is'));
@@ -188,14 +188,14 @@ describe('the first draft outside an attempt', () => {
     expect(await listDrafts(actor, attempt.id)).toEqual([]);
   });
 
-  it('needs a kata that is open', async () => {
+  it('a practice draft needs an open kata', async () => {
     const actor = await someActor();
     expect(await saveDraft(actor, { kata: '../..' }, content('x'))).toMatchObject({ because: 'unknown' });
     expect(await database().attempt.count({ where: { accountId: actor.id } })).toBe(0);
   });
 });
 
-describe('over HTTP', () => {
+describe('the draft route', () => {
   const put = async (
     actor: Actor | null,
     attempt: string,
@@ -207,7 +207,7 @@ describe('over HTTP', () => {
     return { status: response.status, headers: response.headers, ...((await response.json()) as { kind: string }) };
   };
 
-  it('an attempt’s id may be in upper case, and too much source is answered 413', async () => {
+  it('the draft route accepts an upper-case id, and answers 413 to an oversized source', async () => {
     const { actor, attempt } = await learnerWith();
     const small = JSON.stringify(content('a'));
     const large = JSON.stringify(content('b'.repeat(300_000), { base: 1 }));
@@ -215,7 +215,7 @@ describe('over HTTP', () => {
     expect(await put(actor, attempt.id, large)).toMatchObject({ status: 413 });
   });
 
-  it('stores the largest draft as the first release’s pages send it', async () => {
+  it('the draft route stores the largest draft as the first release’s pages send it', async () => {
     const { actor, attempt } = await learnerWith();
     const source = '\u0001'.repeat(262_144);
     const body = JSON.stringify({ tab: crypto.randomUUID(), base: 0, language: 'typescript', source });
@@ -227,11 +227,14 @@ describe('over HTTP', () => {
     JSON.stringify(content('x', { language: 'brainfuck' })),
     JSON.stringify({ ...content('x'), source: ['x'] }),
   ];
-  it.each(noDrafts.map((body) => [body.slice(-60), body]))('malformed code is refused: %s', async (_end, body) => {
-    const { actor, attempt } = await learnerWith();
-    expect(await put(actor, attempt.id, body)).toMatchObject({ status: 400, kind: 'refused' });
-    expect(await database().draft.count({ where: { attemptId: attempt.id } })).toBe(0);
-  });
+  it.each(noDrafts.map((body) => [body.slice(-60), body]))(
+    'the draft route refuses the malformed body %s',
+    async (_end, body) => {
+      const { actor, attempt } = await learnerWith();
+      expect(await put(actor, attempt.id, body)).toMatchObject({ status: 400, kind: 'refused' });
+      expect(await database().draft.count({ where: { attemptId: attempt.id } })).toBe(0);
+    },
+  );
 
   it('prose with a key named __proto__ changes nothing but itself', async () => {
     const { actor, attempt } = await learnerWith();
@@ -241,7 +244,7 @@ describe('over HTTP', () => {
     expect((await selectOptionalDraft(actor, attempt.id, 1))?.prose?.['argument'] ?? 'a').toBe('a');
   });
 
-  it('another learner’s attempt and a missing one are not found', async () => {
+  it('a save to another learner’s attempt, or a missing one, gives a 404', async () => {
     const [{ actor }, { attempt }] = [await learnerWith(), await learnerWith()];
     for (const id of [attempt.id, randomUUID(), 'practice', '..', 'x'])
       expect(await put(actor, id, JSON.stringify(content('x')))).toMatchObject({ status: 404, kind: 'refused' });

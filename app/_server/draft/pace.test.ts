@@ -11,7 +11,7 @@ it.each([
   [200, 5000],
   [400, 10_000],
   [4000, 10_000],
-])('asks %i writers to wait %s ms', (writers, ms) => {
+])('the site asks %i writers to wait %s ms', (writers, ms) => {
   expect(paceMs(writers, deadlineAt, before(600))).toBe(ms);
   expect(paceMs(writers, null, before(0))).toBe(ms);
 });
@@ -23,11 +23,11 @@ it.each([
   [1, undefined],
   [-3, undefined],
   [-4, 10_000],
-])('lets no wait reach into the last minute or the grace: %i s before the deadline', (seconds, ms) => {
+])('a wait that starts %i s before the deadline stays out of the last minute and the grace', (seconds, ms) => {
   expect(paceMs(4000, deadlineAt, before(seconds))).toBe(ms);
 });
 
-it('counts each account once, for half a minute after its last save', () => {
+it('an account counts as one writer for half a minute after its last save', () => {
   const note = countWriters();
   expect([note('a', 0), note('b', 10_000), note('a', 20_000), note('c', 39_999)]).toEqual([1, 2, 2, 3]);
   expect([note('c', 40_000), note('c', 50_000)]).toEqual([2, 1]);

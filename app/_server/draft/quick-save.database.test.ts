@@ -44,13 +44,13 @@ async function begin(over: object = timed) {
   };
 }
 
-describe('a save takes one statement', () => {
+describe('the cost of a save', () => {
   it.each([
     ['a timed attempt, from its first save to its overtime', timed],
     ['a from-memory attempt', { ...timed, mode: 'from_memory' }],
     ['practice', {}],
     ['an attempt that has expired', { ...timed, endedAt: at(600), end: 'expired' }],
-  ])('in %s', async (_name, over) => {
+  ])('a save takes one statement in %s', async (_name, over) => {
     const { put, history } = await begin(over);
     for (const [base, seconds] of [2, 4, 50, 52, 599, 602, 604, 606].entries()) {
       const draft = draftOf(base, 'x'.repeat(seconds), { unsavedMs: 60_000 });
@@ -59,14 +59,14 @@ describe('a save takes one statement', () => {
     expect((await history()).at(-1)).toMatchObject({ revision: 8, savedAt: at(606) });
   });
 
-  it('and one more, once, after another process has saved', async () => {
+  it('a save takes one more statement, once, after another process has saved', async () => {
     const { put, putLocked } = await begin();
     await putLocked(1, draftOf(0, 'a'));
     expect(await statementsOf(() => put(2, draftOf(1, 'ab')))).toHaveLength(2);
     expect(await statementsOf(() => put(3, draftOf(2, 'abc')))).toHaveLength(1);
   });
 
-  it('and its echo on the attempt’s stream takes none', async () => {
+  it('the attempt’s stream reports a save without any statement', async () => {
     const { session, id, put } = await begin({});
     await listening();
     const states = statesOf(await attemptEvents(session, id, new Request('http://dojo.test/')));
@@ -81,7 +81,7 @@ describe('a save takes one statement', () => {
 });
 
 it.each(byDepth([1], [1, 2, 3]))(
-  'leaves the same answers, history and quota as the save under a lock: seed %i',
+  'quick and locked saves leave the same answers, history and quota with seed %i',
   async (seed) => {
     let state = seed;
     const below = (limit: number) => (state = (state * 48_271) % 2_147_483_647) % limit;
@@ -131,7 +131,7 @@ describe('the very next save', () => {
     ['signs out', signOut],
     ['signs out everywhere', changeAccount({ sessionVersion: 2 })],
     ['is removed', changeAccount({ removedAt: new Date() })],
-  ])('is refused when the learner %s, and uses none of their limit', async (_name, change) => {
+  ])('a quick save is refused when the learner %s, and uses none of their limit', async (_name, change) => {
     const begun = await begin();
     await begun.put(1, draftOf(0, 'a'));
     await change(begun);
@@ -140,7 +140,7 @@ describe('the very next save', () => {
     expect(await limits.drafts.take(begun.actor.id)).toMatchObject({ left: 598 });
   });
 
-  it('meets a quota that a run has used up', async () => {
+  it('a quick save notices that a run has used up the quota', async () => {
     const { actor, kata, put } = await begin();
     await put(1, draftOf(0, 'a'));
     await database().quotaUse.update({ where: { accountId: actor.id }, data: { bytes: dailyBytes - 10 } });
@@ -151,7 +151,7 @@ describe('the very next save', () => {
     expect(await put(3, draftOf(2, 'abc'))).toMatchObject({ status: 429 });
   });
 
-  it('keeps the last draft in time apart from a late one, by the deadline that a grant has moved', async () => {
+  it('a quick save keeps timely and late drafts apart after a grant has moved the deadline', async () => {
     const { id, put, history } = await begin();
     await put(640, draftOf(0, 'a'));
     await put(660, draftOf(1, 'ab'));
@@ -161,7 +161,7 @@ describe('the very next save', () => {
     expect((await history()).slice(-2).map(({ savedAt }) => savedAt)).toEqual([at(661), at(664)]);
   });
 
-  it('does not mistake a restored history for the one that it remembers', async () => {
+  it('a quick save does not mistake a restored history for the one that it remembers', async () => {
     const { id, put, putLocked, history } = await begin();
     await put(1, draftOf(0, 'forgotten'));
     await database().draft.deleteMany({ where: { attemptId: id } });
@@ -170,7 +170,7 @@ describe('the very next save', () => {
     expect((await history()).map(({ tab }) => tab)).toEqual([otherTab, tab]);
   });
 
-  it('cannot write to another learner’s attempt, even if its head is remembered', async () => {
+  it('a quick save cannot write to another learner’s attempt, even if its head is remembered', async () => {
     const [{ id, put, history }, stranger] = [await begin(), await begin()];
     await put(1, draftOf(0, 'mine'));
     const request = new Request('http://dojo.test/', { method: 'PUT', headers, body: JSON.stringify(draftOf(1, 'x')) });
@@ -200,12 +200,12 @@ describe('a save that waits for the attempt’s lock', () => {
     return { answer: await answer, revisions: (await history()).map(({ revision }) => revision) };
   }
 
-  it('sees that the attempt has ended meanwhile', async () => {
+  it('a waiting save sees that the attempt has ended meanwhile', async () => {
     const raced = await race(`update "Attempt" set "endedAt" = now(), "end" = 'abandoned' where id = $1`);
     expect(raced).toMatchObject({ answer: { status: 410 }, revisions: [1] });
   });
 
-  it('keeps the revision that the deadline has submitted meanwhile', async () => {
+  it('a waiting save keeps the revision that the deadline has submitted meanwhile', async () => {
     const raced = await race(
       `insert into "Submission" (id, "accountId", kata, "attemptId", language, source, "createdAt")
         select gen_random_uuid(), "accountId", kata, id, 'typescript', 'a', "deadlineAt" from "Attempt" where id = $1`,
@@ -214,7 +214,7 @@ describe('a save that waits for the attempt’s lock', () => {
     expect(raced).toMatchObject({ answer: { status: 200 }, revisions: [1, 2] });
   });
 
-  it.each([2, 3])('loses to other saves that have reached revision %i meanwhile', async (revision) => {
+  it.each([2, 3])('a waiting save loses to other saves that have reached revision %i meanwhile', async (revision) => {
     const raced = await race(
       `insert into "Draft" select "attemptId", ${revision}, tab, language, 'theirs', prose, "savedAt" from "Draft" where "attemptId" = $1`,
       'update "QuotaUse" set bytes = bytes where "accountId" = (select "accountId" from "Attempt" where id = $1)',
@@ -222,7 +222,7 @@ describe('a save that waits for the attempt’s lock', () => {
     expect(raced).toMatchObject({ answer: { status: 409, theirs: { revision } }, revisions: [1, revision] });
   });
 
-  it('goes through if nothing has changed', async () => {
+  it('a waiting save goes through if nothing has changed', async () => {
     expect(await race()).toMatchObject({ answer: { status: 200, revision: 2 }, revisions: [2] });
   });
 });

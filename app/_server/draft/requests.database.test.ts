@@ -22,7 +22,7 @@ async function written(): Promise<{ actor: Actor; attempt: string }> {
   return { actor, attempt: id };
 }
 
-it('an editor that did not write a revision gets its text, in the shape in which drafts travel', async () => {
+it('an editor can fetch a revision that another editor wrote', async () => {
   const { actor, attempt } = await written();
   const answer = await ask(actor, attempt, '1');
   expect(answer.headers.get('cache-control')).toBe('no-store');
@@ -33,7 +33,7 @@ it('an editor that did not write a revision gets its text, in the shape in which
   });
 });
 
-it('another learner’s draft is not found, and neither is a merged or missing revision', async () => {
+it('another learner’s draft gives a 404, and so does a merged or missing revision', async () => {
   const { actor, attempt } = await written();
   expect((await ask(await someActor(), attempt, '1')).status).toBe(404);
   for (const revision of ['2', '0', '-1', '1.5', 'x', ''])
@@ -48,7 +48,7 @@ const askNewest = async (actor: Actor, attempt: string) => {
   return answer.status === 200 ? newestDraftSchema.parse(await answer.json()) : answer.status;
 };
 
-it('an editor that opens gets the newest work in every language, and how the attempt stands', async () => {
+it('an opening editor gets the newest work in every language, and the attempt’s state', async () => {
   const { actor, attempt } = await written();
   const again = { tab: randomUUID(), base: 1, language: 'javascript', source: 'second', prose: { argument: 'why' } };
   await saveDraft(actor, { attempt }, again);

@@ -14,26 +14,26 @@ const saved = (seconds: number, over: Partial<Saved> = {}): Saved => ({
 });
 const surroundings: Surroundings = { since: at(0), lastSubmissionAt: null, deadlineAt: null, fullSince: null };
 
-describe('a revision takes the place of the one before', () => {
-  it('if the same tab typed on within half a minute', () => {
+describe('continued typing', () => {
+  it('a revision replaces the last one if the same tab kept typing within half a minute', () => {
     expect(replaces(saved(12), saved(10), surroundings)).toBe(true);
     expect(replaces(saved(39.999), saved(10), surroundings)).toBe(true);
   });
 });
 
-describe('if the minute has all the revisions that it may keep', () => {
+describe('a minute that is full of revisions', () => {
   const full: Surroundings = { ...surroundings, fullSince: at(5) };
 
-  it('the newest replaces the previous one, regardless of tab, language, size and pasting', () => {
+  it('a revision replaces the last one in a full minute, regardless of tab, language, size and pasting', () => {
     const over = [{ tab: 'b' }, { language: 'javascript' }, { bytes: 1 }, { atOnce: true }];
     for (const one of over) expect(replaces(saved(12, one), saved(10), full)).toBe(true);
     expect(replaces(saved(64.999, { tab: 'b' }), saved(10), full)).toBe(true);
     expect(replaces(saved(65, { tab: 'b' }), saved(10), full)).toBe(false);
   });
-  it('the draft that the deadline submits is still kept', () => {
+  it('a full minute still keeps the draft that the deadline submits', () => {
     expect(replaces(saved(11.001), saved(11), { ...full, deadlineAt: at(8) })).toBe(false);
   });
-  it('a paste can still be distinguished from typing', () => {
+  it('a full minute still tells a paste from typing', () => {
     const [paste, typed] = [saved(10, { atOnce: true, unsavedMs: 800 }), saved(12, { unsavedMs: 50_000 })];
     expect(mergedUnsavedMs(typed, paste)).toBe(800);
     expect(mergedUnsavedMs(paste, typed)).toBe(800);
@@ -41,32 +41,32 @@ describe('if the minute has all the revisions that it may keep', () => {
   });
 });
 
-describe('both are kept', () => {
-  it('if they are half a minute apart', () => {
+describe('revisions that stay apart', () => {
+  it('two revisions are both kept if they are half a minute apart', () => {
     expect(replaces(saved(40), saved(10), surroundings)).toBe(false);
   });
-  it('if another tab wrote', () => {
+  it('two revisions are both kept if another tab wrote', () => {
     expect(replaces(saved(12, { tab: 'b' }), saved(10), surroundings)).toBe(false);
   });
-  it('if the language changed', () => {
+  it('two revisions are both kept if the language changed', () => {
     expect(replaces(saved(12, { language: 'javascript' }), saved(10), surroundings)).toBe(false);
   });
-  it('if there was a submission since the older one', () => {
+  it('two revisions are both kept if there was a submission since the older one', () => {
     expect(replaces(saved(12), saved(10), { ...surroundings, lastSubmissionAt: at(10) })).toBe(false);
     expect(replaces(saved(12), saved(10), { ...surroundings, lastSubmissionAt: at(11) })).toBe(false);
     expect(replaces(saved(12), saved(10), { ...surroundings, lastSubmissionAt: at(9) })).toBe(true);
   });
-  it('if only the older one was in time, because the deadline submits it', () => {
+  it('two revisions are both kept if only the older one was in time, because the deadline submits it', () => {
     const deadlineAt = at(8);
     expect(replaces(saved(11.001), saved(11), { ...surroundings, deadlineAt })).toBe(false);
     expect(replaces(saved(11), saved(9), { ...surroundings, deadlineAt })).toBe(true);
     expect(replaces(saved(14), saved(12), { ...surroundings, deadlineAt })).toBe(true);
   });
-  it('if either arrived at once, so that a paste stands by itself', () => {
+  it('two revisions are both kept if either arrived at once, so that a paste stands by itself', () => {
     expect(replaces(saved(12, { atOnce: true }), saved(10), surroundings)).toBe(false);
     expect(replaces(saved(12), saved(10, { atOnce: true }), surroundings)).toBe(false);
   });
-  it('if most of the text is gone', () => {
+  it('two revisions are both kept if most of the text is gone', () => {
     expect(replaces(saved(12, { bytes: 499 }), saved(10), surroundings)).toBe(false);
     expect(replaces(saved(12, { bytes: 500 }), saved(10), surroundings)).toBe(true);
   });
@@ -86,7 +86,7 @@ it('an hour of typing without a pause leaves a draft for every half minute', () 
     expect(kept[index]!.savedAt.getTime() - kept[index - 1]!.savedAt.getTime()).toBeLessThanOrEqual(32_000);
 });
 
-it('a program that saves forty times a second, each time as a new tab, leaves ten drafts a minute and always its last', () => {
+it('forty saves a second from new tabs leave ten drafts a minute, including the last', () => {
   const kept: Saved[] = [];
   for (let seconds = 0; seconds < 300; seconds += 0.025) {
     const newer = saved(seconds, { tab: String(seconds) });
@@ -101,7 +101,7 @@ it('a program that saves forty times a second, each time as a new tab, leaves te
     expect(savedAt.getTime() - (kept[index - keptPerMinute]?.savedAt.getTime() ?? 0)).toBeGreaterThanOrEqual(60_000);
 });
 
-it('keeps the last revision that could be submitted, even if the minute is full', () => {
+it('the history keeps the last revision that could be submitted, even if the minute is full', () => {
   const full: Surroundings = { ...surroundings, fullSince: at(5) };
   expect(replaces(saved(12, { fits: false }), saved(10), full)).toBe(false);
   expect(replaces(saved(12, { fits: false }), saved(10, { fits: false }), full)).toBe(true);

@@ -72,14 +72,14 @@ describe.each([
     return { ...place, actor, put, save: (text: string, over?: object) => put(bodyOf(text, over)) };
   }
 
-  it('is saved revision by revision', async () => {
+  it('a draft is saved revision by revision', async () => {
     const { save, newest, attempt } = await begin();
     expect(await save('one')).toMatchObject({ status: 200, kind: 'saved', attempt, revision: 1 });
     expect(await save('two', { base: 1 })).toMatchObject({ status: 200, revision: 2 });
     expect(await newest()).toMatchObject({ revision: 2, prose: { text: 'two' } });
   });
 
-  it('is saved once if a save is repeated, or if two tabs save the same text', async () => {
+  it('a draft is saved once if a save is repeated, or if two tabs save the same text', async () => {
     const { put, save, newest } = await begin();
     const body = bodyOf('once');
     const first = await put(body);
@@ -89,7 +89,7 @@ describe.each([
     expect(await newest()).toMatchObject({ revision: 1 });
   });
 
-  it('answers a save from an older base with the newer revision, and writes nothing', async () => {
+  it('a save based on an old revision gets the newer one, and writes nothing', async () => {
     const { save, newest, attempt } = await begin();
     const tab = randomUUID();
     await save('theirs', { tab });
@@ -99,18 +99,18 @@ describe.each([
     expect(await save('both', { base: 1 })).toMatchObject({ kind: 'saved', revision: 2 });
   });
 
-  it('accepts any base while nothing is stored, as after restoring a backup', async () => {
+  it('a draft accepts any base while nothing is stored, as after restoring a backup', async () => {
     const { save } = await begin();
     expect(await save('ahead', { base: 7 })).toMatchObject({ kind: 'saved', revision: 1 });
   });
 
-  it('has one winner among ten tabs that save at once', async () => {
+  it('a draft has one winner among ten tabs that save at once', async () => {
     const { save } = await begin();
     const answers = await Promise.all(Array.from({ length: 10 }, (_, index) => save(`tab ${index}`)));
     expect(answers.map(({ kind }) => kind).toSorted()).toEqual([...Array<string>(9).fill('diverged'), 'saved']);
   });
 
-  it('takes turns between a current page and an older one that calls its prose TypeScript', async () => {
+  it('a current page can share a draft with an older page that calls its prose TypeScript', async () => {
     const { save, newest } = await begin();
     const older = { language: 'typescript' };
     expect(await save('older', older)).toMatchObject({ kind: 'saved', revision: 1 });
@@ -119,21 +119,21 @@ describe.each([
     expect(await newest()).toMatchObject({ prose: { text: 'older again' } });
   });
 
-  it('keeps the previous revision if a save is too large', async () => {
+  it('a draft keeps the previous revision if a save is too large', async () => {
     const { save, newest } = await begin();
     await save('small');
     expect(await save('é'.repeat(150_000), { base: 1 })).toMatchObject({ status: 413 });
     expect(await newest()).toMatchObject({ prose: { text: 'small' } });
   });
 
-  it('accepts no save once it has ended', async () => {
+  it('a draft accepts no save once it has ended', async () => {
     const { save, end } = await begin();
     await save('in time');
     await end();
     expect(await save('late', { base: 1 })).toMatchObject({ status: 410, kind: 'ended' });
   });
 
-  it('allows 600 saves a minute', async () => {
+  it('a draft allows 600 saves a minute', async () => {
     const { actor, save, newest } = await begin();
     for (let index = 0; index < 599; index += 1) await limits.drafts.take(actor.id);
     expect(await save('the 600th')).toMatchObject({ kind: 'saved' });
@@ -141,7 +141,7 @@ describe.each([
     expect(await newest()).toMatchObject({ revision: 1 });
   });
 
-  it('is still saved once a minute when the daily quota is used up', async () => {
+  it('a draft is still saved once a minute when the daily quota is used up', async () => {
     const { actor, save } = await begin();
     await database().quotaUse.create({ data: { accountId: actor.id, dayFrom: new Date(), bytes: dailyBytes } });
     expect(await save('one')).toMatchObject({ kind: 'saved' });
@@ -149,7 +149,7 @@ describe.each([
     expect(await save('two', { base: 1 })).toMatchObject({ status: 429, message });
   });
 
-  it('refuses malformed bodies', async () => {
+  it('the draft route refuses malformed bodies', async () => {
     const { put, newest } = await begin();
     const deep = `${'['.repeat(100_000)}${']'.repeat(100_000)}`;
     const bodies = [
@@ -164,7 +164,7 @@ describe.each([
     expect(await newest()).toBeNull();
   });
 
-  it('accepts only JSON from a signed-in user on this site’s own pages', async () => {
+  it('the draft route accepts only JSON from a signed-in user on this site’s own pages', async () => {
     const { put } = await begin();
     const status = async (headers: Record<string, string>): Promise<number> => (await put(bodyOf('x'), headers)).status;
     expect(await put(bodyOf('x'), ownPage, null)).toMatchObject({ status: 401 });
@@ -177,7 +177,7 @@ describe.each([
     expect(await status({ ...json, origin: 'http://dojo.test', host: 'dojo.test' })).toBe(200);
   });
 
-  it('saves nothing and answers 503 if the database goes away in mid-save; the retry then works', async () => {
+  it('a save that loses the database writes nothing and gets a 503, and its retry works', async () => {
     const { put, newest, locked } = await begin();
     const body = bodyOf('kept in the browser meanwhile');
     const log = vi.spyOn(console, 'error').mockReturnValue();

@@ -26,7 +26,7 @@ const url = () => process.env['DATABASE_URL']!;
 const refusal = (words: string) => ({ kind: 'refused', message: expect.stringContaining(words) });
 const change = (id: string, data: object) => database().account.update({ where: { id }, data });
 
-test('the only operator cannot ask, and asking twice keeps the first date', async () => {
+test('the only operator cannot ask for erasure, and asking twice keeps the first date', async () => {
   await database().account.updateMany({ data: { operator: false } });
   const operator = await someActor(true);
   expect(await mayAskForErasure(operator)).toMatchObject({ kind: 'denied' });

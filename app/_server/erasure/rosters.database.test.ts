@@ -56,7 +56,7 @@ test('the preview shows whose entries would go, and replacing a borrowed link ke
   for (const { entry } of [first, second]) expect(await entry()).toMatchObject({ email: 'bob@uni.test' });
 });
 
-test('an entry that was corrected to their address goes, and its cohort’s log says so', async () => {
+test('erasure removes a roster entry that was corrected to the person’s address, and logs that', async () => {
   const [{ by, entry, stored }, learner] = [await someRoster('Ida', 'ida@uni.test'), await someActor()];
   const { id } = await entry();
   await correctInvitation(by, await entry(), { name: '', email: learner.email });
@@ -78,7 +78,7 @@ test.each(['borrowed', 'mistyped'])(
   },
 );
 
-test('an address that they once typed and never confirmed leads to nobody’s entry', async () => {
+test('erasure follows no address that the person once typed and never confirmed', async () => {
   const [{ entry }, squatter, at] = [await someRoster('Di', 'di@uni.test'), await someActor(), new Date()];
   await database().mail.create({
     data: { kind: 'confirmation', email: 'di@uni.test', accountId: squatter.id, createdAt: at, dueAt: at },

@@ -61,7 +61,7 @@ function watching(first: State | Error | null, more: Partial<Watched<State>> = {
 }
 
 describe('an event stream', () => {
-  it('is one that no proxy holds back', () => {
+  it('an event stream tells proxies not to buffer it', () => {
     const { headers } = watching({ kind: 'queued' }).response;
     expect(Object.fromEntries(headers)).toEqual({
       'content-type': 'text/event-stream; charset=utf-8',
@@ -70,7 +70,7 @@ describe('an event stream', () => {
     });
   });
 
-  it('sends the state at once and at every change, and ends when it is done', async () => {
+  it('an event stream sends the state at once and at every change, and ends when it is done', async () => {
     const stream = watching({ kind: 'queued' });
     await stream.settle();
     expect(stream.told()).toEqual([[1, 'queued']]);
@@ -85,13 +85,13 @@ describe('an event stream', () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it('continues from the last id that the browser saw', async () => {
+  it('an event stream continues from the last id that the browser saw', async () => {
     const stream = watching({ kind: 'done' }, { lastEventId: 41 });
     await stream.settle();
     expect(stream.told()).toEqual([[42, 'done']]);
   });
 
-  it('reads once a second, however many others become done', async () => {
+  it('an event stream reads once a second, however many other jobs finish', async () => {
     const stream = watching({ kind: 'queued', at: 9 });
     await stream.settle();
     for (let at = 8; at > 0; at -= 1) await stream.become({ kind: 'queued', at }, 'another');
@@ -101,7 +101,7 @@ describe('an event stream', () => {
     expect(stream.told()).toHaveLength(2);
   });
 
-  it('reads less often if its state allows it, but still sends its own news at once', async () => {
+  it('an event stream reads less often if its state allows it, but still sends its own news at once', async () => {
     const stream = watching({ kind: 'queued', at: 9 }, { soonMs: (state) => state!.at! * 1000 });
     await stream.settle();
     await stream.become({ kind: 'queued', at: 8 }, 'another');
@@ -113,7 +113,7 @@ describe('an event stream', () => {
     expect(stream.ended()).toBe(true);
   });
 
-  it('gives way to the newest if one account holds too many, without affecting other accounts', async () => {
+  it('an account with too many streams loses its oldest, and other accounts lose none', async () => {
     const other = watching({ kind: 'queued' }, { account: 'somebody else' });
     const own = Array.from({ length: streamsPerAccount + 2 }, () => watching({ kind: 'queued' }));
     await other.settle();
@@ -121,13 +121,13 @@ describe('an event stream', () => {
     expect(other.ended()).toBe(false);
   });
 
-  it('does not count against its account once it has ended', async () => {
+  it('an event stream does not count against its account once it has ended', async () => {
     const first = watching({ kind: 'queued' });
     for (let count = 0; count < streamsPerAccount; count += 1) await watching({ kind: 'done' }).settle();
     expect(first.ended()).toBe(false);
   });
 
-  it('does not miss a change that comes while it reads', async () => {
+  it('an event stream does not miss a change that comes while it reads', async () => {
     const stream = watching({ kind: 'queued' });
     void stream.become({ kind: 'running' });
     void stream.become({ kind: 'done' });
@@ -135,7 +135,7 @@ describe('an event stream', () => {
     expect(stream.told().at(-1)).toEqual([expect.any(Number), 'done']);
   });
 
-  it('sends heartbeats, and catches up on missed news', async () => {
+  it('an event stream sends heartbeats, and catches up on missed news', async () => {
     const stream = watching({ kind: 'queued' });
     await stream.settle();
     stream.listeners.clear();
@@ -146,7 +146,7 @@ describe('an event stream', () => {
     expect(stream.told()).toEqual([[2, 'done']]);
   });
 
-  it('lives through a database that is away', async () => {
+  it('an event stream survives a database outage', async () => {
     const log = vi.spyOn(console, 'error').mockReturnValue();
     const stream = watching(new Error('connection refused'));
     await stream.settle();
@@ -160,7 +160,7 @@ describe('an event stream', () => {
   it.each([
     ['goes away', (stream: ReturnType<typeof watching>) => stream.browser.abort()],
     ['cancels', (stream: ReturnType<typeof watching>) => void stream.reader.cancel()],
-  ])('leaves nothing behind when the browser %s', async (_how, leave) => {
+  ])('an event stream leaves nothing behind when the browser %s', async (_how, leave) => {
     const stream = watching({ kind: 'queued' });
     await stream.settle();
     leave(stream);
@@ -172,7 +172,7 @@ describe('an event stream', () => {
     expect(stream.reads()).toBe(before);
   });
 
-  it('ends when the watched object is gone', async () => {
+  it('an event stream ends when the watched object is gone', async () => {
     const stream = watching(null);
     await stream.settle();
     expect(stream.ended()).toBe(true);

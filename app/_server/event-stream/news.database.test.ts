@@ -15,7 +15,7 @@ const connections = async (): Promise<number> => {
   return row!.count;
 };
 
-it('passes news on to everybody over one connection, through its loss, until nobody listens', async () => {
+it('all listeners get news over one connection, even after it was lost, until they leave', async () => {
   const lines: string[] = [];
   const news = createNews(databaseUrl(), (line) => lines.push(line));
   expect(await connections()).toBe(0);
@@ -50,7 +50,7 @@ it('passes news on to everybody over one connection, through its loss, until nob
   await eventually(async () => expect(await connections()).toBe(0));
 });
 
-it('tells a listener for one id nothing about others', async () => {
+it('a listener for one id hears nothing about others', async () => {
   const news = createNews(databaseUrl());
   const [own, other] = [randomUUID(), randomUUID()];
   const heard: (string | null)[] = [];
@@ -62,7 +62,7 @@ it('tells a listener for one id nothing about others', async () => {
   await news.close();
 });
 
-it('tells a draft to its attempt’s listeners, and not to every waiting page', async () => {
+it('news of a draft reaches its attempt’s listeners, and not every waiting page', async () => {
   const news = createNews(databaseUrl());
   const ended = { kind: 'attempt', id: randomUUID() };
   const saved = { ...ended, draft: { revision: 1, tab: randomUUID(), savedAt: 0 } };

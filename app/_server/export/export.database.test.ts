@@ -83,7 +83,7 @@ async function linesOf(file: string): Promise<Line[]> {
 }
 
 describe('an export', () => {
-  it('has a row for each submission and each attempt of those who share them', async () => {
+  it('an export has a row for each shared submission and attempt', async () => {
     const accountId = { in: learners.map(({ id }) => id) };
     const shared = async (file: string) => (await linesOf(file)).filter(({ work }) => work === 'shared');
     const submissions = await shared('submissions.csv');
@@ -95,7 +95,7 @@ describe('an export', () => {
   });
 
   it.each(['matrix', 'attempts', 'submissions'])(
-    'of the %s names who does not share, and nothing else of them',
+    'the %s export names a learner who does not share, and shows none of their work',
     async (what) => {
       const [line, ...more] = (await linesOf(`${what}.csv`)).filter((one) => one['account_id'] === silent.id);
       expect(more).toEqual([]);
@@ -105,7 +105,7 @@ describe('an export', () => {
     },
   );
 
-  it('holds the same values as CSV and as JSON, and computes nothing of a hostile name', async () => {
+  it('an export holds the same values in CSV and JSON, and no name becomes a formula', async () => {
     for (const what of ['matrix', 'attempts', 'submissions']) {
       const objects = JSON.parse((await exported(`${what}.json`))!) as Record<string, unknown>[];
       const lines = objects.map((one) =>
@@ -119,7 +119,7 @@ describe('an export', () => {
     }
   });
 
-  it('says when, how long and what broke', async () => {
+  it('an export says when work was submitted, how long it took and what broke', async () => {
     const id = learners[0]!.id;
     expect((await linesOf('submissions.csv')).find((line) => line['account_id'] === id)).toMatchObject({
       attempt_mode: 'timed',
@@ -141,7 +141,7 @@ describe('an export', () => {
     });
   });
 
-  it('tells a pass of a part from a whole one', async () => {
+  it('an export tells a pass of a part from a whole one', async () => {
     const accountId = learners[0]!.id;
     const partsIn = async (file: 'attempts.csv' | 'submissions.csv', column: string) =>
       (await linesOf(file)).filter((line) => line['account_id'] === accountId).map((line) => line[column]);
@@ -153,7 +153,7 @@ describe('an export', () => {
     expect(await partsIn('submissions.csv', 'part')).toEqual(['process', 'process']);
   });
 
-  it('has the figures of the dashboard', async () => {
+  it('an export has the same figures as the board', async () => {
     const { rows } = (await selectOptionalBoard(instructor, cohort))!;
     for (const line of await linesOf('matrix.csv')) {
       const work = rows.find(({ id }) => id === line['account_id'])!.work;
@@ -163,13 +163,13 @@ describe('an export', () => {
     }
   });
 
-  it('is named after its cohort', async () => {
+  it('an export is named after its cohort', async () => {
     const found = await selectOptionalExport(instructor, cohort, 'submissions.csv');
     expect(found?.name).toBe('distributed-systems-autumn-e-submissions.csv');
   });
 });
 
-it('there is none for learners and strangers, and none of any other name', async () => {
+it('learners and strangers get no export, and an unknown file name gives none', async () => {
   for (const actor of [learners[0]!, await someActor()]) expect(await exported('matrix.csv', actor)).toBeNull();
   for (const file of ['matrix', 'matrix.xlsx', '../matrix.csv', 'constructor.csv', 'matrix.csv\n'])
     expect(await exported(file)).toBeNull();
@@ -177,7 +177,7 @@ it('there is none for learners and strangers, and none of any other name', async
   expect(await exported('matrix.csv', await someActor(true))).toContain('requirements_met');
 });
 
-it('once the cohort is archived, it names its learners and shows no work', async () => {
+it('an archived cohort’s export names its learners and shows no work', async () => {
   await database().cohort.update({ where: { id: cohort }, data: { archivedAt: new Date() } });
   for (const what of ['matrix', 'attempts', 'submissions'])
     expect((await linesOf(`${what}.csv`)).map(({ work }) => work)).toEqual(Array(4).fill('not shared'));

@@ -16,7 +16,7 @@ async function textOf(format: keyof typeof formats, rows: Cell[][]): Promise<str
 const parse = (text: string) => Papa.parse<string[]>(text, { skipEmptyLines: true }).data;
 
 describe('a spreadsheet', () => {
-  it('reads é, quotes, commas and lines within a cell as they were', async () => {
+  it('a spreadsheet reads é, quotes, commas and lines within a cell as they were', async () => {
     const names = ['Zoë “Z” d’Été', 'a,b;c', 'say "no"', 'two\r\nlines', '名前', ' spaced '];
     const rows = names.map((name) => [name, 1]);
     const text = await textOf('csv', rows);
@@ -25,7 +25,7 @@ describe('a spreadsheet', () => {
   });
 
   it.each(['=1+1', '+1', '-1', '@SUM(A1)', ' =1', '＝1', '=HYPERLINK("https://example.test")\nand more'])(
-    'computes nothing of the name %j',
+    'a spreadsheet finds no formula in the name %j',
     async (name) => {
       expect(parse(await textOf('csv', [[name, 2]]))[1]).toEqual([`'${name}`, '2']);
     },
@@ -37,13 +37,13 @@ describe('a spreadsheet', () => {
     ['Ann\r\n-1+1', `"Ann\r\n'-1+1"`],
     ['\t=1', `"'\t'=1"`],
     ['Ann; +1;"=2";;=3', `"Ann;' +1;'""=2"";;'=3"`],
-  ])('computes nothing of the name %j, wherever it splits cells', async (name, written) => {
+  ])('a spreadsheet finds no formula in the name %j, wherever it splits cells', async (name, written) => {
     const text = await textOf('csv', [[name, 2]]);
     expect(text).toBe(`\uFEFFname,value\r\n${written},2\r\n`);
     expect(text.split(/[;\t\r\n]/).filter((cell) => /^[ "]*[=+\-@]/.test(cell))).toEqual([]);
   });
 
-  it('gets quotation marks and apostrophes only where it needs them', async () => {
+  it('a spreadsheet gets quotation marks and apostrophes only where it needs them', async () => {
     expect(
       await textOf('csv', [
         ['Anne-Marie', 'a+b@example.test'],
@@ -52,7 +52,7 @@ describe('a spreadsheet', () => {
     ).toBe('\uFEFFname,value\r\nAnne-Marie,a+b@example.test\r\n"late; stuck",a=b\r\n');
   });
 
-  it('gets numbers as numbers, also those below zero, and moments in UTC', async () => {
+  it('a spreadsheet gets numbers as numbers, even negative ones, and times in UTC', async () => {
     const text = await textOf('csv', [
       [new Date(Date.UTC(2026, 10, 23, 9)), -5],
       [null, true],

@@ -25,7 +25,7 @@ function gradeFor(work: WorkItem[], points = 30, set = kata) {
   return gradesOf('ada', work, course, into(sitting, 600).getTime())[0];
 }
 
-test('a grade says what keeps the points back', () => {
+test('a grade says why its points are withheld', () => {
   const missing = { points: 0, metMs: null, submittedMs: null, lateness: 'overdue' };
   expect(gradeFor([])).toMatchObject({ ...missing, state: 'open' });
   expect(gradeFor([explanation(kata)])).toMatchObject({ ...missing, state: 'open' });

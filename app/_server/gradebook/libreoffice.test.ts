@@ -13,7 +13,7 @@ const grades = [25, null, 20, { date: '2026-10-03T10:06:00' }, 'no', 5, { date: 
 const zeros = ['formula@example.test', 0, 'awaiting review, not on the roster', 0, null, 'excused', 0, null, 'yes'];
 
 describe.runIf(runs).each(['de_DE', 'en_US', 'en_GB'])('LibreOffice with the locale %s', (locale) => {
-  test('reads the workbook’s ids as text, its points as numbers and its dates as dates', async () => {
+  test('LibreOffice reads the workbook’s ids as text, its points as numbers and its dates as dates', async () => {
     const { rows } = await openInLibreOffice('xlsx', await workbookOf(someGradebook()), locale);
     expect(rows.slice(1)).toEqual([
       ['0012345', '01', zoe.name, zoe.email, ...grades],
@@ -22,7 +22,7 @@ describe.runIf(runs).each(['de_DE', 'en_US', 'en_GB'])('LibreOffice with the loc
     ]);
   });
 
-  test('reads the CSV file’s points as numbers and its dates as dates, but drops an id’s leading zeros', async () => {
+  test('LibreOffice reads the CSV file’s points as numbers and its dates as dates, but drops an id’s leading zeros', async () => {
     const { language, rows } = await openInLibreOffice('csv', plainCsv(someGradebook()), locale);
     expect(language).toBe(locale.slice(0, 2));
     expect(rows[0]![0]).toBe('student_id');

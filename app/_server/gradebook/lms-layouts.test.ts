@@ -19,17 +19,17 @@ const dueMs = someGradebook().atMs + 86_400_000;
 const midTerm = { rows: [{ ...zoe, grades: [{ ...zoe.grades[0]!, dueMs }, grade('election-on-etcd', { dueMs })] }] };
 
 describe.each(Object.entries({ canvasCsv, moodleCsv, brightspaceCsv }))('%s', (_name, layout) => {
-  test('starts with its first heading, and has as many cells in every row', () => {
+  test('an LMS file starts with its first heading, and has as many cells in every row', () => {
     expect(layout(someGradebook())).toMatch(/^[A-Z]/);
     const rows = [{ ...zoe, name: 'Two\nlines; "quoted"', section: 'A,B' }];
     expect(new Set(tableOf(layout, { rows }).map(({ length }) => length)).size).toBe(1);
   });
 
-  test('leaves out people without grades, whose empty cells could erase some', () => {
+  test('an LMS file leaves out people without grades, whose empty cells could erase some', () => {
     expect(layout(someGradebook())).not.toMatch(/never|1E5/i);
   });
 
-  test('starts no cell with a formula', () => {
+  test('an LMS file starts no cell with a formula', () => {
     const rows = [{ ...zoe, studentId: '=1+1', section: '@A1', name: '-1+1', email: '+1@example.test' }];
     expect(
       tableOf(layout, { rows })
@@ -40,7 +40,7 @@ describe.each(Object.entries({ canvasCsv, moodleCsv, brightspaceCsv }))('%s', (_
 });
 
 describe('Canvas', () => {
-  test('gets five columns about the student, then the assignments, with their maximum in the second row', () => {
+  test('Canvas gets five columns about the student, then the assignments, with their maximum in the second row', () => {
     expect(tableOf(canvasCsv).slice(0, 3)).toEqual([
       ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', raft, etcd],
       ['Points Possible', '', '', '', '', '20', '5'],
@@ -48,26 +48,26 @@ describe('Canvas', () => {
     ]);
   });
 
-  test('would take no kata’s title for a column of its own, or for a title with an assignment’s id', () => {
+  test('Canvas mistakes no kata’s title for one of its own columns, or for an assignment’s id', () => {
     const katas = catalogue.map(({ slug }) => ({ ...usualTerms, kata: slug }));
     for (const title of tableOf(canvasCsv, { katas, rows: [] })[0]!.slice(5))
       expect(title).not.toMatch(/(Current|Final|Override) (Score|Points|Grade)|\(\d+\)$/);
   });
 
-  test('takes no learner for the row of maximums, or for the student whose name they chose', () => {
+  test('Canvas takes no learner for the row of maximums, or for the student whose name they chose', () => {
     const rows = [zoe, { ...withoutId, offRoster: true }, { ...zoe, name: 'Mr Points Possible' }];
     const names = tableOf(canvasCsv, { rows }).map(([name]) => name!);
     expect(names.filter((name) => name.includes('Points Possible'))).toHaveLength(1);
     expect(names.filter((name) => name === zoe.name)).toHaveLength(1);
   });
 
-  test('gets no score for a kata that is neither met nor due', () => {
+  test('Canvas gets no score for a kata that is neither met nor due', () => {
     expect(tableOf(canvasCsv, midTerm)[2]!.slice(5)).toEqual(['20', '']);
   });
 });
 
 describe('Moodle', () => {
-  test('finds no empty identifier, with which it would grade the person in the row above', () => {
+  test('Moodle finds no empty identifier, with which it would grade the person in the row above', () => {
     expect(tableOf(moodleCsv)).toEqual([
       ['Email address', 'ID number', raft, etcd],
       [zoe.email, '0012345', '20', '5'],
@@ -75,14 +75,14 @@ describe('Moodle', () => {
     ]);
   });
 
-  test('gets only addresses if nobody has an id', () => {
+  test('Moodle gets only addresses if nobody has an id', () => {
     expect(tableOf(moodleCsv, { rows: [withoutId] })).toEqual([
       ['Email address', raft, etcd],
       [zoe.email, '20', '5'],
     ]);
   });
 
-  test('gets a bare dash for a kata that is neither met nor due', () => {
+  test('Moodle gets a bare dash for a kata that is neither met nor due', () => {
     expect(tableOf(moodleCsv, midTerm)[1]!.slice(2)).toEqual(['20', '-']);
   });
 });
@@ -90,7 +90,7 @@ describe('Moodle', () => {
 describe('Brightspace', () => {
   const items = [`${raft} Points Grade <Numeric MaxPoints:20>`, `${etcd} Points Grade <Numeric MaxPoints:5>`];
 
-  test('gets an id or a username first, then the grade items, and a mark at the end of each line', () => {
+  test('Brightspace gets an id or a username first, then the grade items, and a mark at the end of each line', () => {
     expect(tableOf(brightspaceCsv)).toEqual([
       ['OrgDefinedId', 'Username', ...items, 'End-of-Line Indicator'],
       ['#0012345', '', '20', '5', '#'],
@@ -98,12 +98,12 @@ describe('Brightspace', () => {
     ]);
   });
 
-  test('gets no column of identifiers that is empty throughout', () => {
+  test('Brightspace gets no column of identifiers that is empty throughout', () => {
     expect(tableOf(brightspaceCsv, { rows: [zoe] })[0]!.slice(0, -3)).toEqual(['OrgDefinedId']);
     expect(tableOf(brightspaceCsv, { rows: [withoutId] })[0]!.slice(0, -3)).toEqual(['Username']);
   });
 
-  test('gets an id that starts with a sign as it is, and no score for a kata that is neither met nor due', () => {
+  test('Brightspace gets an id that starts with a sign as it is, and no score for a kata that is neither met nor due', () => {
     const rows = [{ ...midTerm.rows[0]!, studentId: '-12' }];
     expect(tableOf(brightspaceCsv, { rows })[1]).toEqual(['#-12', '20', '', '#']);
   });

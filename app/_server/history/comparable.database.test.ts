@@ -15,7 +15,7 @@ async function draftOf(attemptId: string): Promise<void> {
   await database().draft.create({ data: { ...draft, savedAt: at } });
 }
 
-it('an attempt’s work is laid beside that of the learner’s other attempts of the kata, and of nothing else', async () => {
+it('a learner compares an attempt only with their other attempts at the same kata', async () => {
   const [actor, stranger] = [await someActor(), await someActor()];
   const first = await someAttempt(database(), actor.id, over);
   await someAttempt(database(), actor.id, over); // An attempt with no work in it.
@@ -36,7 +36,7 @@ it('an attempt’s work is laid beside that of the learner’s other attempts of
   expect(await listComparable(stranger, now.id)).toEqual([]);
 });
 
-it('analyses are laid beside those of the same incident, and nothing that an attempt from memory hides is listed', async () => {
+it('a learner compares analyses of the same incident, and never with hidden work', async () => {
   const actor = await someActor();
   const kata = 'outage-postmortem';
   const [one, other, same] = [

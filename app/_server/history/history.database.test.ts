@@ -55,7 +55,7 @@ const someText = { text: Buffer.from('{}'), words: 9, complete: true };
 const kinds = (timeline: Timeline | null) => timeline?.events.map(({ kind }) => kind);
 
 describe('the timeline of an attempt', () => {
-  it('has all that happened, in order, with the size of each change in its own language', async () => {
+  it('a timeline lists every event in order, and measures each change within its language', async () => {
     const actor = await someActor();
     const { id } = await someAttempt(database(), actor.id, timed);
     await draft(id, 1, 1, 'aaaa');
@@ -78,7 +78,7 @@ describe('the timeline of an attempt', () => {
     expect(timeline).toMatchObject({ submissions: 2, hintsOpened: 1, passed: { inTime: false, usedMs: 25 * 60_000 } });
   });
 
-  it('is paged, with each moment on exactly one page', async () => {
+  it('a timeline is paged, with each moment on exactly one page', async () => {
     const actor = await someActor();
     const { id } = await someAttempt(database(), actor.id, { ...timed, mode: 'practice', deadlineAt: null });
     for (const revision of [1, 2, 3, 4, 5]) await draft(id, revision, revision, 'x'.repeat(revision));
@@ -94,7 +94,7 @@ describe('the timeline of an attempt', () => {
     expect(middle!.events[0]).toMatchObject({ revision: 2, added: 2, removed: 1 });
   });
 
-  it('compares the first draft of practice with the work before it', async () => {
+  it('a timeline compares the first draft of practice with the work before it', async () => {
     const actor = await someActor();
     const old = await someAttempt(database(), actor.id, timed);
     await draft(old.id, 1, 1, 'remembered');
@@ -104,7 +104,7 @@ describe('the timeline of an attempt', () => {
     expect(timeline!.events[1]).toMatchObject({ removed: 'remembered'.length });
   });
 
-  it('puts the end after other events of the same moment', () => {
+  it('a timeline puts the end after other events of the same moment', () => {
     const at = minute(1);
     const events = inOrder([
       { kind: 'ended', at, end: 'handed-in' },
@@ -116,7 +116,7 @@ describe('the timeline of an attempt', () => {
 });
 
 describe('the list of attempts', () => {
-  it('continues from the previous page, even across writings and attempts of the same millisecond', async () => {
+  it('a history page continues the previous one, even among entries from the same millisecond', async () => {
     const actor = await someActor();
     for (let count = 0; count < 5; count++)
       await someAttempt(database(), actor.id, { ...timed, startedAt: minute(count < 3 ? 1 : 2) });
@@ -134,14 +134,14 @@ describe('the list of attempts', () => {
     expect(new Set(seen).size).toBe(7);
   });
 
-  it('starts at the top if the cursor is invalid', async () => {
+  it('the history starts at the top if the cursor is invalid', async () => {
     const actor = await someActor();
     await someAttempt(database(), actor.id, timed);
     for (const after of ['', '9'.repeat(400), '12.x', `1.${'-'.repeat(36)}`])
       expect((await listHistory(actor, { after })).entries).toHaveLength(1);
   });
 
-  it('takes an attempt’s language from its last draft or submission', async () => {
+  it('the history takes an attempt’s language from its last draft or submission', async () => {
     const actor = await someActor();
     const { id } = await someAttempt(database(), actor.id, timed);
     await submit(actor, id, 1);
@@ -151,8 +151,8 @@ describe('the list of attempts', () => {
   });
 });
 
-describe('while an attempt from memory is open', () => {
-  it('older attempts, submissions, drafts and writings are hidden, by list and by address, and said to be', async () => {
+describe('an open from-memory attempt', () => {
+  it('a from-memory attempt hides older work from lists and addresses, and says so', async () => {
     const actor = await someActor();
     const old = await someAttempt(database(), actor.id, timed);
     const submission = await submit(actor, old.id, 1);
@@ -175,7 +175,7 @@ describe('while an attempt from memory is open', () => {
   });
 });
 
-it('somebody else’s attempts and submissions do not exist', async () => {
+it('a learner finds none of another learner’s attempts and submissions', async () => {
   const [owner, stranger] = [await someActor(), await someActor(true)];
   const { id } = await someAttempt(database(), owner.id, timed);
   const submission = await submit(owner, id, 1);
@@ -187,7 +187,7 @@ it('somebody else’s attempts and submissions do not exist', async () => {
   expect((await listHistory(stranger, {})).entries).toEqual([]);
 });
 
-it('beside a submission stand the one before it and the hints that had been opened by then', async () => {
+it('a submission’s page shows the previous submission and the hints opened by then', async () => {
   const actor = await someActor();
   const { id } = await someAttempt(database(), actor.id, timed);
   const first = await submit(actor, id, 1);
@@ -200,7 +200,7 @@ it('beside a submission stand the one before it and the hints that had been open
   expect(around.others.map((row) => row.id)).toEqual([third.id, first.id]);
 });
 
-it('gives an analysis no language, although its drafts were saved with one', async () => {
+it('the history gives an analysis no language, although its drafts were saved with one', async () => {
   const actor = await someActor();
   const { id } = await someAttempt(database(), actor.id, { kata: 'outage-postmortem', incident: 'github-2018-10-21' });
   await draft(id, 1, 1, '');
@@ -208,7 +208,7 @@ it('gives an analysis no language, although its drafts were saved with one', asy
   expect(await selectOptionalDraft(actor, id, 1)).toMatchObject({ language: null });
 });
 
-it('tells a rejudged submission’s earlier verdict by its rules’ titles, or as unfinished', async () => {
+it('a regraded submission describes its earlier verdict by rule titles, or as unfinished', async () => {
   const actor = await someActor();
   const attempt = await someAttempt(database(), actor.id, timed);
   const earlier = async (earlierVerdict: object) => {

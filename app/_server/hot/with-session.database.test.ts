@@ -80,7 +80,7 @@ test('behind HTTPS, only the secure cookie counts and is renewed', async () => {
   expect((await visit(`__Secure-${cookie}`)).set).toMatch(/^__Secure-quorum-dojo=.*; Secure; HttpOnly;/);
 });
 
-test('the metrics hold the database’s figures and the processes’', async () => {
+test('the metrics include figures from the database and the processes', async () => {
   const text = await (await askRoute('/metrics', { headers: { [fromThisMachineHeader]: '1' } })).text();
   expect(text.split('\n')).toEqual(expect.arrayContaining(['dojo_database_up 1', 'process_cpu_seconds_total 1']));
 });

@@ -110,7 +110,7 @@ async function everythingFor(actor: Actor, cohort: string, scene: Scene): Promis
 const marked = (found: Record<string, unknown>): string[] =>
   Object.keys(found).filter((name) => JSON.stringify(found[name]).includes(marker));
 
-it('the search finds the marker where the cohort’s own instructor should', async () => {
+it('a cohort’s instructor sees the text of its own incident', async () => {
   const scene = await setUp();
   expect(marked(await everythingFor(scene.owning.instructor, scene.owning.cohort, scene))).toEqual([
     ...['titles', 'page', 'form', 'choices', 'log', 'sheet', 'writings', 'writing', 'earlier', 'timeline'],
@@ -131,7 +131,7 @@ it('the learner’s other instructor learns only that the analysis exists, and i
   expect(await reviewed(instructor, scene.writing, 'accepted')).toMatchObject({ message: 'Written work not found.' });
 });
 
-it('that instructor reads the report as a learner in its cohort, but neither the key nor a classmate’s analysis', async () => {
+it('an instructor who learns in the incident’s cohort reads its report, but no key or other analysis', async () => {
   const scene = await setUp();
   const { instructor, cohort } = scene.other;
   const { joinCode } = await database().cohort.findUniqueOrThrow({ where: { id: scene.owning.cohort } });

@@ -70,7 +70,7 @@ async function post(actor: Actor | null, over: object = {}, { lineMs = 60_000, h
 const untilRows = (count: number, state: 'queued' | 'running') =>
   eventually(async () => expect(await database().inspection.count({ where: { state } })).toBe(count));
 
-test('any text reaches a worker and comes back, and leaves no code, job, run, attempt or news for others', async () => {
+test('an inspection takes any text to a worker and back, and leaves no trace', async () => {
   const [actor, source] = [await someActor(), 'package \0 \uD800 é'];
   await Promise.all([working(), listening()]);
   const overheard: unknown[] = [];
@@ -121,7 +121,7 @@ test('a request is refused without a session, once the session has ended, and ov
 });
 
 test.each([{ languages: [] }, { seenAt: new Date(0) }])(
-  'with only a worker of %j, the answer comes at once',
+  'an inspection is answered at once if the only worker has %j',
   async (data) => {
     await database().worker.updateMany({ data });
     expect(await post(await someActor())).toMatchObject({ status: 200, reason: 'no-worker' });
@@ -137,7 +137,7 @@ test.each([
   expect([asked, await database().inspection.count()]).toEqual([[], 0]);
 });
 
-test('a learner has one source in hand, and others wait in the order in which they came', async () => {
+test('a learner has one inspection at a time, and other learners wait in order of arrival', async () => {
   const [first, second, third] = [await someActor(), await someActor(), await someActor()];
   const compiled = Promise.withResolvers<void>();
   const { asked } = await working(async (request) => (await compiled.promise, echo(request)));
@@ -162,7 +162,7 @@ test('two workers inspect each of a class’s sources once', async () => {
   expect(workers.flatMap(({ asked }) => asked)).toHaveLength(learners.length);
 });
 
-test('a learner whose source exhausts the compiler must rest, and nobody else', async () => {
+test('only the learner whose source exhausts the compiler has to wait', async () => {
   const greedy = await someActor();
   await working((request) => (putOnBill(10_000), echo(request)));
   expect(await post(greedy)).toMatchObject({ kind: 'inspected' });
@@ -172,7 +172,7 @@ test('a learner whose source exhausts the compiler must rest, and nobody else', 
   expect(await post(await someActor())).toMatchObject({ kind: 'inspected' });
 });
 
-test('our own failure is logged, and is no problem in the learner’s code', async () => {
+test('our own failure is logged, and not reported as a problem in the learner’s code', async () => {
   const logged: string[] = [];
   await working(() => Promise.reject(new Error('no toolchain')), { log: (line) => logged.push(line) });
   expect(await post(await someActor())).toMatchObject({ status: 503, reason: 'failed' });

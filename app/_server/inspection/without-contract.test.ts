@@ -6,7 +6,7 @@ const shown = (messages: string[], formatted: string | null = 'import "dojo/raft
     ({ message }) => message,
   );
 
-test('a learner’s own mistakes stay', () => {
+test('an inspection from memory still reports the learner’s own mistakes', () => {
   const own = ['declared and not used: vote', '"sync" imported and not used', 'undefined: tiemout', 'missing return'];
   expect(shown(own)).toEqual(own);
   const unparsed = [
@@ -16,7 +16,7 @@ test('a learner’s own mistakes stay', () => {
   expect(shown(unparsed, null)).toEqual(unparsed);
 });
 
-test('nothing stays that names the contract or confirms a guess at it', () => {
+test('an inspection from memory neither names the contract nor confirms a guess at it', () => {
   const telling = [
     'undefined: raft.Vote',
     'm.term undefined (type raft.RequestVote has no field or method term, but does have field Term)',

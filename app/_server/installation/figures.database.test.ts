@@ -27,7 +27,7 @@ it('a new installation has nothing waiting, judged or backed up, and all its mig
   });
 });
 
-it('tells a wait for one’s turn from a wait behind one’s own jobs or over budget', async () => {
+it('the queue’s figures tell a normal wait from one behind a learner’s own jobs or budget', async () => {
   const [busy, greedy, patient, workerId] = [await someActor(), await someActor(), await someActor(), randomUUID()];
   await database().run.createMany({
     data: [
@@ -48,7 +48,7 @@ it('tells a wait for one’s turn from a wait behind one’s own jobs or over bu
   });
 });
 
-it('counts verdicts and internal errors, and says where the judge’s time went', async () => {
+it('the Installation page counts verdicts and internal errors, and says where the judge’s time went', async () => {
   const { id: accountId } = await someActor();
   const { id: attemptId } = await someAttempt(database(), accountId);
   const judged = (kind: string, judgedAt: Date) =>
@@ -70,7 +70,7 @@ it('counts verdicts and internal errors, and says where the judge’s time went'
   });
 });
 
-it('somebody is locked out from their request until a link is made', async () => {
+it('a user counts as locked out from their password request until a link is made', async () => {
   const { id } = await someActor();
   await database().account.update({ where: { id }, data: { passwordAskedAt: ago(60) } });
   expect((await read()).accounts.lockedOut).toBe(1);
@@ -79,7 +79,7 @@ it('somebody is locked out from their request until a link is made', async () =>
   expect((await read()).accounts.lockedOut).toBe(0);
 });
 
-it('reads the last backup, and survives a damaged status file', async () => {
+it('the Installation page reads the last backup, and survives a damaged status file', async () => {
   const last = { at: '2026-03-01T03:00:00.000Z', file: 'daily', bytes: 7 };
   writeFileSync(join(backups, 'status.json'), JSON.stringify({ last, failure: null }));
   expect((await read()).backup).toMatchObject({ last, unreadable: false });
@@ -87,7 +87,7 @@ it('reads the last backup, and survives a damaged status file', async () => {
   expect((await read()).backup).toMatchObject({ last: null, unreadable: true });
 });
 
-it('notices a lost worker, and a database of another version', async () => {
+it('the Installation page notices a lost worker, and a database of another version', async () => {
   await database().worker.createMany({ data: [60, 7200].map((age) => ({ id: randomUUID(), seenAt: ago(age) })) });
   await database().$executeRaw`
     update _prisma_migrations set migration_name = 'later' where migration_name like '%_quota_use'`;

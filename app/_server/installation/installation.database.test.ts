@@ -8,7 +8,7 @@ import { installationStatus } from './queries.ts';
 
 withServerDatabase();
 
-it('reports the database', async () => {
+it('the Installation page describes the database', async () => {
   const folders = readdirSync(join(import.meta.dirname, '../../../prisma/migrations'), { withFileTypes: true });
   const status = await installationStatus();
   expect(status.database.version).toMatch(/^\d+\.\d+/);
@@ -19,7 +19,7 @@ it('reports the database', async () => {
   expect((await installationStatus()).database.builtIn).toBe(false);
 });
 
-it('reports the workers that were seen just now', async () => {
+it('the Installation page lists the workers that were seen just now', async () => {
   const walls = [{ name: 'network namespace', holds: false, note: 'the kernel does not allow one' }];
   const alive = { id: randomUUID(), warm: true, walls, languages: ['go'] };
   await database().worker.create({ data: alive });

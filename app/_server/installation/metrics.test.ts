@@ -23,7 +23,7 @@ test('Prometheus reads the same figures and warnings as the operator', async () 
   );
 });
 
-test('unknown values are left out', async () => {
+test('the metrics leave out unknown values', async () => {
   expect(await metricsOf({ ...well, disk: null })).not.toContain('dojo_disk');
   expect(samples(await metricsOf(null))).toEqual(['dojo_ready 0', 'dojo_database_up 0']);
 });
@@ -35,7 +35,7 @@ test('the manual lists every metric and every warning', async () => {
   expect([...names, ...worstFirst].filter((name) => !manual.includes(`\`${name}\``))).toEqual([]);
 });
 
-test('with a token set, everybody needs it; without, only this machine may ask', () => {
+test('the metrics need the token if one is set, and otherwise a request from this machine', () => {
   const ask = (local: string, token: string | null, authorization = '') =>
     metricsAccess(new Headers({ [fromThisMachineHeader]: local, authorization }), token);
   expect([ask('1', null), ask('0', null), ask('0', null, 'Bearer ')]).toEqual(['granted', 'not-local', 'not-local']);

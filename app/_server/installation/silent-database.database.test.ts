@@ -36,7 +36,7 @@ it('a monitor learns within 3 s that the database is silent, and that it is back
   expect((await answerHealth({ servesPages: () => true })).status).toBe(200);
 });
 
-it('the readiness check gives up as soon, and says no more than which check failed', async () => {
+it('the readiness check gives up on a silent database, and says only which check failed', async () => {
   vi.spyOn(console, 'error').mockReturnValue();
   vi.spyOn(performance, 'eventLoopUtilization').mockReturnValue({ active: 0, idle: 0, utilization: 0 });
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });

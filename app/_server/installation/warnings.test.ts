@@ -11,7 +11,7 @@ const kindsOf = (over: Spoilt): string[] => warningsOf({ ...well, ...over }).map
 const backup = (over: Partial<Figures['backup']>): Spoilt => ({ backup: { ...well.backup, ...over } });
 const disk = (freeBytes: number): Spoilt => ({ disk: { freeBytes, totalBytes: 250e9, filling: true } });
 
-test('warnings come worst first: work that could be lost, an open wall, people held up, what runs out', () => {
+test('warnings come worst first: work at risk, an open wall, waiting people, then low resources', () => {
   expect(kindsOf({})).toEqual([]);
   expect(
     kindsOf({
@@ -57,7 +57,7 @@ test.each<[string, Spoilt, string[]]>([
   ['one learner behind their own jobs', { queue: { ...waitingFor(900), oldestTurnSeconds: 1 } }, []],
   ['a newer site beside it', { migrations: { applied: 13, missing: 0, unknown: 1 } }, []],
   ['a disk that it cannot see', { disk: null }, []],
-])('with %s, the right checks fail', (_, over, failing) => {
+])('the right readiness checks fail with %s', (_, over, failing) => {
   const { status, checks } = readinessOf({ ...well, ...over });
   expect(Object.entries(checks).flatMap(([name, result]) => (result === 'failing' ? name : []))).toEqual(failing);
   expect(status).toBe(failing.length === 0 ? 'ready' : 'not-ready');
@@ -76,6 +76,6 @@ test.each<[string, Spoilt]>([
   ['worker-lost', { lostWorkers: 1 }],
   ['machine-busy', { site: { ...well.site, load: 7 } }],
   ['too-few-slots', { ...judged({}), ...nothingInHand }],
-])('an operator is told when the queue is slow because of: %s', (kind, over) => {
+])('an operator learns that a slow queue has the cause %s', (kind, over) => {
   expect(whySlow({ ...well, queue: waitingFor(30), ...over }).kind).toBe(kind);
 });

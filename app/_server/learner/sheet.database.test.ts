@@ -78,8 +78,8 @@ const sheetFor = async (actor: Actor, of = learner, place = cohort): Promise<Lea
 const change = (data: { leftAt?: Date | null; sharesSince?: Date | null }) =>
   database().membership.updateMany({ where: { cohortId: cohort, accountId: learner.id }, data });
 
-describe('the page of a learner', () => {
-  it('has every attempt and submission that the database has, with the rules that each broke', async () => {
+describe('a learner’s page', () => {
+  it('a learner’s page lists every attempt and submission, with the rules that each broke', async () => {
     const { attempts } = (await sheetFor(instructor))!;
     const submissions = attempts.flatMap((attempt) => attempt.submissions);
     expect(attempts).toHaveLength(await database().attempt.count({ where: { accountId: learner.id } }));
@@ -92,25 +92,25 @@ describe('the page of a learner', () => {
     expect(attempts[0]).toMatchObject({ granted: [{ minutes: 5 }], hints: [{ hint: 1 }], submissions: [{}, {}] });
   });
 
-  it('shows what they are stuck on by the last submission that broke it', async () => {
+  it('a learner’s page shows the last submission that broke the rule they are stuck on', async () => {
     const { stuck, trouble } = (await sheetFor(instructor))!.work!;
     expect(stuck[0]?.mark).toBe('4 tries, same rule');
     expect(trouble).toMatchObject({ rule, alike: 4, judged: 4, source: 'a\nb', line: 2, shown: { kind: 'violation' } });
   });
 
-  it('is the same for the learner', async () => {
+  it('a learner sees the same page about themselves as their instructor', async () => {
     const { hidden: _, ...own } = (await sheetFor(learner))!;
     expect(own).toMatchObject({ attempts: [{}, {}], writings: [{}], work: { trouble: { rule } } });
   });
 
-  it('exists for nobody else', async () => {
+  it('other users cannot open a learner’s page', async () => {
     expect(await sheetFor(await someActor())).toBeNull();
     expect(await sheetFor(instructor, await someActor())).toBeNull();
     expect(await sheetFor(instructor, learner, 'nothing')).toBeNull();
     expect(await sheetFor(instructor, instructor)).toBeNull();
   });
 
-  it('is gone once they have left, and while the cohort is archived', async () => {
+  it('a learner’s page is gone once they have left, and while the cohort is archived', async () => {
     await change({ leftAt: new Date() });
     expect(await sheetFor(instructor)).toBeNull();
     await change({ leftAt: null });
@@ -121,15 +121,15 @@ describe('the page of a learner', () => {
   });
 });
 
-describe('of a learner who does not share their work', () => {
-  it('an instructor sees the open attempt and the texts, and no submission', async () => {
+describe('a learner who does not share', () => {
+  it('an instructor sees only the open attempt and texts of a learner who does not share', async () => {
     await change({ sharesSince: null });
     const sheet = (await sheetFor(instructor))!;
     expect(sheet).toMatchObject({ work: null, attempts: [{ end: null, submissions: [] }], writings: [{}] });
     expect(sheet.attempts).toHaveLength(1);
   });
 
-  it('an operator sees the open attempt alone', async () => {
+  it('an operator sees only the open attempt of a learner who does not share', async () => {
     expect(await sheetFor(await someActor(true))).toMatchObject({ work: null, attempts: [{}], writings: [] });
   });
 });

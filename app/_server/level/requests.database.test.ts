@@ -36,7 +36,7 @@ async function expectAllRefuse(actor: Actor | null, status: number, words: strin
 }
 
 describe('a level', () => {
-  it('is closed without a pass of its own kata that stands', async () => {
+  it('a level stays closed until the learner has a valid pass of its kata', async () => {
     await expectAllRefuse(null, 401, 'signed out');
     const clock = { mode: 'timed', limitSeconds: 3600, deadlineAt: new Date() } as const;
     const gaveUp = await withPass(await someActor(), kata, { ...clock, end: 'abandoned' });
@@ -46,7 +46,7 @@ describe('a level', () => {
     }
   });
 
-  it.each(['timed', 'from_memory'] as const)('closes until a %s attempt ends', async (mode) => {
+  it.each(['timed', 'from_memory'] as const)('a level closes until a %s attempt ends', async (mode) => {
     const actor = await player();
     const { id } = await startClock(actor, kata, mode);
     await expectAllRefuse(actor, 403, 'during your attempt');
@@ -54,7 +54,7 @@ describe('a level', () => {
     expect((await answerLevel(actor, first)).status).toBe(200);
   });
 
-  it('opens for an instructor, unless they also learn', async () => {
+  it('a level opens for an instructor, unless they also learn', async () => {
     const instructor = await someActor();
     const assistant = await learnerIn(await cohortOf(instructor));
     await cohortOf(assistant);
@@ -63,14 +63,14 @@ describe('a level', () => {
     await expectAllRefuse(assistant, 403, 'pass');
   });
 
-  it('is found only by its kata and its plain number', async () => {
+  it('a level is found only by its kata and its plain number', async () => {
     const actor = await player();
     for (const number of ['0', '01', '1.0', '-1', 'length', level.id, String(set.levels.length + 1)])
       await expectAllRefuse(actor, 404, 'not found', { kata, level: number });
     await expectAllRefuse(actor, 404, 'not found', { kata: 'logical-clocks', level: '1' });
   });
 
-  it('comes without its id and lesson, and stays out of caches', async () => {
+  it('a level comes without its id and lesson, and stays out of caches', async () => {
     const response = await answerLevel(await player(), first);
     expect(response.headers.get('cache-control')).toBe('no-store');
     expect(playableLevelSchema.strict().parse(await response.json()).hints).toEqual(level.hints);
@@ -85,13 +85,13 @@ describe.each(levelSets)('a forged win of $name', ({ kata, levels }) => {
     ['an invented move', ['win\u0000', ...shortest], 'Move 1 isn’t possible'],
     ['moves out of order', shortest.toReversed(), 'isn’t possible'],
     ['another level’s moves', levels.at(-1)!.shortest, 'possible|must reach'],
-  ])('is refused if it has %s', async (_how, forged, words) => {
+  ])('a win is refused if it has %s', async (_how, forged, words) => {
     const actor = await player(kata);
     await expectRefusal(claim(actor, kata, 1, forged), 422, words);
     expect(await winsOf(actor)).toEqual([]);
   });
 
-  it('is refused if it plays on after the goal', async () => {
+  it('a win is refused if it plays on after the goal', async () => {
     const actor = await player(kata);
     const response = await answerPosition(actor, { kata, level: '1' }, post({ moves: shortest }));
     const [further] = offeredIn((steeredSchema.parse(await response.json()) as { position: Position }).position);
@@ -101,20 +101,20 @@ describe.each(levelSets)('a forged win of $name', ({ kata, levels }) => {
 });
 
 describe('a win', () => {
-  it('must break the goal, and not another check', async () => {
+  it('a win must break the goal, and not another check', async () => {
     const { goal } = level;
     onTestFinished(() => void (level.goal = goal));
     level.goal = 'another-check';
     await expectRefusal(claim(await player(), kata, 1, moves), 422, 'must reach the goal');
   });
 
-  it('gets its number of moves from the server, not from the browser', async () => {
+  it('a win gets its number of moves from the server, not from the browser', async () => {
     const response = await answerWin(await player(), first, post({ moves, moveCount: 1, best: 1, source: '' }));
     const told = { moves: moves.length, best: moves.length, lesson: { bug: level.bug } };
     expect(winSchema.parse(await response.json())).toMatchObject(told);
   });
 
-  it('replaces only a longer one, and keeps the first one’s time', async () => {
+  it('a win replaces only a longer one, and keeps the first one’s time', async () => {
     const [actor, [, longer]] = [await player(), await waysToWin(set, level)];
     const day = (number: number) => new Date(Date.UTC(2027, 0, number));
     const overPar = [];
@@ -126,14 +126,14 @@ describe('a win', () => {
     expect(await winsOf(actor)).toMatchObject([{ level: level.id, moves, firstWonAt: day(1), wonAt: day(2) }]);
   });
 
-  it('is kept once if many arrive together', async () => {
+  it('a win is kept once if many arrive together', async () => {
     const [actor, ways] = [await player(), await waysToWin(set, level)];
     const answers = await Promise.all([1, 0, 1, 1, 0, 1].map((way) => claim(actor, kata, 1, ways[way]!)));
     expect(answers.filter(({ ok }) => ok)).toHaveLength(6);
     expect(await winsOf(actor)).toMatchObject([{ moves, moveCount: moves.length }]);
   });
 
-  it('is not called wrong if we fail', async () => {
+  it('our own failure does not make a win count as wrong', async () => {
     onTestFinished(() => void vi.restoreAllMocks());
     vi.spyOn(console, 'error').mockReturnValue();
     vi.spyOn(limits.wins, 'take').mockRejectedValue(new Error('no database'));
@@ -144,13 +144,16 @@ describe('a win', () => {
 it.each([
   ['wins', answerWin],
   ['positions', answerPosition],
-] as const)('%s must come from this site, well formed and not too often', async (limit, answer) => {
-  const actor = await player();
-  await expectRefusal(answer(actor, first, post({ moves }, 'cross-site')), 403, 'from this site');
-  const tooMany = Array.from({ length: movesMax + 1 }, () => moves[0]);
-  for (const body of ['{', null, { moves: [1] }, { moves: ['x'.repeat(61)] }, { moves: tooMany }])
-    await expectRefusal(answer(actor, first, post(body)), 400, `at most ${movesMax} moves`);
-  while ((await limits[limit].take(actor.id)).kind === 'taken');
-  await expectRefusal(answer(actor, first, post({ moves })), 429, 'Try again in');
-  expect(await winsOf(actor)).toEqual([]);
-});
+] as const)(
+  'requests for %s must come from this site, be well formed and stay within the limit',
+  async (limit, answer) => {
+    const actor = await player();
+    await expectRefusal(answer(actor, first, post({ moves }, 'cross-site')), 403, 'from this site');
+    const tooMany = Array.from({ length: movesMax + 1 }, () => moves[0]);
+    for (const body of ['{', null, { moves: [1] }, { moves: ['x'.repeat(61)] }, { moves: tooMany }])
+      await expectRefusal(answer(actor, first, post(body)), 400, `at most ${movesMax} moves`);
+    while ((await limits[limit].take(actor.id)).kind === 'taken');
+    await expectRefusal(answer(actor, first, post({ moves })), 429, 'Try again in');
+    expect(await winsOf(actor)).toEqual([]);
+  },
+);

@@ -36,7 +36,7 @@ async function someClass() {
   };
 }
 
-it.each(levelSets)('all of today’s levels of $name earn a distinction, and no requirement', async (set) => {
+it.each(levelSets)('winning every level of $name earns a distinction, and meets no requirement', async (set) => {
   const actor = await withPass(await someActor(), set.kata);
   const before = await selectStanding(actor);
   const earned = async () =>

@@ -31,8 +31,8 @@ const save = (actor: Actor, attempt: string, at: Date, source: string, base: num
     saveDraft(actor, { attempt }, { tab: randomUUID(), base, language: 'typescript', source, unsavedMs: 2000 }),
   );
 
-describe('once the quota of a day is used up', () => {
-  it('the newest draft is kept all the same, once a minute and in the place of the one before', async () => {
+describe('a used-up daily quota', () => {
+  it('a learner over quota still saves once a minute, replacing the previous draft', async () => {
     const actor = await prolific();
     const { id } = await started(actor, 'timed');
     expect(await save(actor, id, after(startedAt, hour / 12), 'one', 0)).toMatchObject({ kind: 'saved', revision: 1 });
@@ -45,7 +45,7 @@ describe('once the quota of a day is used up', () => {
     expect(await listDrafts(actor, id)).toHaveLength(1);
   });
 
-  it('the last words before a deadline are saved, and handed in', async () => {
+  it('a learner over quota still has their last words saved and submitted at the deadline', async () => {
     const actor = await prolific();
     const { id } = await started(actor, 'timed');
     const at = (ms: number) => after(deadlineAt, ms);
@@ -57,7 +57,7 @@ describe('once the quota of a day is used up', () => {
     expect((await selectOptionalDraft(actor, id, 3))?.source).toBe('done');
   });
 
-  it('nothing more is handed in or run, but for the draft of an attempt that ends', async () => {
+  it('a learner over quota cannot submit or run, but ending an attempt submits its draft', async () => {
     const actor = await prolific();
     const { id } = await started(actor, 'timed');
     const at = after(startedAt, minute);
@@ -72,7 +72,7 @@ describe('once the quota of a day is used up', () => {
     expect(ended).toMatchObject({ kind: 'ended', submission: expect.any(String) });
   });
 
-  it('prose that is written outside an attempt waits, too, and others write on', async () => {
+  it('the quota also holds back standalone texts, and affects no other learner', async () => {
     const [actor, other] = [await prolific(), await someActor()];
     const write = (who: Actor, sentence: string, base: number) =>
       withClock(after(startedAt, minute), () =>

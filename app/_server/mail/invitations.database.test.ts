@@ -36,7 +36,7 @@ async function someCohort() {
   };
 }
 
-it('mails nobody from the past or twice, unless the instructor asks', async () => {
+it('the site mails no old invitation and none twice, unless the instructor asks', async () => {
   const { by, cohortId, invite } = await someCohort();
   setMail(false);
   await invite(['ada']);
@@ -54,7 +54,7 @@ it('mails nobody from the past or twice, unless the instructor asks', async () =
   });
 });
 
-it('drops an invitation that was removed, used, readdressed or unlisted while it waited', async () => {
+it('the mail worker drops an invitation that was removed, used, readdressed or unlisted while it waited', async () => {
   const { by, cohortId, invite, rowOf } = await someCohort();
   await invite(['ada', 'bo', 'cy', 'di', 'ed']);
   await removeInvitation(by, await rowOf('ada'));
@@ -64,7 +64,7 @@ it('drops an invitation that was removed, used, readdressed or unlisted while it
   expect(await mailed()).toEqual(['ed']);
 });
 
-it('limits imports that send mail, but not those that send none', async () => {
+it('the site limits imports that send mail, but not those that send none', async () => {
   const instructor = await someActor();
   vi.mocked(currentActor).mockResolvedValue(instructor);
   const roster = {
@@ -79,7 +79,7 @@ it('limits imports that send mail, but not those that send none', async () => {
   expect(await inviteRoster(roster)).toMatchObject({ kind: 'done', added: 1 });
 });
 
-it('mails nobody in an archived or a demo cohort', async () => {
+it('the site mails nobody in an archived or a demo cohort', async () => {
   const [archived, demo] = [await someCohort(), await someCohort()];
   await archived.invite(['ada']);
   await database().cohort.update({ where: { id: archived.cohortId }, data: { archivedAt: new Date() } });
@@ -88,7 +88,7 @@ it('mails nobody in an archived or a demo cohort', async () => {
   expect(await mailed()).toEqual([]);
 });
 
-it('counts a new link or a new address as not mailed', async () => {
+it('the site counts a new link or a new address as not mailed', async () => {
   const { by, cohortId, invite, rowOf, shown } = await someCohort();
   await invite(['ada', 'bo']);
   await deliver();
@@ -99,7 +99,7 @@ it('counts a new link or a new address as not mailed', async () => {
   expect((await deliver()).map(({ to }) => to).sort()).toEqual(['ada', 'bob'].map(emailOf));
 });
 
-it('tries a server that is down once for all mail, ever less often, and warns the operator', async () => {
+it('the mail worker backs off from a server that is down, for all mail, and warns the operator', async () => {
   const { invite, shown } = await someCohort();
   await invite(['ada', 'bo']);
   const tries = [];
@@ -111,7 +111,7 @@ it('tries a server that is down once for all mail, ever less often, and warns th
   expect(await inMinutes(15, readMailFigures)).toMatchObject({ stuck: false, sent: 2 });
 });
 
-it('gives up on a refusal at once, and on anything else after a day', async () => {
+it('the mail worker gives up on a refusal at once, and on anything else after a day', async () => {
   const { by, cohortId, invite, shown } = await someCohort();
   await invite(['ada']);
   await deliver({ kind: 'refused', reason: 'Refused.', reply: 'Who?' });
@@ -125,7 +125,7 @@ it('gives up on a refusal at once, and on anything else after a day', async () =
   expect(await mailInvitations(by, cohortId)).toBe(2);
 });
 
-it('tells the operator of a server that refuses everybody, until a mail goes', async () => {
+it('the mail worker tells the operator of a server that refuses everybody, until a mail goes', async () => {
   const { invite } = await someCohort();
   const warnings = async () => warningsOf((await readFigures())!).filter(({ kind }) => kind === 'mail-fails');
   const refuse = async (names: string[]) => {
@@ -141,7 +141,7 @@ it('tells the operator of a server that refuses everybody, until a mail goes', a
   expect(await inMinutes(3, warnings)).toEqual([]);
 });
 
-it('sends each mail once with several workers, also after one has died', async () => {
+it('several workers send each mail once, even after one has died', async () => {
   const names = [...'abcdefgh'];
   await (await someCohort()).invite(names);
   await expect(deliver(new Error('killed'))).rejects.toThrow('killed');

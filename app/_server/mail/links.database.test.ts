@@ -18,7 +18,7 @@ const tokens = async () => (await deliver()).map(({ token }) => token);
 const asked = (email: string) => requestPassword(database(), email).then(tokens);
 const fromOperator = async (id: string) => ((await makePasswordLink(database(), id, null)) as { token: string }).token;
 
-it('confirms an address only for its own account, and only for three days', async () => {
+it('a confirmation link works only for its own account, and only for three days', async () => {
   const [owner, stranger] = [await someActor(), await someActor()];
   await queueConfirmation(database(), owner.id);
   const [token = ''] = await tokens();
@@ -32,7 +32,7 @@ it('confirms an address only for its own account, and only for three days', asyn
   expect(await database().mail.count()).toBe(0);
 });
 
-it('trusts nothing that went to an earlier address', async () => {
+it('a link that went to an earlier address no longer works', async () => {
   const owner = await someActor();
   await queueConfirmation(database(), owner.id);
   const [confirmation = ''] = await tokens();
@@ -50,7 +50,7 @@ it('trusts nothing that went to an earlier address', async () => {
 });
 
 it.each([{ removedAt: new Date(0) }, { demo: true }, { passwordHash: null }])(
-  'mails no password link with %j',
+  'an account with %j gets no password link by mail',
   async (data) => {
     const { id, email } = await confirmed(await someActor());
     await database().account.update({ where: { id }, data });
@@ -58,7 +58,7 @@ it.each([{ removedAt: new Date(0) }, { demo: true }, { passwordHash: null }])(
   },
 );
 
-it('lets a stranger neither flood a mailbox nor cancel a link', async () => {
+it('a stranger can neither flood a mailbox nor cancel a link', async () => {
   const { id, email } = await confirmed(await someActor());
   const links = [await fromOperator(id), ...(await asked(email))];
   await Promise.all(Array.from({ length: 6 }, () => requestPassword(database(), email)));
@@ -70,7 +70,7 @@ it('lets a stranger neither flood a mailbox nor cancel a link', async () => {
   expect(await inMinutes(61, () => asked(email))).toHaveLength(1);
 });
 
-it('shows the operator a request until its mail has gone', async () => {
+it('the operator sees a password request until its mail has gone', async () => {
   const operator = await someActor(true);
   const waiting = async () => (await listPeople(operator, { find: '', most: 1 })).waiting;
   const before = await waiting();
@@ -81,7 +81,7 @@ it('shows the operator a request until its mail has gone', async () => {
   expect(await waiting()).toBe(before);
 });
 
-it('serves only operators while passwords are off', async () => {
+it('only operators get password links by mail while passwords are off', async () => {
   vi.stubEnv('SIGN_ON_ONLY', '1');
   const [learner, operator] = [await confirmed(await someActor()), await confirmed(await someActor(true))];
   expect(await asked(learner.email)).toEqual([]);

@@ -17,7 +17,7 @@ async function someClass() {
   return { instructor, cohort, learner: await confirmed(await learnerIn(cohort)) };
 }
 
-it('links to a review, and repeats neither it nor the work', async () => {
+it('a review’s email links to it, and quotes neither the review nor the work', async () => {
   const { instructor, learner } = await someClass();
   const writing = await writtenBy(learner);
   const review = { outcome: 'returned', marks: {}, remarks: [], reasons: 'Which majority?', seen: null, revision: 0 };
@@ -28,7 +28,7 @@ it('links to a review, and repeats neither it nor the work', async () => {
 });
 
 it.each([{ mailNotices: false }, { emailConfirmedAt: null }, { removedAt: new Date(0) }])(
-  'sends no notice with %j, whether that came before the review or after',
+  'an account with %j gets no notice, whether that was set before the review or after',
   async (data) => {
     const { instructor, cohort, learner } = await someClass();
     const [early, late] = [await confirmed(await learnerIn(cohort)), await confirmed(await learnerIn(cohort))];
@@ -40,7 +40,7 @@ it.each([{ mailNotices: false }, { emailConfirmedAt: null }, { removedAt: new Da
   },
 );
 
-it('sends one notice for all unread comments, and none for those that were read in time', async () => {
+it('a learner gets one email for all unread comments, and none for those read in time', async () => {
   const { instructor, cohort, learner } = await someClass();
   const submission = await someFailure(learner.id, (await someAttempt(database(), learner.id)).id);
   const comment = (minutes: number, line: number, author = instructor) =>

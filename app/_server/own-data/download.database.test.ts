@@ -41,7 +41,7 @@ async function work({ id: accountId }: Actor, source: string, times: number): Pr
   });
 }
 
-it('gives a learner all their work exactly as they wrote it, and nothing of anybody else’s', async () => {
+it('a learner downloads all their work exactly as they wrote it, and nobody else’s', async () => {
   const [learner, other] = [await someActor(), await someActor()];
   const source = '"},\n\u0000\u2028 é';
   await work(learner, source, 41);
@@ -61,13 +61,13 @@ it('gives a learner all their work exactly as they wrote it, and nothing of anyb
   expect(text).not.toMatch(/somebody else|passwordHash/);
 });
 
-it('is refused while an attempt from memory hides old work', async () => {
+it('a learner cannot download their data during a from-memory attempt', async () => {
   const learner = await someActor();
   await started(learner, 'from-memory', new Date());
   expect(await exportOwnData(learner)).toMatchObject({ kind: 'refused', status: 409 });
 });
 
-it('is refused after ten downloads in an hour', async () => {
+it('a learner can download their data only ten times an hour', async () => {
   const learner = await someActor();
   for (let count = 0; count < 10; count++) await download(learner);
   expect(await exportOwnData(learner)).toMatchObject({ kind: 'refused', status: 429 });

@@ -29,7 +29,7 @@ async function upload(body: string, { query = '', site = 'same-origin', incident
   return answerUpload(await someActor(true), incident, request);
 }
 
-it('checks quotations once a file is uploaded, and marks them not checked before', async () => {
+it('the site checks quotations once a file is uploaded, and marks them not checked before', async () => {
   expect(await verbatimOf(await someActor(), slug, 'nobody knew why')).toBe('not-checked');
   const message = 'Stored “Report”, 104 words, for GitHub, October 21 post-incident analysis.';
   expect(await (await upload(page(filler), { query: 'confirmed=true' })).json()).toEqual({ kind: 'done', message });
@@ -38,7 +38,7 @@ it('checks quotations once a file is uploaded, and marks them not checked before
   expect(await database().change.findMany()).toMatchObject([{ kind: 'text-imported', byName: 'Somebody' }]);
 });
 
-it('keeps the stored text if an upload is refused or doubted', async () => {
+it('the site keeps the stored text if an upload is refused or doubted', async () => {
   await keep(reportOf(1000));
   const before = await row();
   expect(await (await upload('Too short.')).json()).toMatchObject({ kind: 'refused' });
@@ -49,7 +49,7 @@ it('keeps the stored text if an upload is refused or doubted', async () => {
   expect(await row()).toEqual(before);
 });
 
-it('undoes removals and imports in reverse order, with their authors and dates', async () => {
+it('an operator undoes removals and imports in reverse order, with their authors and dates', async () => {
   await keep(reportOf(400, 'First'), (await someActor(true)).id);
   const first = await row();
   await keep(reportOf(500, 'Second'));
@@ -63,7 +63,7 @@ it('undoes removals and imports in reverse order, with their authors and dates',
   expect(await undo()).toBe('There is nothing to undo for this incident.');
 });
 
-it('refuses an undo from a page that missed the latest import', async () => {
+it('the site refuses an undo from a page that missed the latest import', async () => {
   await keep(reportOf(400));
   const seen = (await listPublications(await someActor(true))).find(({ stored }) => stored)!.undoStep!;
   await keep(reportOf(500));
@@ -71,13 +71,13 @@ it('refuses an undo from a page that missed the latest import', async () => {
   expect(await row()).toMatchObject({ words: 500 });
 });
 
-it('keeps ten distinct steps, even of simultaneous imports', async () => {
+it('the site keeps ten distinct steps to undo, even after simultaneous imports', async () => {
   for (const base of [400, 500, 600, 700]) await Promise.all([1, 2, 3].map((more) => keep(reportOf(base + more))));
   const steps = await database().publisherTextUndo.findMany();
   expect(new Set(steps.map(({ words }) => words)).size).toBe(undoDepth);
 });
 
-it('protects and restores a text that an earlier version stored', async () => {
+it('the site protects and restores a text that an earlier version stored', async () => {
   await database().publisherText.create({
     data: { incident: slug, text: Buffer.from(reportOf(900).text), importedAt: new Date() },
   });
@@ -86,7 +86,7 @@ it('protects and restores a text that an earlier version stored', async () => {
   expect(await undo()).toBe('Restored an untitled text, 900 words.');
 });
 
-it('shows what is stored to operators only', async () => {
+it('only operators see the stored reports', async () => {
   const [operator, learner] = [await someActor(true), await someActor()];
   await keep(reportOf(400), operator.id);
   const rows = await listPublications(operator);

@@ -60,7 +60,7 @@ it('a quotation’s status follows the currently stored report', async () => {
   expect(await quoted(actor, id)).toBe('not-checked');
 });
 
-it('a deadline hands it in as finished, too', async () => {
+it('the deadline submits an analysis as finished even if its quotation is not found', async () => {
   await store(filler);
   const actor = await someActor();
   const id = await written(actor);
@@ -78,7 +78,7 @@ it('a deadline hands it in as finished, too', async () => {
   ]);
 });
 
-it('after a return it is handed in again with a quotation that is not found', async () => {
+it('a learner resubmits a returned analysis even if its quotation is not found', async () => {
   await store(filler);
   const actor = await someActor();
   const writing = await received(actor);

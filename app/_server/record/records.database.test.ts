@@ -17,13 +17,13 @@ async function make(actor: Actor): Promise<string> {
   return made.token;
 }
 
-it('is refused while a requirement is open', async () => {
+it('a record is refused while a requirement is open', async () => {
   const actor = await someActor();
   expect(await makeRecord(actor)).toMatchObject({ kind: 'refused' });
   expect(await selectOwnRecord(actor)).toBeNull();
 });
 
-it('is valid for anyone with its link, shows the name but no email, and is created only once', async () => {
+it('a record is created once, opens for anyone with its link, and shows a name but no email', async () => {
   const actor = await someActor();
   await completeAlone(actor);
   const tokens = await Promise.all([make(actor), make(actor), make(actor)]);
@@ -36,7 +36,7 @@ it('is valid for anyone with its link, shows the name but no email, and is creat
   expect(JSON.stringify(shared)).not.toContain(actor.email);
 });
 
-it('says which entry is no longer as it was, and which is gone', async () => {
+it('a record says which entries have changed and which are gone', async () => {
   const actor = await someActor();
   const { sentences } = await completeAlone(actor);
   const token = await make(actor);
@@ -57,7 +57,7 @@ it('says which entry is no longer as it was, and which is gone', async () => {
   expect(await checks()).toEqual({ holds: false, not: ['differs', 'not-found'] });
 });
 
-it('no longer vouches for a pass whose attempt was given up afterwards', async () => {
+it('a record no longer vouches for a pass whose attempt was given up afterwards', async () => {
   const actor = await someActor();
   await completeAlone(actor);
   const token = await make(actor);
@@ -68,7 +68,7 @@ it('no longer vouches for a pass whose attempt was given up afterwards', async (
   expect(await selectSharedRecord(token, 'there')).toMatchObject({ record: { holds: false } });
 });
 
-it('never says how much was pasted, and an older record that stored it still holds', async () => {
+it('a record never says how much was pasted, and an older one that stored it still holds', async () => {
   const actor = await someActor();
   await completeAlone(actor);
   await database().submission.updateMany({ where: { accountId: actor.id }, data: { pastedPercent: 94 } });
@@ -84,7 +84,7 @@ it('never says how much was pasted, and an older record that stored it still hol
   expect(JSON.stringify(shared)).not.toContain('pasted');
 });
 
-it('is withdrawn by its owner alone, for good, and a new one has another link', async () => {
+it('only its owner can withdraw a record, for good, and a new one has another link', async () => {
   const [actor, other] = [await someActor(), await someActor()];
   await completeAlone(actor);
   const token = await make(actor);
@@ -99,7 +99,7 @@ it('is withdrawn by its owner alone, for good, and a new one has another link', 
   expect(await selectSharedRecord(token, 'there')).toEqual({ kind: 'withdrawn' });
 });
 
-it('is withdrawn when its owner is removed, and is never valid for a removed owner', async () => {
+it('a record is withdrawn when its owner is removed, and is never valid for a removed owner', async () => {
   const [actor, other, early] = [await someActor(), await someActor(), await someActor()];
   for (const one of [actor, other, early]) await completeAlone(one);
   const [token, others, earlier] = [await make(actor), await make(other), await make(early)];
@@ -111,7 +111,7 @@ it('is withdrawn when its owner is removed, and is never valid for a removed own
   expect(await selectSharedRecord(earlier, 'there')).toEqual({ kind: 'withdrawn' });
 });
 
-it('answers every token that is none alike, and stops an address that tries on and on', async () => {
+it('all invalid record links get the same answer, and repeated guesses are stopped', async () => {
   const hostile = ['', 'a', 'A'.repeat(22), 'A'.repeat(100_000), "' or 1=1 --", '\u0000', '../../people'];
   for (const token of hostile) expect(await selectSharedRecord(token, 'elsewhere')).toEqual({ kind: 'unknown' });
   for (let at = hostile.length; at < 300; at += 1) await selectSharedRecord('a', 'elsewhere');

@@ -19,14 +19,14 @@ const form = (fields: [string, string | Blob][]): FormData => {
   return data;
 };
 
-it('passes the sender and the parsed fields to the action', async () => {
+it('a form action gets its sender and the parsed fields', async () => {
   const act = vi.fn(steps().act);
   const data = form(Object.entries({ name: 'x', $ACTION_ID: 'y' }));
   expect(await answerForm(steps({ act }), data)).toEqual({ kind: 'done', message: 'Done.' });
   expect(act).toHaveBeenCalledExactlyOnceWith(ada, { name: 'x' }, undefined);
 });
 
-it('names the field that is wrong, gives back what was typed, and never a secret', async () => {
+it('a refused form names the wrong field and keeps the typed values, except secrets', async () => {
   const fields = { name: '', email: 'e', password: 'p', current: 'c', token: 't' };
   expect(await answerForm(steps(), form(Object.entries(fields)))).toEqual({
     kind: 'refused',
@@ -46,24 +46,24 @@ it.each([
     ],
   ],
   ['nothing', []],
-] as [string, [string, string | Blob][]][])('does not take %s for a field', async (_what, fields) => {
+] as [string, [string, string | Blob][]][])('a form action does not take %s for a field', async (_what, fields) => {
   expect(await answerForm(steps(), form(fields))).toMatchObject({ kind: 'refused', field: 'name' });
 });
 
-it('does nothing that the policy denies', async () => {
+it('a form action does nothing that the policy denies', async () => {
   const act = vi.fn(steps().act);
   const outcome = await answerForm(steps({ act, may: (who) => denied(`Not ${who.address}.`) }), form([['name', 'x']]));
   expect(outcome).toEqual({ kind: 'refused', message: 'Not ada.', values: { name: 'x' } });
   expect(act).not.toHaveBeenCalled();
 });
 
-it('refuses an invalid form before it identifies the sender', async () => {
+it('a form action refuses an invalid form before it identifies the sender', async () => {
   const who = vi.fn(steps().who);
   await answerForm(steps({ who }), form([]));
   expect(who).not.toHaveBeenCalled();
 });
 
-it('gives back only as much of a refused value as its field can hold', async () => {
+it('a form action gives back only as much of a refused value as its field can hold', async () => {
   const answer = await answerForm(steps(), form(Object.entries({ name: '', email: 'e'.repeat(30_000) })));
   expect(answer).toMatchObject({ kind: 'refused', values: { email: 'e'.repeat(1000) } });
 });

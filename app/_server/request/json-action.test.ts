@@ -20,7 +20,7 @@ const borrow = {
 const triesLeft = () => vi.spyOn(limits.attempts, 'take').mockResolvedValue({ kind: 'taken', left: 1, resetsInMs: 1 });
 afterEach(() => vi.restoreAllMocks());
 
-it('counts a try for the actor, then acts on the parsed input and its subject', async () => {
+it('a JSON action counts a try for the actor, then acts on the parsed input and its subject', async () => {
   const take = triesLeft();
   const answer = await answerJson(borrow, ada, { book: 'mine', unknown: 1 });
   expect(answer).toEqual({ kind: 'done', given: [ada, { book: 'mine' }, { owner: 'ada' }] });
@@ -32,13 +32,13 @@ it.each([
   ['a signed-out user, without revealing what exists', null, { book: 'none' }, signedOut.message],
   ['a subject that does not exist', ada, { book: 'none' }, 'Book not found.'],
   ['what the policy denies', ada, { book: 'theirs' }, 'Not yours.'],
-])('refuses %s, and counts no try', async (_what, actor, given, message) => {
+])('a JSON action refuses %s, and counts no try', async (_what, actor, given, message) => {
   const take = triesLeft();
   expect(await answerJson(borrow, actor, given)).toEqual(refused(message));
   expect(take).not.toHaveBeenCalled();
 });
 
-it('says how long to wait when the limit is exceeded, and does not act', async () => {
+it('a JSON action says how long to wait when the limit is exceeded, and does not act', async () => {
   vi.spyOn(limits.attempts, 'take').mockResolvedValue({ kind: 'exceeded', retryInMs: 40_000 });
   const act = vi.fn(borrow.act);
   const answer = await answerJson({ ...borrow, act }, ada, { book: 'mine' });
@@ -46,17 +46,17 @@ it('says how long to wait when the limit is exceeded, and does not act', async (
   expect(act).not.toHaveBeenCalled();
 });
 
-it('lets an action choose its own answers to invalid input and to a signed-out user', async () => {
+it('a JSON action can choose its answers to invalid input and to a signed-out user', async () => {
   const own = { ...borrow, invalid: 'Reload.', signedOut: refused('Later.') };
   expect(await answerJson(own, ada, {})).toEqual(refused('Reload.'));
   expect(await answerJson(own, null, { book: 'mine' })).toEqual(refused('Later.'));
 });
 
-it('lets an action mention the session before the input', async () => {
+it('a JSON action can report a missing session before invalid input', async () => {
   expect(await answerJson({ ...borrow, signedOutFirst: true }, null, {})).toEqual(signedOut);
 });
 
-it('refuses input that repeats one value until it is huge, before the schema sees it', async () => {
+it('a JSON action refuses input that repeats one value until it is huge, before the schema sees it', async () => {
   const check = vi.fn(() => true);
   const checked = { schema: z.unknown().refine(check), act: async () => 'done' };
   const circular: unknown[] = [];

@@ -61,7 +61,7 @@ it('a full page takes as many statements as one explanation, and the next page f
   expect(next.map(({ id }) => id)).toEqual(large.ids.slice(-2));
 });
 
-it('skips a text that was reviewed, replaced or begun after the page was shown, and says so', async () => {
+it('accepting a page skips and reports texts that were reviewed, replaced or begun meanwhile', async () => {
   const { instructor, colleague, learners, ids } = await someClass(4);
   const page = await pageOf(instructor);
   await sendBack(colleague, ids[0]!);
@@ -103,7 +103,7 @@ it('a self-assessed explanation is marked as such, and then counts for the cohor
   expect(await selectOptionalWriting(learner, writing)).toMatchObject({ acceptedByWriterOnly: false });
 });
 
-it('accepts only what a single review could, and tells nothing about the rest', async () => {
+it('accepting a page covers only texts that the instructor may review, and reveals no others', async () => {
   const { instructor, cohort, learners, ids } = await someClass(2);
   const leaver = await learnerIn(cohort);
   const beforeLeaving = await writtenBy(leaver);
@@ -125,7 +125,7 @@ it('accepts only what a single review could, and tells nothing about the rest', 
   expect(await accept(instructor, [{ id: ids[1]! }])).toEqual(notFound);
 });
 
-it('refuses an empty page and an overfull one', async () => {
+it('an instructor cannot accept an empty or overfull page', async () => {
   const actor = await someActor();
   const many = Array.from({ length: explanationsPerPage + 1 }, () => ({ id: randomUUID() }));
   expect(await accept(actor, [])).toMatchObject({ message: 'Tick at least one explanation.' });

@@ -63,8 +63,8 @@ const review = (writing: string, more: object = {}) => ({
   ...more,
 });
 
-describe('a review that is being written', () => {
-  it('follows its reviewer to any machine, and is never overwritten unseen', async () => {
+describe('a draft review', () => {
+  it('a draft review follows its reviewer to any machine, and is never overwritten unseen', async () => {
     const { instructor, writing } = await teaching();
     const text = await nextReview(database(), instructor.id, writing);
     expect(text).toEqual(reviewOf(writing));
@@ -77,7 +77,7 @@ describe('a review that is being written', () => {
     expect(await kept(instructor, text)).toEqual(begun);
   });
 
-  it('is its reviewer’s alone: neither its writer nor another instructor reads it or writes into it', async () => {
+  it('neither the text’s writer nor another instructor can read or change a draft review', async () => {
     const { instructor, colleague, learner, writing } = await teaching();
     const text = reviewOf(writing);
     await save(instructor, text, begun);
@@ -92,7 +92,7 @@ describe('a review that is being written', () => {
     expect(await kept(instructor, text)).toEqual(begun);
   });
 
-  it('is out of reach for as long as its reviewer may not review', async () => {
+  it('a reviewer cannot reach their draft while they may not review', async () => {
     const { cohort, instructor, colleague, writing } = await teaching();
     const text = reviewOf(writing);
     await save(instructor, text, begun);
@@ -106,7 +106,7 @@ describe('a review that is being written', () => {
     expect(await kept(colleague, text)).toBeNull();
   });
 
-  it('is gone once it is sent, and no tab that is late brings it back', async () => {
+  it('sending a review deletes its draft, and a late tab cannot bring it back', async () => {
     const { instructor, colleague, writing } = await teaching();
     const text = reviewOf(writing);
     await save(instructor, text, begun);
@@ -120,7 +120,7 @@ describe('a review that is being written', () => {
     expect(await kept(colleague, text), 'what a colleague has begun stays').toEqual({ reasons: 'Not yet' });
   });
 
-  it('is another text after one that was sent, and that is its reviewer’s alone, too', async () => {
+  it('a second review of the same text has its own private draft', async () => {
     const { instructor, colleague, writing } = await teaching();
     await recordReview(instructor, review(writing));
     const text = await nextReview(database(), instructor.id, writing);
@@ -134,7 +134,7 @@ describe('a review that is being written', () => {
     expect(await rows(instructor)).toBe(0);
   });
 
-  it('is not sent if another machine has saved since', async () => {
+  it('a draft review is not sent if another machine has saved since', async () => {
     const { instructor, writing } = await teaching();
     const text = reviewOf(writing);
     await save(instructor, text, begun);
@@ -148,7 +148,7 @@ describe('a review that is being written', () => {
     expect(await recordReview(instructor, review(writing, { revision: 2 }))).toMatchObject({ kind: 'recorded' });
   });
 
-  it('survives a refusal, even at 100 kB, and an oversized draft is refused with its limit', async () => {
+  it('a 100 kB draft review survives a refusal, and an oversized one is refused with its limit', async () => {
     const { instructor, writing } = await teaching();
     const text = reviewOf(writing);
     const hostile = { reasons: `<script>\u0000\u202E${'é'.repeat(50_000)}` };
@@ -166,7 +166,7 @@ describe('a review that is being written', () => {
     expect(await kept(instructor, text)).toEqual(hostile);
   });
 
-  it('ends with the version that it is about, and the next version has a review of its own', async () => {
+  it('a draft review ends with its text’s version, and the next version gets its own', async () => {
     const { instructor, colleague, learner, writing } = await teaching();
     await save(colleague, reviewOf(writing), begun);
     await recordReview(instructor, review(writing, { outcome: 'returned', reasons: 'Why?' }));
@@ -176,14 +176,14 @@ describe('a review that is being written', () => {
     expect(await save(colleague, reviewOf(second), begun)).toMatchObject({ kind: 'saved' });
   });
 
-  it('is seen by a reviewer who sits the same kata from memory: the text and its key are before them, too', async () => {
+  it('a reviewer sees their draft even during their own from-memory attempt at the kata', async () => {
     const { instructor, writing } = await teaching();
     await someAttempt(database(), instructor.id, { kata, mode: 'from_memory', startedAt: new Date() });
     expect(await save(instructor, reviewOf(writing), begun)).toMatchObject({ kind: 'saved' });
     expect(await kept(instructor, reviewOf(writing))).toEqual(begun);
   });
 
-  it('goes with its reviewer’s account', async () => {
+  it('removing a reviewer’s account deletes their draft reviews', async () => {
     const { instructor, colleague, writing } = await teaching();
     for (const one of [instructor, colleague]) await save(one, reviewOf(writing), begun);
     await removeAndEndSessions(database(), colleague.id, null);
@@ -192,8 +192,8 @@ describe('a review that is being written', () => {
   });
 });
 
-describe('a self-assessment that is being made', () => {
-  it('is kept until it is recorded, which takes it away for good', async () => {
+describe('a draft self-assessment', () => {
+  it('a draft self-assessment is kept until it is sent, then deleted for good', async () => {
     const learner = await someActor();
     const writing = await explained(learner);
     const text = assessmentOf(writing);
@@ -215,7 +215,7 @@ describe('a self-assessment that is being made', () => {
     expect(await rows(learner)).toBe(0);
   });
 
-  it('belongs to its writer alone, and does not exist if an instructor reviews', async () => {
+  it('only its writer has a draft self-assessment, and only if no instructor reviews', async () => {
     const learner = await someActor();
     const own = assessmentOf(await explained(learner));
     await save(learner, own, { 'mark durable': 'met' });
@@ -234,7 +234,7 @@ describe('a self-assessment that is being made', () => {
     );
   });
 
-  it('is hidden with the text while an attempt from memory of its kata is open', async () => {
+  it('a from-memory attempt at its kata hides a draft self-assessment', async () => {
     const learner = await someActor();
     const text = assessmentOf(await explained(learner));
     await save(learner, text, { 'mark durable': 'met' });
@@ -244,7 +244,7 @@ describe('a self-assessment that is being made', () => {
   });
 });
 
-it('over HTTP a review has its address, which is nobody else’s', async () => {
+it('the draft route serves a review only to its reviewer', async () => {
   const { instructor, learner, writing } = await teaching();
   const [kind, of] = standaloneName(reviewOf(writing)).split('/') as [string, string];
   const put = async (actor: Actor | null, address: { kind: string; of: string }) => {

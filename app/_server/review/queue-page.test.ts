@@ -12,7 +12,7 @@ test('a writing outside the queue leads to the oldest entry', () => {
   expect(neighboursOf(queue, 'z')).toEqual({ next: 'a', previous: 'a' });
 });
 
-test('the only entry has no neighbours', () => {
+test('the queue’s only entry has no neighbours', () => {
   expect(neighboursOf(['a'], 'a')).toEqual({ next: null, previous: null });
   expect(neighboursOf([], 'a')).toEqual({ next: null, previous: null });
 });

@@ -49,8 +49,8 @@ const review = (writing: string, more: object = {}) => ({
   ...more,
 });
 
-describe('an explanation by somebody in no cohort', () => {
-  it('waits for their own assessment, with the key beside it', async () => {
+describe('an explanation outside a cohort', () => {
+  it('a learner without a cohort assesses their own explanation, with the key beside it', async () => {
     const learner = await someActor();
     const id = await explained(learner);
     const writing = await selectOptionalWriting(learner, id);
@@ -76,7 +76,7 @@ describe('an explanation by somebody in no cohort', () => {
     expect((await selectOptionalWriting(learner, id))?.reviews[0]?.marks).toEqual(allMet);
   });
 
-  it('is assessed once, and rewritten if it falls short', async () => {
+  it('an explanation is assessed once, and rewritten if it falls short', async () => {
     const learner = await someActor();
     const id = await explained(learner);
     const marks = { ...allMet, durable: 'missing' };
@@ -96,7 +96,7 @@ describe('an explanation by somebody in no cohort', () => {
     ]);
   });
 
-  it('is refused while one waits, once one is accepted, and if it is no single sentence', async () => {
+  it('an explanation is refused while another waits or is accepted, or if it is not one sentence', async () => {
     const learner = await someActor();
     const id = await explained(learner);
     const more = () => receiveExplanation(learner, { kata: 'raft-election', sentence: again });
@@ -116,7 +116,7 @@ describe('an explanation by somebody in no cohort', () => {
     });
   });
 
-  it('is handed in once by two tabs at the same moment', async () => {
+  it('two tabs that submit an explanation at once create one', async () => {
     const learner = await someActor();
     const outcomes = await Promise.all([
       receiveExplanation(learner, { kata: 'raft-election', sentence }),
@@ -125,7 +125,7 @@ describe('an explanation by somebody in no cohort', () => {
     expect(outcomes.map(({ kind }) => kind).toSorted()).toEqual(['accepted', 'refused']);
   });
 
-  it('keeps any text, hostile or not', async () => {
+  it('an explanation keeps any text, hostile or not', async () => {
     const learner = await someActor();
     const text = 'A <script>alert(1)</script> node\u0000 votes \u202Etwice in no term\uD800 at all.';
     const id = await explained(learner, text);
@@ -155,7 +155,7 @@ it('writings about a kata, and their keys, are hidden during a from-memory attem
 });
 
 describe('a review', () => {
-  it('is done by a cohort’s instructor for its learners’ writings, oldest first', async () => {
+  it('an instructor reviews their learners’ texts, oldest first', async () => {
     const { instructor, learner } = await someCohort();
     const id = await explained(learner);
     expect(await listWaiting(instructor)).toMatchObject([
@@ -170,7 +170,7 @@ describe('a review', () => {
     });
   });
 
-  it('is refused for one’s own work and for anyone but an instructor, even by direct address', async () => {
+  it('only an instructor can review, even by direct address, and never their own work', async () => {
     const { id: cohort, instructor, learner } = await someCohort();
     const id = await explained(learner);
     const [stranger, operator] = [await someActor(), await someActor(true)];
@@ -196,7 +196,7 @@ describe('a review', () => {
     expect(await recordReview(instructor, review(id))).toMatchObject({ kind: 'refused' });
   });
 
-  it('hides the key from a learner until it is accepted', async () => {
+  it('a learner sees the key only once their text is accepted', async () => {
     const { instructor, learner } = await someCohort();
     const id = await explained(learner);
     expect((await selectOptionalWriting(learner, id))?.rubric).toBeNull();
@@ -215,7 +215,7 @@ describe('a review', () => {
     expect((await selectOptionalWriting(learner, second.id))?.rubric).not.toBeNull();
   });
 
-  it('needs a reason to return a text, and a mark on every line to accept it', async () => {
+  it('a reviewer needs a reason to return a text, and a mark on every line to accept it', async () => {
     const { instructor, learner } = await someCohort();
     const id = await explained(learner);
     expect(await recordReview(instructor, review(id, { outcome: 'returned', reasons: ' ' }))).toMatchObject({
@@ -235,7 +235,7 @@ describe('a review', () => {
     expect((await selectOptionalWriting(learner, id))?.reviews).toMatchObject([{ remarks: [remarks[0]] }]);
   });
 
-  it('does not overrule one that its author has not seen, nor a version that was superseded', async () => {
+  it('a reviewer cannot overrule an unseen review, or review a replaced version', async () => {
     const { id: cohort, instructor, learner } = await someCohort();
     const colleague = await someActor();
     expect(await appointInstructor(instructor, cohort, colleague.email)).toEqual({ kind: 'done' });
@@ -252,7 +252,7 @@ describe('a review', () => {
 });
 
 describe('a cohort', () => {
-  it('is made by operators, joined by its code while it is open, and left', async () => {
+  it('an operator creates a cohort, and learners join by its code while it is open, and leave', async () => {
     const { id, instructor, code } = await someCohort();
     const learner = await someActor();
     expect(await makeCohort(learner, 'Mine')).toMatchObject({ kind: 'refused' });
@@ -281,7 +281,7 @@ describe('a cohort', () => {
     expect(await joinCohort(learner, code)).toMatchObject({ kind: 'done' });
   });
 
-  it('is shown by its code before anybody joins, and its tries are counted', async () => {
+  it('a learner sees a code’s cohort before joining, and each look-up counts as a try', async () => {
     const { id, instructor, learner, code } = await someCohort();
     const newcomer = await someActor();
     expect(await lookUpJoinCode(newcomer, code.toLowerCase())).toEqual({
@@ -304,7 +304,7 @@ describe('a cohort', () => {
     });
   });
 
-  it('shows its instructors who is at work, while it is open', async () => {
+  it('instructors see who is at work while their cohort is open', async () => {
     const { id, instructor, learner } = await someCohort();
     const started = await start(learner, { kata: 'raft-election', mode: 'timed' });
     if (started.kind !== 'started') throw new Error(JSON.stringify(started));
@@ -317,7 +317,7 @@ describe('a cohort', () => {
   });
 });
 
-it('tells a signed-out writer to sign in, for an explanation and for a revision alike', async () => {
+it('a signed-out writer is told to sign in, for an explanation and a revision alike', async () => {
   const signedOut = { kind: 'refused', message: 'You’re signed out. Sign in from another tab, then try again here.' };
   expect(await receiveExplanation(null, { kata: 'logical-clocks', sentence: 'A sentence.' })).toEqual(signedOut);
   expect(await receiveRevision(null, { writing: randomUUID(), prose: {} })).toEqual(signedOut);

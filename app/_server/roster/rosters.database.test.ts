@@ -43,7 +43,7 @@ async function someCohort() {
 const password = 'correct horse battery staple';
 const byEmail = (email: string): Promise<Actor> => database().account.findUniqueOrThrow({ where: { email } });
 
-it('invites everybody with a link of their own, or nobody if one row is bad', async () => {
+it('an import invites everybody with a link of their own, or nobody if one row is bad', async () => {
   const { invite, people, cohortId } = await someCohort();
   const refused = await invite(rowsOf(ada, 'Inês Carvalho <ines.example.test>'));
   expect(refused).toEqual({ kind: 'refused', message: 'No one was invited. Row 2: The email is missing an @.' });
@@ -56,7 +56,7 @@ it('invites everybody with a link of their own, or nobody if one row is bad', as
   expect(await countInvitations(cohortId)).toEqual({ invited: 2, joined: 0 });
 });
 
-it('updates people when a roster comes again, and shows those who left the list', async () => {
+it('an import updates people when a roster comes again, and shows those who left the list', async () => {
   const { invite, people, linkOf, cohortId } = await someCohort();
   await invite(rowsOf(ada, grace));
   const link = await linkOf('Ada Lovelace');
@@ -74,7 +74,7 @@ it('updates people when a roster comes again, and shows those who left the list'
   expect(changes).toHaveLength(3);
 });
 
-it('takes a person with a corrected address for the same person, unless somebody says that only the name is the same', async () => {
+it('an import matches a corrected address by name, unless the instructor marks a namesake', async () => {
   const { invite, people, linkOf } = await someCohort();
   await invite(rowsOf(ada, 'Wei Zhang <wei@example.test>'));
   const link = await linkOf('Ada Lovelace');
@@ -85,7 +85,7 @@ it('takes a person with a corrected address for the same person, unless somebody
   expect(await linkOf('ada lovelace')).toBe(link);
 });
 
-it('does not invite somebody a second time who joined with the code and an address of their own', async () => {
+it('an import does not invite a learner again who joined by code with another address', async () => {
   const { invite, people, joinCode } = await someCohort();
   const learner = await someActor();
   await joinCohort(learner, joinCode);
@@ -94,7 +94,7 @@ it('does not invite somebody a second time who joined with the code and an addre
   expect(await people()).toMatchObject([{ place: 'learner', email: 'student.7@example.test', code: null }]);
 });
 
-it('corrects an address by hand, but refuses another person’s address', async () => {
+it('an instructor can correct an address, but not to another person’s', async () => {
   const { invite, people, linkOf, operator } = await someCohort();
   await invite(rowsOf(ada, 'Grace Hopper <grace@exmaple.test>'));
   const [link, { invitation }] = [await linkOf('Grace Hopper'), (await people())[1]!];
@@ -108,7 +108,7 @@ it('corrects an address by hand, but refuses another person’s address', async 
   expect(await linkOf('Grace Hopper')).toBe(link);
 });
 
-it('makes one person of an invitation and the address with which they joined by the code', async () => {
+it('an instructor merges an invitation with the address that its learner joined with', async () => {
   const { invite, people, operator, joinCode } = await someCohort();
   await invite(rowsOf('Tia <tia@example.test>'));
   const tia = await someActor();
@@ -119,7 +119,7 @@ it('makes one person of an invitation and the address with which they joined by 
   expect(await people()).toEqual([expect.objectContaining({ name: 'Tia', email: tia.email, place: 'learner' })]);
 });
 
-it('keeps people on the list whom another instructor has invited since the preview', async () => {
+it('an import keeps people on the list whom another instructor has invited since the preview', async () => {
   const { invite, people, operator, cohortId } = await someCohort();
   await invite(rowsOf(ada));
   const gone = (await people()).map(({ invitation }) => invitation!);
@@ -132,14 +132,14 @@ it('keeps people on the list whom another instructor has invited since the previ
   ]);
 });
 
-it('creates no duplicates when two instructors import the same roster at once', async () => {
+it('two instructors who import the same roster at once create no duplicates', async () => {
   const { invite, people } = await someCohort();
   const both = await Promise.all([invite(rowsOf(ada, grace)), invite(rowsOf(ada, grace))]);
   expect(both.map((one) => one.kind === 'done' && one.added).toSorted()).toEqual([0, 2]);
   expect(await people()).toHaveLength(2);
 });
 
-it('makes one learner of a link, with an account that did not exist, though sign-up may be closed', async () => {
+it('an invitation link admits one learner with a new account, even if sign-up is closed', async () => {
   const { invite, linkOf, people, cohortId } = await someCohort();
   await invite(rowsOf('Alan Turing <alan@example.test>'));
   const link = await linkOf('Alan Turing');
@@ -158,7 +158,7 @@ it('makes one learner of a link, with an account that did not exist, though sign
   });
 });
 
-it('keeps the link for later if the email already has an account', async () => {
+it('an invitation link stays usable if its email already has an account', async () => {
   const { invite, linkOf } = await someCohort();
   await invite(rowsOf('Barbara <barbara@example.test>'));
   const link = await linkOf('Barbara');
@@ -167,7 +167,7 @@ it('keeps the link for later if the email already has an account', async () => {
   expect(await joinInvited(link.toLowerCase(), await byEmail(email))).toEqual({ kind: 'done' });
 });
 
-it('knows people who are in the cohort already, and gives them no new link', async () => {
+it('an import knows people who are in the cohort already, and gives them no new link', async () => {
   const { invite, people, joinCode, cohortId, linkOf } = await someCohort();
   const [early, late] = [await someActor(), await someActor()];
   await joinCohort(early, joinCode);
@@ -187,7 +187,7 @@ it('knows people who are in the cohort already, and gives them no new link', asy
   expect(await countInvitations(cohortId)).toEqual({ invited: 3, joined: 2 });
 });
 
-it('replaces and removes links of those who have not joined, and of those who left', async () => {
+it('an instructor replaces and removes the links of people who never joined or have left', async () => {
   const { invite, linkOf, people, operator, cohortId } = await someCohort();
   await invite(rowsOf(ada));
   const [person] = await people();
@@ -206,7 +206,7 @@ it('replaces and removes links of those who have not joined, and of those who le
   expect(await people()).toEqual([]);
 });
 
-it('replaces a link that a classmate used, and leaves the classmate in the cohort', async () => {
+it('an instructor replaces a link that a classmate used, and leaves the classmate in the cohort', async () => {
   const { invite, linkOf, people, operator } = await someCohort();
   await invite(rowsOf('Max <max@example.test>'));
   const classmate = await someActor();
@@ -220,7 +220,7 @@ it('replaces a link that a classmate used, and leaves the classmate in the cohor
   ]);
 });
 
-it('lets nobody into an archived cohort, nor invites anybody to it', async () => {
+it('an archived cohort admits and invites nobody', async () => {
   const { invite, linkOf, operator, cohortId } = await someCohort();
   await invite(rowsOf(ada));
   await archiveCohort(operator, cohortId, true);
@@ -231,7 +231,7 @@ it('lets nobody into an archived cohort, nor invites anybody to it', async () =>
   expect(await invite(rowsOf(grace))).toMatchObject({ message: expect.stringContaining('archived') });
 });
 
-it('invites nobody if the cohort would have more than 3,000 invitations', async () => {
+it('an import invites nobody if the cohort would have more than 3,000 invitations', async () => {
   const { invite, cohortId } = await someCohort();
   const many = (from: number, length: number) =>
     rowsOf(...Array.from({ length }, (_, index) => `Ada ${from + index} <ada${from + index}@example.test>`));

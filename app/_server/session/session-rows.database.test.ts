@@ -15,13 +15,13 @@ const safari =
 const monday = new Date('2026-03-02T10:00:00Z');
 const friday = new Date('2026-03-06T10:00:00Z');
 
-it('names a browser as people do', () => {
+it('the session list names browsers in plain words', () => {
   expect(browserName(firefox)).toBe('Firefox on Windows');
   expect(browserName(safari)).toBe('Safari on iOS');
   for (const unknown of ['', null, undefined, 'a'.repeat(100_000)]) expect(browserName(unknown)).toBe('');
 });
 
-it('lists where somebody is signed in, and ends a session there at once', async () => {
+it('a user sees where they are signed in, and ends a session there at once', async () => {
   const { id: accountId } = await someActor();
   const session = { accountId, version: 1 };
   const there = await withClock(monday, () => recordSession(database(), session, safari));
@@ -42,7 +42,7 @@ it('lists where somebody is signed in, and ends a session there at once', async 
   expect(await list()).toHaveLength(1);
 });
 
-it('omits sessions that were signed out, ended by a new password, or expired', async () => {
+it('the session list omits sessions that were signed out, ended by a new password, or expired', async () => {
   const { id: accountId } = await someActor();
   const session = { accountId, version: 1 };
   const own = { ...session, id: randomUUID(), endsAt: friday };

@@ -80,7 +80,7 @@ async function signOut(): Promise<void> {
 }
 
 describe('a learner', () => {
-  it('who starts an attempt 29 days after signing in saves, hands in and ends it on day 31', async () => {
+  it('a learner who starts an attempt 29 days after signing in can save, submit and finish on day 31', async () => {
     await signedIn();
     after(29 * days);
     const started = await startAttempt({ kata: 'logical-clocks', mode: 'practice' });
@@ -93,7 +93,7 @@ describe('a learner', () => {
     expect(await endAttempt({ attempt: id, as: 'handed-in' })).not.toMatchObject({ kind: 'refused' });
   });
 
-  it('whose page stays open stays signed in by the saving of drafts alone', async () => {
+  it('saving drafts is enough to keep a learner signed in', async () => {
     await signedIn();
     const started = await startAttempt({ kata: 'logical-clocks', mode: 'practice' });
     if (started.kind === 'refused') throw new Error(started.message);
@@ -103,7 +103,7 @@ describe('a learner', () => {
     }
   });
 
-  it('who is away for 30 days is signed out', async () => {
+  it('a learner who is away for 30 days is signed out', async () => {
     await signedIn();
     after(10 * days);
     expect(await currentActor()).not.toBeNull();
@@ -115,7 +115,7 @@ describe('a learner', () => {
 });
 
 describe('a session', () => {
-  it('is renewed once a day at most', async () => {
+  it('a session is renewed once a day at most', async () => {
     await signedIn();
     for (let hour = 0; hour <= 72; hour += 1) {
       after(hour * hours);
@@ -125,7 +125,7 @@ describe('a session', () => {
     expect(browser.cookie!.maxAge).toBe(30 * 24 * 3600);
   });
 
-  it('is read but not renewed by a page, which cannot set cookies', async () => {
+  it('a session is read but not renewed by a page, which cannot set cookies', async () => {
     const id = await signedIn();
     after(10 * days);
     browser.inPage = true;
@@ -133,7 +133,7 @@ describe('a session', () => {
     expect(browser.sets).toBe(0);
   });
 
-  it('that was signed out of stays so, though an answer that was on its way brings a renewed cookie', async () => {
+  it('a signed-out session stays ended, even if a late response renews its cookie', async () => {
     await signedIn();
     const before = browser.cookie!;
     after(2 * days);
@@ -148,7 +148,7 @@ describe('a session', () => {
     expect(browser.sets).toBe(1);
   });
 
-  it('that was signed out of is remembered until every cookie of it has run out, and no longer', async () => {
+  it('the site remembers a signed-out session only until all its cookies have expired', async () => {
     await signedIn();
     const { cookie } = browser;
     await signOut();
@@ -166,7 +166,7 @@ describe('a session', () => {
     expect(await currentActor()).toBeNull();
   });
 
-  it('is told at next-auth’s own address, and renewed there while it holds', async () => {
+  it('next-auth’s session route reports a live session and renews it', async () => {
     const accountId = await signedIn();
     const asked = async (): Promise<unknown> => {
       const request = new NextRequest('http://dojo.test/api/auth/session');
@@ -187,7 +187,7 @@ describe('a session', () => {
     ['signing out everywhere', (id: string) => endSessions(database(), id)],
     ['a new password', (id: string) => setPassword(database(), id, 'a sentence that is newer')],
     ['the removal of the account', (id: string) => removeAndEndSessions(database(), id, null)],
-  ])('ends with %s, renewed or not, and is not renewed any more', async (_what, end) => {
+  ])('a session ends with %s, renewed or not, and is not renewed any more', async (_what, end) => {
     const id = await signedIn();
     after(2 * days);
     expect(await currentActor()).not.toBeNull();
@@ -197,7 +197,7 @@ describe('a session', () => {
     expect(browser.sets).toBe(1);
   });
 
-  it('of another browser goes on when one is signed out of', async () => {
+  it('signing out of one browser leaves another signed in', async () => {
     const id = await signedIn();
     const elsewhere = browser.cookie!;
     await signIn(id);
@@ -206,7 +206,7 @@ describe('a session', () => {
     expect(await currentActor()).toMatchObject({ id });
   });
 
-  it('is not opened by a cookie that another secret sealed, nor by one that says too little', async () => {
+  it('a cookie opens no session if it is incomplete or sealed with another secret', async () => {
     const id = await signedIn();
     for (const value of [
       await encode({ token: { sub: id, version: 1 }, secret: 'another secret' }),

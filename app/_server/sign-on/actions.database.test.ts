@@ -21,22 +21,25 @@ const provider = await withProvider();
 
 const resetToken = async (id: string) => ((await makePasswordLink(database(), id, null)) as { token: string }).token;
 
-it('creates no first account', async () => {
+it('single sign-on creates no first account', async () => {
   await database().account.deleteMany();
   await signOn(provider.add());
   expect(await post(signUpBySignOn)).toContain('Create the first account with the link');
 });
 
-it.each([true, false])('confirms a new account’s address only if the provider has: %s', async (isVerified) => {
-  const { id } = await signUpAs(provider.add({ email_verified: isVerified }));
-  expect(await database().account.findUnique({ where: { id } })).toMatchObject({
-    operator: false,
-    passwordHash: null,
-    emailConfirmedAt: isVerified ? expect.any(Date) : null,
-  });
-});
+it.each([true, false])(
+  'a new account’s address is confirmed only if the provider verified it (%s)',
+  async (isVerified) => {
+    const { id } = await signUpAs(provider.add({ email_verified: isVerified }));
+    expect(await database().account.findUnique({ where: { id } })).toMatchObject({
+      operator: false,
+      passwordHash: null,
+      emailConfirmedAt: isVerified ? expect.any(Date) : null,
+    });
+  },
+);
 
-it('acts only for the person whom the form showed, and needs an address only for a new account', async () => {
+it('a sign-on form acts only for the person it showed, and needs an address only for a new account', async () => {
   await signOn(provider.add());
   const shown = (await thisArrival())!.id;
   await signOn(provider.add({ email: undefined }));
@@ -45,7 +48,7 @@ it('acts only for the person whom the form showed, and needs an address only for
   expect(await post(linkSignOn, await someoneWithPassword())).toBe('/');
 });
 
-it('admits one person per invitation while sign-up is closed, and nobody else', async () => {
+it('single sign-on admits one person per invitation while sign-up is closed, and nobody else', async () => {
   vi.stubEnv('SIGN_UP', 'closed');
   const token = 'QX7M4KDPH2VN';
   const create = { code: token, name: 'Grace', email: 'grace@example.test', invitedAt: new Date() };
@@ -60,7 +63,7 @@ it('admits one person per invitation while sign-up is closed, and nobody else', 
   expect(await database().account.count({ where: { email } })).toBe(0);
 });
 
-it('links no demo account, no account twice and no identity twice', async () => {
+it('single sign-on links no demo account, no account twice and no identity twice', async () => {
   const [member, account] = [provider.add(), await someoneWithPassword()];
   await signOn(member);
   expect(await post(linkSignOn, await someoneWithPassword({ demo: true }))).toBe('Demo accounts can’t be linked.');
@@ -72,7 +75,7 @@ it('links no demo account, no account twice and no identity twice', async () => 
   expect(await signOn(member, signOnPath('link', '/'))).toBe(problemPath('taken'));
 });
 
-it('keeps the last way in, and a session’s end through a proof and a new password', async () => {
+it('a user keeps their last way in, and neither a proof nor a new password extends their session', async () => {
   const member = provider.add();
   await signUpAs(member);
   const end = await ownFixedEnd();
@@ -84,7 +87,7 @@ it('keeps the last way in, and a session’s end through a proof and a new passw
   expect(await ownFixedEnd()).toEqual(end);
 });
 
-it('unlinks with the password, and ends the provider’s other sessions', async () => {
+it('unlinking takes the password, and ends the provider’s other sessions', async () => {
   const [member, account] = [provider.add(), await someoneWithPassword()];
   await signOn(member);
   await post(linkSignOn, account);
@@ -96,14 +99,14 @@ it('unlinks with the password, and ends the provider’s other sessions', async 
   expect(await database().session.count({ where: { accountId: account.id, endedAt: null } })).toBe(1);
 });
 
-it('shuts a squatter’s identity out once the owner uses a reset link', async () => {
+it('the owner’s reset link shuts out a squatter’s identity', async () => {
   const squatter = provider.add({ email_verified: false });
   const { id } = await signUpAs(squatter);
   await post(setPasswordByLink, { token: await resetToken(id), password });
   expect(await signOn(squatter)).toBe('/sign-on/account');
 });
 
-it('gives a person their account once the operator has freed their address', async () => {
+it('a person gets their account once the operator has freed their address', async () => {
   const { id, email } = await someoneWithPassword();
   await signOn(provider.add({ email }));
   expect(await post(signUpBySignOn)).toContain('already exists');
@@ -111,7 +114,7 @@ it('gives a person their account once the operator has freed their address', asy
   expect(await post(signUpBySignOn)).toBe('/');
 });
 
-it('names the sign-on that a new password leaves linked, and forgets an arrival at sign-out', async () => {
+it('a password change names the sign-on that stays linked, and sign-out forgets an arrival', async () => {
   const member = provider.add();
   await signOn(member);
   await post(linkSignOn, await someoneWithPassword());
@@ -123,10 +126,10 @@ it('names the sign-on that a new password leaves linked, and forgets an arrival 
   expect(await thisArrival()).toBeNull();
 });
 
-describe('with passwords off', () => {
+describe('a site with passwords off', () => {
   beforeEach(() => void vi.stubEnv('SIGN_ON_ONLY', '1'));
 
-  it('answers a learner’s right password like an operator’s wrong one, and lets the operator reset theirs', async () => {
+  it('a learner’s password fails like a wrong one while passwords are off, and operators can reset theirs', async () => {
     const [learner, operator] = [await someoneWithPassword(), await someoneWithPassword({ operator: true })];
     const renewed = { ...operator, password: `${password} again` };
     const refusal = await authenticate(renewed, 'here');
@@ -136,7 +139,7 @@ describe('with passwords off', () => {
     expect(await authenticate(renewed, 'here')).toMatchObject({ accountId: operator.id });
   });
 
-  it('takes an old password to link its account, and for nothing else', async () => {
+  it('an old password only links its account while passwords are off', async () => {
     const account = await someoneWithPassword();
     await signOn(provider.add());
     expect(await post(linkSignOn, account)).toBe('/');
@@ -147,7 +150,7 @@ describe('with passwords off', () => {
   });
 
   it.each(['in', 'out'])(
-    'resets for a linked owner who is signed %s, but moves nobody else’s identity',
+    'a reset link serves a linked owner who is signed %s, but moves nobody else’s identity',
     async (signed) => {
       const [member, stranger] = [provider.add(), provider.add()];
       await signUpAs(stranger);
@@ -166,7 +169,7 @@ describe('with passwords off', () => {
     },
   );
 
-  it('lets a reset link set no password, but link its account once, in place of an earlier identity', async () => {
+  it('a reset link relinks its account once while passwords are off, and sets no password', async () => {
     const earlier = provider.add();
     const { id } = await signUpAs(earlier);
     const token = await resetToken(id);

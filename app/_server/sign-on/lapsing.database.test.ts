@@ -30,7 +30,7 @@ async function someSession(endsBy: Date | null, operator = false): Promise<Sessi
 const timed = (from: number, to: number) =>
   ({ mode: 'timed', startedAt: hour(from), deadlineAt: hour(to), limitSeconds: 3600 }) as const;
 
-it('ends a session on time for pages, streams and the list, despite renewal and practice', async () => {
+it('a sign-on session ends on time everywhere, despite renewal and practice', async () => {
   const session = await someSession(hour(12));
   const attempt = await someAttempt(database(), session.accountId, { startedAt: hour(1) });
   await withClock(hour(11), () => keepSeen(database(), session, null));
@@ -40,7 +40,7 @@ it('ends a session on time for pages, streams and the list, despite renewal and 
   expect(await withClock(hour(12), read)).toEqual([null, null, []]);
 });
 
-it('postpones the end to a running attempt’s deadline, grace and granted time, but not to the next one’s', async () => {
+it('a sign-on session lasts to the end of a running attempt, with grace and grants, but not the next', async () => {
   const session = await someSession(hour(12));
   const { id } = await someAttempt(database(), session.accountId, timed(11, 14));
   await someAttempt(database(), session.accountId, { ...timed(13, 20), kata: 'raft-election' });
@@ -60,7 +60,7 @@ it.each([
   expect(await holdsAt(hour(14), session)).toBe(holds);
 });
 
-it('ends earlier password sessions once passwords are off, except an operator’s', async () => {
+it('turning passwords off ends earlier password sessions, except an operator’s', async () => {
   const sessions = [await someSession(null), sessionFor(await someActor()), await someSession(null, true)];
   const holding = (at: Date) => Promise.all(sessions.map((session) => holdsAt(at, session)));
   expect(await holding(hour(13))).toEqual([true, true, true]);
@@ -69,7 +69,7 @@ it('ends earlier password sessions once passwords are off, except an operator’
   expect(await holding(hour(13))).toEqual([false, false, true]);
 });
 
-it('stops tokens 30 days after a sign-on, and at once for the unlinked if passwords are off', async () => {
+it('tokens stop 30 days after a sign-on, or at once for an unlinked account if passwords are off', async () => {
   const [linked, unlinked, operator] = [await someActor(), await someActor(), await someActor(true)];
   await database().identity.create({
     data: { issuer, subject: 'a', accountId: linked.id, linkedAt: hour(0), signedOnAt: hour(0) },

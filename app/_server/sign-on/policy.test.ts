@@ -26,12 +26,12 @@ it.each([
   expect(whyNotAdmitted({ issuer, domains: [] }, person)).toBeNull();
 });
 
-it('takes an address and its flag from the same answer', () => {
+it('single sign-on takes an address and its verified flag from the same answer', () => {
   expect(personOf(standard, { sub: '1', email_verified: true }, { email: ada.email }).verified).toBe(false);
   expect(personOf(standard, { sub: '1', email: 'dean@example.edu' }, ada).email).toBe('ada@example.edu');
 });
 
-it('replaces a name that cannot be shown, and refuses a subject that cannot be stored', () => {
+it('single sign-on replaces a name that cannot be shown, and refuses a subject that cannot be stored', () => {
   expect(personOf(standard, { ...ada, name: 'x'.repeat(5000), given_name: 'Ada', family_name: 'King' }).name).toBe(
     'Ada King',
   );
@@ -39,11 +39,11 @@ it('replaces a name that cannot be shown, and refuses a subject that cannot be s
   for (const sub of ['', 'a\0', 'a'.repeat(256)]) expect(() => personOf(standard, { sub })).toThrow('subject');
 });
 
-it('keeps Entra’s lasting ids', () => {
+it('single sign-on keeps Entra’s lasting ids', () => {
   expect(personOf(entra, { ...ada, tid, oid: tid }).directoryId).toBe(`${tid}/${tid}`);
 });
 
-it('excuses only Google from a fresh sign-in', () => {
+it('single sign-on excuses only Google from a fresh sign-in', () => {
   expect([standard, entra, google].map((issuer) => isFresh(issuer, undefined, 1e12))).toEqual([false, false, true]);
   expect(freshParameters(google)).toEqual({ prompt: 'select_account' });
 });

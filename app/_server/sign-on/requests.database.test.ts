@@ -26,7 +26,7 @@ async function someMember() {
   return member;
 }
 
-it('takes two tabs back to their own pages, and nobody to another site', async () => {
+it('single sign-on takes two tabs back to their own pages, and nobody to another site', async () => {
   const member = await someMember();
   const [answers, ends]: [string[], string[]] = [[], []];
   for (const to of ['/katas?a=1&b=2', '/help', '//elsewhere.invalid', `/${'語'.repeat(400)}`])
@@ -35,12 +35,12 @@ it('takes two tabs back to their own pages, and nobody to another site', async (
   expect(ends).toEqual(['/katas?a=1&b=2', '/help', '/', '/']);
 });
 
-it('keeps few cookies, however often a person starts', async () => {
+it('single sign-on keeps few cookies, however often a person starts', async () => {
   for (let count = 0; count < 6; count++) await leave();
   expect(jar.size).toBe(4);
 });
 
-it('uses a state once, even with a copy of its cookie and a new code', async () => {
+it('single sign-on uses a state once, even with a copy of its cookie and a new code', async () => {
   const member = await someMember();
   const start = await leave();
   const [copy] = jar;
@@ -53,16 +53,19 @@ it('uses a state once, even with a copy of its cookie and a new code', async () 
 it.each([
   ['nonce', 'invalid'],
   ['code_challenge', 'stale'],
-] as const)('refuses a code that was issued for another %s, and logs no secret', async (parameter, problem) => {
-  const member = await someMember();
-  const start = new URL(await leave());
-  start.searchParams.set(parameter, 'A'.repeat(43));
-  expect(await comeBack(await signInThere(start.href, member))).toBe(problemPath(problem));
-  expect(await optionalActor()).toBeNull();
-  expect(console.warn).toHaveBeenCalledExactlyOnceWith(expect.not.stringMatching(/[\w-]{20}/));
-});
+] as const)(
+  'single sign-on refuses a code that was issued for another %s, and logs no secret',
+  async (parameter, problem) => {
+    const member = await someMember();
+    const start = new URL(await leave());
+    start.searchParams.set(parameter, 'A'.repeat(43));
+    expect(await comeBack(await signInThere(start.href, member))).toBe(problemPath(problem));
+    expect(await optionalActor()).toBeNull();
+    expect(console.warn).toHaveBeenCalledExactlyOnceWith(expect.not.stringMatching(/[\w-]{20}/));
+  },
+);
 
-it('takes the same subject at a new issuer for a stranger, until the manual’s statement moves it', async () => {
+it('the same subject at a new issuer is a stranger, until the manual’s statement moves it', async () => {
   const member = await someMember();
   const other = await startProvider(site);
   onTestFinished(other.stop);
@@ -79,7 +82,7 @@ it('takes the same subject at a new issuer for a stranger, until the manual’s 
 });
 
 it.each(['enter', 'link', 'prove'] as const)(
-  'applies a new domain limit to a linked person who wants to %s',
+  'single sign-on applies a new domain limit to a linked person who wants to %s',
   async (purpose) => {
     const member = await someMember();
     if (purpose !== 'enter') await signOn(member);
@@ -88,7 +91,7 @@ it.each(['enter', 'link', 'prove'] as const)(
   },
 );
 
-it('takes only the same person’s fresh sign-in as proof, for five minutes and in that session', async () => {
+it('only the same person’s fresh sign-in counts as proof, for five minutes and in that session', async () => {
   const [stranger, member] = [await someMember(), provider.add()];
   const { id } = await signUpAs(member);
   const unproved = { message: 'Confirm that it’s you first.' };
@@ -106,21 +109,21 @@ it('takes only the same person’s fresh sign-in as proof, for five minutes and 
   expect(await refusalOfProof(id, '')).toMatchObject(unproved);
 });
 
-it('has the provider ask who is there after a sign-out, but not otherwise', async () => {
+it('the provider is told to ask who is there only after a sign-out', async () => {
   expect(await leave()).not.toContain('prompt');
   await signUpAs(provider.add());
   await post(signOutEverywhere);
   expect(await leave()).toContain('prompt=login');
 });
 
-it('limits the size of a provider’s answers, and the trips from one network', async () => {
+it('single sign-on limits the size of a provider’s answers, and the trips from one network', async () => {
   expect(await signOn(provider.add({ name: 'a'.repeat(1024 * 1024) }))).toBe(problemPath('invalid'));
   expect(await comeBack(`${site}/sign-on/back?code=${'a'.repeat(8000)}`)).toBe(problemPath('invalid'));
   vi.spyOn(limits.signOnByAddress, 'take').mockResolvedValue({ kind: 'exceeded', retryInMs: 1 });
   expect(await leave()).toBe(problemPath('busy'));
 });
 
-it('tells the operator of a wrong secret, a wrong issuer and a provider that is down, asking once a minute', async () => {
+it('the operator learns of a wrong secret, a wrong issuer or an outage, by one check a minute', async () => {
   const statusAt = (minutes: number) =>
     expect.poll(async () => JSON.stringify(await later(minutes, signOnStatus)), { timeout: 20_000 });
   await statusAt(0).toContain('works');

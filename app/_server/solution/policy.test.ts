@@ -14,13 +14,13 @@ test.each(['failed', 'crashed', 'exhausted', 'rejected', 'internal-error', 'queu
   (outcome) => expect(access([submission(attempt(kata, 'timed'), { outcome })])).toEqual({ kind: 'not-passed' }),
 );
 
-test('nor does a pass of another kata, or one in a given-up attempt', () => {
+test('a pass of another kata, or in a given-up attempt, opens no solution', () => {
   expect(access([]).kind).toBe('not-passed');
   expect(access([submission(attempt('logical-clocks', 'timed'))]).kind).toBe('not-passed');
   expect(access([submission(attempt(kata, 'timed', { end: 'abandoned' }))]).kind).toBe('not-passed');
 });
 
-test('a pass opens them, in practice and overtime too, and the latest one stands beside them', () => {
+test('a pass opens the solutions, even in practice or overtime, and the latest is shown beside them', () => {
   const expired = attempt(kata, 'timed', { end: 'expired' });
   const passes = [
     submission(attempt(kata, 'from-memory')),
@@ -32,14 +32,17 @@ test('a pass opens them, in practice and overtime too, and the latest one stands
   expect(access(passes)).toEqual({ kind: 'shown', pass: passes.at(-1) });
 });
 
-test.each(['timed', 'from-memory'] as const)('an open %s attempt closes them, even if it has passed', (mode) => {
-  const [earlier, running] = [submission(attempt(kata, 'timed')), attempt(kata, mode, open)];
-  expect(access([earlier], running)).toEqual({ kind: 'attempt-open', attempt: running });
-  expect(access([submission(running)]).kind).toBe('attempt-open');
-  expect(access([earlier], attempt('logical-clocks', mode, open)).kind).toBe('shown');
-});
+test.each(['timed', 'from-memory'] as const)(
+  'an open %s attempt closes the solutions, even if it has passed',
+  (mode) => {
+    const [earlier, running] = [submission(attempt(kata, 'timed')), attempt(kata, mode, open)];
+    expect(access([earlier], running)).toEqual({ kind: 'attempt-open', attempt: running });
+    expect(access([submission(running)]).kind).toBe('attempt-open');
+    expect(access([earlier], attempt('logical-clocks', mode, open)).kind).toBe('shown');
+  },
+);
 
-test('a pass of a part opens no solution, and leaves an earlier whole pass beside them', () => {
+test('a pass of a part opens no solution, and does not replace an earlier whole pass', () => {
   const whole = submission(attempt(kata, 'timed'));
   const part = submission(attempt(kata, 'from-memory'), { part: 'process' });
   expect(access([part])).toEqual({ kind: 'not-passed' });
@@ -61,6 +64,6 @@ test('an instructor who also learns in an open cohort must pass first', () => {
   expect(accessIn([teaching, { ...learning, archived: true }]).kind).toBe('shown');
 });
 
-test.each(['timed', 'from-memory'] as const)('an instructor’s own %s attempt closes them too', (mode) =>
+test.each(['timed', 'from-memory'] as const)('an instructor’s own %s attempt closes the solutions too', (mode) =>
   expect(accessIn([teaching], attempt(kata, mode, open)).kind).toBe('attempt-open'),
 );

@@ -23,12 +23,12 @@ async function firstQuestion(actor: { id: string }) {
   return { spotting, id: spotting.question.id, right, wrong };
 }
 
-it('sends the story and how many to pick, and nothing of the answer', async () => {
+it('the drill sends the story and how many to pick, and nothing of the answer', async () => {
   const { spotting } = await firstQuestion(await someActor());
   expect(Object.keys(spotting.question).sort()).toEqual(['id', 'picks', 'text']);
 });
 
-it('reveals what the story shows after an answer, and asks another one', async () => {
+it('the drill reveals what the story shows after an answer, and asks another one', async () => {
   const actor = await someActor();
   const { id, right } = await firstQuestion(actor);
   expect(await withClock(monday, () => answerStory(actor, { vignette: id, picked: right }))).toMatchObject({
@@ -44,7 +44,7 @@ it('reveals what the story shows after an answer, and asks another one', async (
   expect(spotted.sort()).toEqual(right.map((one) => [one, 1]).sort());
 });
 
-it('asks what was missed again after ten minutes, before anything new', async () => {
+it('the drill repeats a missed story after ten minutes, before any new one', async () => {
   const actor = await someActor();
   const { id, wrong } = await firstQuestion(actor);
   const missed = await withClock(monday, () => answerStory(actor, { vignette: id, picked: wrong }));
@@ -57,7 +57,7 @@ it('asks what was missed again after ten minutes, before anything new', async ()
   });
 });
 
-it('limits new stories per day, unless the learner asks for more', async () => {
+it('the drill limits new stories per day, unless the learner asks for more', async () => {
   const actor = await someActor();
   for (let minute = 0; minute < newPerDay; minute += 1) {
     const spotting = await withClock(later(minute), () => selectSpotting(actor));
@@ -84,7 +84,7 @@ it('limits new stories per day, unless the learner asks for more', async () => {
   });
 });
 
-it('records one of ten concurrent answers, and returns its result to all', async () => {
+it('the drill records one of ten concurrent answers, and returns its result to all', async () => {
   const actor = await someActor();
   const { id, right, wrong } = await firstQuestion(actor);
   const all = await withClock(monday, () =>
@@ -97,7 +97,7 @@ it('records one of ten concurrent answers, and returns its result to all', async
   expect(new Set(all.map((one) => one.kind === 'answered' && one.picked.join())).size).toBe(1);
 });
 
-it('refuses an invalid answer, and neither reveals nor stores anything', async () => {
+it('the drill refuses an invalid answer, and neither reveals nor stores anything', async () => {
   const actor = await someActor();
   const { id } = await firstQuestion(actor);
   const hostile: unknown[] = [

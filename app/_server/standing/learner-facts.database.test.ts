@@ -22,7 +22,7 @@ async function learnerWith(verdicts: object[]) {
   return { accountId, facts: async () => (await listLearnerFacts([accountId])).get(accountId)! };
 }
 
-it('reuses an unchanged learner’s work, and sees a regrade, an attempt’s end and a deletion', async () => {
+it('the board reuses an unchanged learner’s work, and sees a regrade, an attempt’s end and a deletion', async () => {
   const { accountId, facts } = await learnerWith([{ kind: 'failed', violations: [violation('one-leader')] }]);
   const [first, again] = [await facts(), await facts()];
   expect(again.work).toBe(first.work);
@@ -45,7 +45,7 @@ it('reuses an unchanged learner’s work, and sees a regrade, an attempt’s end
   expect(await facts()).toMatchObject({ katas: [], work: [] });
 });
 
-it('sees a verdict arrive, and a text’s review', async () => {
+it('the board sees a verdict arrive, and a text’s review', async () => {
   const { accountId, facts } = await learnerWith([{ kind: 'failed', violations: [violation('one-leader')] }]);
   const { attemptId, source } = await database().submission.findFirstOrThrow({ where: { accountId } });
   const { id } = await database().submission.create({
@@ -64,7 +64,7 @@ it('sees a verdict arrive, and a text’s review', async () => {
   expect((await facts()).work).toMatchObject([{ review: { kind: 'returned' } }]);
 });
 
-it('tells tries apart that differ only in their rules, their stages or the rules that held', async () => {
+it('the board tells apart tries that differ only in broken rules, stages or rules that held', async () => {
   const failed = (rule: string, outcomes: string[], held: string) => ({
     kind: 'failed',
     violations: [violation(rule)],
@@ -86,7 +86,7 @@ it('tells tries apart that differ only in their rules, their stages or the rules
   ]);
 });
 
-it('counts a draft of an earlier attempt as activity if it was saved after the latest attempt began', async () => {
+it('a recent save to an earlier attempt counts as activity', async () => {
   const { accountId, facts } = await learnerWith([]);
   const { id: attemptId } = await database().attempt.findFirstOrThrow({ where: { accountId } });
   await database().attempt.update({ where: { id: attemptId }, data: { end: 'expired', endedAt: later(60) } });

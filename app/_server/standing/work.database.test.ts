@@ -96,14 +96,14 @@ const review = (writingId: string, reviewer: Actor, outcome: 'accepted' | 'retur
     },
   });
 
-describe('a learner’s record list', () => {
-  it('is empty for a learner who has done nothing', async () => {
+describe('a learner’s work', () => {
+  it('a new learner has no work', async () => {
     const actor = await someActor();
     expect(await selectLearnerWork(actor)).toEqual({ attempts: [], work: [] });
     expect((await selectStanding(actor)).met).toBe(0);
   });
 
-  it('is a submission with its attempt, the time it took and the few fields of its verdict', async () => {
+  it('a submission comes with its attempt, its time and a few fields of its verdict', async () => {
     const actor = await someActor();
     const attempt = await makeAttempt(actor, { mode: 'from_memory' });
     const id = await addSubmission(actor, attempt, later(12.5));
@@ -138,7 +138,7 @@ describe('a learner’s record list', () => {
     ]);
   });
 
-  it('says what broke first, what is still to be judged, and how many schedules were explored so far', async () => {
+  it('a learner’s work shows what broke first, and the progress of unjudged submissions', async () => {
     const actor = await someActor();
     const attempt = await makeAttempt(actor);
     const violations = [{ invariant: 'stamps-never-change' }, { invariant: 'later-one' }];
@@ -156,7 +156,7 @@ describe('a learner’s record list', () => {
     ]);
   });
 
-  it('names the harm by its title, and tells an unfinished verdict from a failure', async () => {
+  it('a learner’s work names the harm by its title, and tells an unfinished verdict from a failure', async () => {
     const actor = await someActor();
     const attempt = await makeAttempt(actor);
     const failed = { ...common(attempt.kata), kind: 'failed' };
@@ -182,7 +182,7 @@ describe('a learner’s record list', () => {
     expect(unfinished).toMatchObject({ unfinished: 'right-so-far', headline: 'The table is not started.' });
   });
 
-  it('holds nobody else’s work, even if several learners are read at once', async () => {
+  it('a learner’s work holds nobody else’s, even if several are read at once', async () => {
     const [one, other] = [await someActor(), await someActor()];
     const id = await addSubmission(one, await makeAttempt(one), later(5));
     await explain(other);
@@ -192,7 +192,7 @@ describe('a learner’s record list', () => {
     expect(second.attempts).toEqual([]);
   });
 
-  it('withholds what broke in a kata during a from-memory attempt at it', async () => {
+  it('a learner’s work withholds what broke in a kata during a from-memory attempt at it', async () => {
     const actor = await someActor();
     const failed = { ...common('logical-clocks'), kind: 'failed', violations: [{ invariant: 'stamps-never-change' }] };
     await addSubmission(actor, await makeAttempt(actor), later(5), failed);
@@ -206,8 +206,8 @@ describe('a learner’s record list', () => {
   });
 });
 
-describe('the standing that follows', () => {
-  it('meets the first requirement with one timed pass and one from memory, and not a millisecond after the grace', async () => {
+describe('the standing', () => {
+  it('a timed pass and one from memory meet the first requirement, but not 1 ms after the grace', async () => {
     const actor = await someActor();
     await addSubmission(actor, await makeAttempt(actor), later(12));
     const second = await makeAttempt(actor, { mode: 'from_memory', number: 2 });
@@ -217,7 +217,7 @@ describe('the standing that follows', () => {
     expect((await selectStanding(actor)).requirements[0]).toMatchObject({ state: 'met', have: 2, missing: null });
   });
 
-  it('takes the whole time, and no more, for what came within the grace', async () => {
+  it('a pass within the grace counts as taking exactly the time limit', async () => {
     const actor = await someActor();
     await addSubmission(actor, await makeAttempt(actor), later(20, graceMs));
     expect((await selectLearnerWork(actor)).work).toMatchObject([{ usedMs: 20 * minuteMs }]);
@@ -225,7 +225,7 @@ describe('the standing that follows', () => {
 });
 
 describe('prose', () => {
-  it('waits for its writer, or in an open cohort for the instructor', async () => {
+  it('a text waits for its writer, or in an open cohort for the instructor', async () => {
     const actor = await someActor();
     await explain(actor);
     const waitsFor = async () => (await selectLearnerWork(actor)).work.map((item) => 'review' in item && item.review);
@@ -238,7 +238,7 @@ describe('prose', () => {
     expect(await waitsFor()).toEqual([{ kind: 'waiting', for: 'writer' }]);
   });
 
-  it('follows its latest review, and names the reviewer', async () => {
+  it('a text follows its latest review, and names the reviewer', async () => {
     const [actor, reader] = [await someActor(), await someActor()];
     const { id } = await explain(actor);
     await review(id, reader, 'accepted', later(90));
@@ -262,7 +262,7 @@ describe('prose', () => {
     });
   });
 
-  it('belongs to its attempt: an argument meets the third requirement with a pass of the same one', async () => {
+  it('an argument meets the third requirement with a pass from the same attempt', async () => {
     const actor = await someActor();
     const attempt = await makeAttempt(actor, { kata: 'idempotent-payments', deadlineAt: later(30) });
     await addSubmission(actor, attempt, later(25));
@@ -274,7 +274,7 @@ describe('prose', () => {
   });
 });
 
-it('reads work that opened its attempt while the records were being read', async () => {
+it('the standing includes work that opened its attempt during the read', async () => {
   const actor = await someActor();
   const client = database();
   const query = client.$queryRaw.bind(client);

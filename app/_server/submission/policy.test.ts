@@ -4,12 +4,12 @@ import { maySubmit, mayTakeOver } from './policy.ts';
 
 const actor = { id: 'a', name: 'Ada', email: 'a@example.test', operator: false };
 
-it('lets only the author take over, not even an operator', () => {
+it('only the code’s author can take over, and an operator cannot', () => {
   expect(mayTakeOver(actor, { owner: 'a' }).kind).toBe('allowed');
   expect(mayTakeOver({ ...actor, operator: true }, { owner: 'b' }).kind).toBe('denied');
 });
 
-it('accepts the languages of a released kata', () => {
+it('a learner can submit only to a released kata, in one of its languages', () => {
   const [kata] = catalogue;
   expect(maySubmit({ ...kata!, status: 'open' }, 'typescript').kind).toBe('allowed');
   expect(maySubmit({ ...kata!, status: 'coming' }, 'typescript').kind).toBe('denied');

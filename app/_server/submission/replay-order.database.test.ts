@@ -31,7 +31,7 @@ const replay = (actor: Actor, choice: ReplayChoice, over: object = {}) =>
 const runsOf = ({ id: accountId }: Actor) => database().run.findMany({ where: { accountId } });
 
 describe('a replay', () => {
-  it('is a run with the stored verdict’s seed, part and schedule, and ignores the browser’s own', async () => {
+  it('a replay is a run with the stored verdict’s seed, part and schedule, and ignores the browser’s own', async () => {
     const actor = await someActor();
     const submission = await judged(actor);
     const { sessionVersion: version } = await database().account.findUniqueOrThrow({ where: { id: actor.id } });
@@ -49,14 +49,14 @@ describe('a replay', () => {
     expect(await limits.runs.take(actor.id)).toMatchObject({ left: 58 });
   });
 
-  it('plays the execution in which the code threw, if it names no rule', async () => {
+  it('a replay plays the execution in which the code threw, if it names no rule', async () => {
     const actor = await someActor();
     await replay(actor, { submission: await judged(actor, crashed) });
     const [run] = await runsOf(actor);
     expect(run?.report).toEqual({ seed: 7, replay: { seed: 99, schedule: counterexample.schedule } });
   });
 
-  it('is refused for another learner’s submission, another kata’s, one without a verdict and a rule that held', async () => {
+  it('a replay needs the learner’s own judged submission of that kata, and a rule that it broke', async () => {
     const actor = await someActor();
     const [own, theirs] = [await judged(actor), await judged(await someActor())];
     const { id: waiting } = await submitted(actor, startedAt);
@@ -68,7 +68,7 @@ describe('a replay', () => {
     expect(await runsOf(actor)).toEqual([]);
   });
 
-  it('reaches only the attempt’s own submissions during an attempt from memory', async () => {
+  it('a replay reaches only the attempt’s own submissions during an attempt from memory', async () => {
     const actor = await someActor();
     const earlier = await judged(actor);
     await started(actor, 'from-memory', after(startedAt, 1000));

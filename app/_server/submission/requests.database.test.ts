@@ -35,8 +35,8 @@ const jobCount = async ({ id: accountId }: Actor): Promise<number> =>
   (await database().run.count({ where: { accountId } })) +
   (await database().submission.count({ where: { accountId } }));
 
-describe.each(['submission', 'run'] as const)('posting a %s', (kind) => {
-  it('queues it, and names the attempt that received it', async () => {
+describe.each(['submission', 'run'] as const)('a posted %s', (kind) => {
+  it('the site queues a job, and names the attempt that received it', async () => {
     const actor = await someActor();
     const { id: attempt } = await started(actor, 'timed');
     const answer = await post(await sessionOf(actor), kind, { ...solution, attempt });
@@ -49,14 +49,14 @@ describe.each(['submission', 'run'] as const)('posting a %s', (kind) => {
     ['as a form', solution, { 'content-type': 'text/plain' }, 415, 'Code must be sent as JSON.'],
     ['as broken JSON', '{"kata":', {}, 422, 'Invalid submission.'],
     ['to an unknown kata', { ...solution, kata: 'paxos' }, {}, 422, 'Kata not found.'],
-  ])('%s is refused', async (_how, body, headers, status, message) => {
+  ])('the site refuses a job %s', async (_how, body, headers, status, message) => {
     const actor = await someActor();
     await started(actor, 'practice');
     expect(await post(await sessionOf(actor), kind, body, headers)).toEqual({ status, kind: 'refused', message });
     expect(await jobCount(actor)).toBe(0);
   });
 
-  it('is refused without a session, and once the session has ended', async () => {
+  it('the site refuses a job without a session, or after the session has ended', async () => {
     const actor = await someActor();
     await started(actor, 'practice');
     const session = await sessionOf(actor);
@@ -67,7 +67,7 @@ describe.each(['submission', 'run'] as const)('posting a %s', (kind) => {
     expect(await jobCount(actor)).toBe(0);
   });
 
-  it('from a page that missed the start of a timed attempt is refused', async () => {
+  it('the site refuses a job from a page that missed the start of a timed attempt', async () => {
     const actor = await someActor();
     const { id: attempt } = await started(actor, 'practice');
     await started(actor, 'from-memory', after(startedAt, 1000));
@@ -78,7 +78,7 @@ describe.each(['submission', 'run'] as const)('posting a %s', (kind) => {
     expect(await jobCount(actor)).toBe(0);
   });
 
-  it('answers 503 and leaves nothing if the queue fails', async () => {
+  it('the site answers 503 and leaves nothing if the queue fails', async () => {
     const actor = await someActor();
     await started(actor, 'practice');
     const alert = vi.spyOn(console, 'error').mockReturnValue();
@@ -97,7 +97,7 @@ it.each([
   ['run', 1],
   // The session, the limit, the attempt and its texts, and then the one that writes.
   ['submission', 5],
-] as const)('accepts a %s in an open attempt with %i statement(s)', async (kind, count) => {
+] as const)('the site accepts a %s in an open attempt with %i statement(s)', async (kind, count) => {
   const actor = await someActor();
   const [{ id: attempt }, session] = [await started(actor, 'timed'), await sessionOf(actor)];
   const send = () => withClock(startedAt, () => post(session, kind, { ...solution, attempt }));
@@ -105,7 +105,7 @@ it.each([
   expect(await jobCount(actor)).toBe(1);
 });
 
-it('locks the attempt before it reads any draft for a submission near the deadline', async () => {
+it('the site locks the attempt before it reads any draft for a submission near the deadline', async () => {
   const actor = await someActor();
   const [{ id: attempt }, session] = [await started(actor, 'timed'), await sessionOf(actor)];
   const send = () => withClock(after(deadlineAt, -1000), () => post(session, 'submission', { ...solution, attempt }));
@@ -113,7 +113,7 @@ it('locks the attempt before it reads any draft for a submission near the deadli
   expect(steps.slice(0, 2)).toEqual(['for update', '"Draft"']);
 });
 
-it('accepts sixty runs a minute, even all at once, and an ended session uses up none of them', async () => {
+it('the site accepts sixty runs a minute, even all at once, and an ended session uses up none of them', async () => {
   const actor = await someActor();
   await started(actor, 'practice');
   const session = await sessionOf(actor);
@@ -128,7 +128,7 @@ it('accepts sixty runs a minute, even all at once, and an ended session uses up 
   expect(await limits.runs.take(actor.id)).toMatchObject({ left: 58 });
 });
 
-it('work that waits while its attempt is handed in goes into practice', async () => {
+it('a job goes into practice if its attempt ends while it waits', async () => {
   const actor = await someActor();
   const [{ id }, session] = [await started(actor, 'timed'), await sessionOf(actor)];
   const { posted } = await database().$transaction(
@@ -148,7 +148,7 @@ it('work that waits while its attempt is handed in goes into practice', async ()
   expect(await posted).toMatchObject({ kind: 'accepted', attempt: expect.not.stringMatching(id) });
 });
 
-it('dates a submission from the arrival of its request', async () => {
+it('the site dates a submission from the arrival of its request', async () => {
   const actor = await someActor();
   await started(actor, 'timed');
   const [session, at] = [await sessionOf(actor), after(startedAt, 1234)];
@@ -160,7 +160,7 @@ describe('the list of submissions', () => {
   const listed = async (session: Session): Promise<unknown> =>
     submissionListSchema.parse(await (await answerSubmissionList(session, kata)).json()).submissions;
 
-  it('holds the same rows as the page, and nobody else’s', async () => {
+  it('the list of submissions holds the same rows as the page, and nobody else’s', async () => {
     const actor = await someActor();
     await submitted(actor, startedAt);
     await submitted(await someActor(), startedAt);
@@ -169,7 +169,7 @@ describe('the list of submissions', () => {
     expect(await listed(await sessionOf(actor))).toEqual(onPage);
   });
 
-  it('leaves out earlier work during a from-memory attempt', async () => {
+  it('the list of submissions leaves out earlier work during a from-memory attempt', async () => {
     const actor = await someActor();
     await submitted(actor, startedAt);
     await started(actor, 'from-memory', after(startedAt, 1000));
@@ -177,7 +177,7 @@ describe('the list of submissions', () => {
     expect(await listed(await sessionOf(actor))).toMatchObject([{ id }]);
   });
 
-  it('needs a session and a known kata', async () => {
+  it('the list of submissions needs a session and a known kata', async () => {
     expect((await answerSubmissionList(null, kata)).status).toBe(401);
     expect((await answerSubmissionList(await sessionOf(await someActor()), 'paxos')).status).toBe(404);
   });

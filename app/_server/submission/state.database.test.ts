@@ -29,7 +29,7 @@ async function judged({ id: attemptId, accountId, kata }: Attempt, verdict: Verd
 const stateOf = async (actor: Actor, id: string) => (await selectOptionalSubmission(actor, id))?.state;
 const allHeld = passedWith(['a', 'b', 'c', 'd'].map((id) => ruleThat('held', id)));
 
-it('tells a pass which rules its learner had broken since their previous pass, also in older verdicts', async () => {
+it('a pass shows the rules that its learner broke since their last pass, even in older verdicts', async () => {
   const [actor, other] = [await someActor(), await someActor()];
   const attempt = await someAttempt(database(), actor.id);
   await judged(await someAttempt(database(), other.id), failedWith([], ['d']));
@@ -42,7 +42,7 @@ it('tells a pass which rules its learner had broken since their previous pass, a
   expect(await stateOf(actor, second)).toMatchObject({ ruleNotes: { kind: 'mended', ids: ['c'] } });
 });
 
-it('sends neither unshown rules nor earlier work to a page or a stream until a from-memory attempt has ended', async () => {
+it('pages and streams get no unshown rules or earlier work during a from-memory attempt', async () => {
   const actor = await someActor();
   const hourAgo = new Date(Date.now() - 3_600_000);
   const old = await someAttempt(database(), actor.id, { startedAt: hourAgo, endedAt: hourAgo, end: 'handed_in' });
@@ -67,7 +67,7 @@ it('sends neither unshown rules nor earlier work to a page or a stream until a f
   expect(await stateOf(actor, failed)).toMatchObject({ verdict: { rules: { length: 4 } } });
 });
 
-it('says why a rule matters only if the verdict shows it broken, and not during an attempt from memory', async () => {
+it('a verdict explains only the rules that it shows broken, and none from memory', async () => {
   const actor = await someActor();
   const deadlineAt = new Date(Date.now() + 1_200_000);
   const memory = await someAttempt(database(), actor.id, { mode: 'from_memory', limitSeconds: 1200, deadlineAt });
@@ -81,7 +81,7 @@ it('says why a rule matters only if the verdict shows it broken, and not during 
   expect(await stateOf(actor, id)).toHaveProperty('explained', { [shown]: { title, why: explanation } });
 });
 
-it('lists and names each submission in the words that its verdict opens with', async () => {
+it('lists and titles describe a submission in the words that its verdict opens with', async () => {
   const actor = await someActor();
   const attempt = await someAttempt(database(), actor.id);
   const harmed = failedWith([ruleThat('broken', 'cause'), ruleThat('broken', 'harm')], ['cause', 'harm']);
@@ -102,7 +102,7 @@ it('lists and names each submission in the words that its verdict opens with', a
   expect(await selectOptionalSubmissionName(actor, unfinished)).toMatchObject({ outcome: 'right-so-far' });
 });
 
-it('numbers a submission within its attempt, for its owner alone', async () => {
+it('a page’s title numbers a submission within its attempt, for its owner alone', async () => {
   const actor = await someActor();
   const attempt = await someAttempt(database(), actor.id);
   const [, id] = [await judged(attempt, allHeld), await judged(attempt, allHeld), await judged(attempt, allHeld)];

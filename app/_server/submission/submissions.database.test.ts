@@ -34,21 +34,21 @@ async function submit(actor: Actor, source = solution.source): Promise<string> {
 const judged = (id: string, verdict: Verdict): Promise<unknown> =>
   database().submission.update({ where: { id }, data: { state: 'done', verdict } });
 
-describe('handing in', () => {
-  it('writes the submission and its job under one id', async () => {
+describe('new jobs', () => {
+  it('the site writes the submission and its job under one id', async () => {
     const id = await submit(await someActor());
     expect(await database().submission.findUnique({ where: { id } })).toMatchObject({ state: 'queued', verdict: null });
     expect(await jobsOf(id)).toEqual([{ id, data: { kind: 'submission', id }, state: 'created' }]);
   });
 
-  it('writes a run and its job', async () => {
+  it('the site writes a run and its job', async () => {
     const outcome = await submitJob('run', await someActor(), solution);
     const id = outcome.kind === 'accepted' ? outcome.id : '';
     expect(await database().run.count({ where: { id } })).toBe(1);
     expect(await jobsOf(id)).toMatchObject([{ data: { kind: 'run', id } }]);
   });
 
-  it('leaves neither a row nor a job if the transaction fails', async () => {
+  it('the site leaves neither a row nor a job if the transaction fails', async () => {
     const { id: accountId } = await someActor();
     const { id: attemptId } = await someAttempt(database(), accountId);
     const id = randomUUID();
@@ -64,7 +64,7 @@ describe('handing in', () => {
     expect(await jobsOf(id)).toEqual([]);
   });
 
-  it('leaves no row if the job cannot be written', async () => {
+  it('the site leaves no row if the job cannot be written', async () => {
     const actor = await someActor();
     await database().$executeRaw`alter table pgboss.job_common add constraint refuse_all check (name = '') not valid`;
     try {
@@ -75,21 +75,21 @@ describe('handing in', () => {
     expect(await database().submission.count({ where: { accountId: actor.id } })).toBe(0);
   });
 
-  it('takes the same source twice at the same moment as two submissions', async () => {
+  it('the site takes the same source twice at the same moment as two submissions', async () => {
     const actor = await someActor();
     const [one, two] = await Promise.all([submit(actor), submit(actor)]);
     expect(one).not.toBe(two);
     expect(await database().submission.count({ where: { accountId: actor.id } })).toBe(2);
   });
 
-  it('keeps the source byte for byte', async () => {
+  it('the site keeps the source byte for byte', async () => {
     const actor = await someActor();
     const source = '\ufeffconst nothing = "\u0000";\r\n// 𝒜';
     const id = await submit(actor, source);
     expect((await selectOptionalSubmission(actor, id))?.source).toBe(source);
   });
 
-  it.each(['submission', 'run'] as const)('takes 64 KiB as a %s, and refuses more at once', async (kind) => {
+  it.each(['submission', 'run'] as const)('the site takes 64 KiB as a %s, and refuses more at once', async (kind) => {
     const actor = await someActor();
     const ofBytes = (bytes: number) => ({ ...solution, source: 'é'.repeat(bytes / 2) });
     expect(await submitJob(kind, actor, ofBytes(65_536))).toMatchObject({ kind: 'accepted' });
@@ -104,16 +104,16 @@ describe('handing in', () => {
     ['a language that is none', { ...solution, language: 'brainfuck' }, 'Invalid submission.'],
     ['nothing', undefined, 'Invalid submission.'],
     ['a source that is not text', { ...solution, source: { toString: 'x' } }, 'Invalid submission.'],
-  ])('refuses %s', async (_what, given, message) => {
+  ])('the site refuses %s', async (_what, given, message) => {
     expect(await submitJob('submission', await someActor(), given)).toEqual({ kind: 'refused', message });
   });
 
-  it('refuses someone who is signed out, in words', async () => {
+  it('the site tells a signed-out learner why it refuses their submission', async () => {
     const outcome = await submitJob('submission', null, solution);
     expect(outcome).toMatchObject({ kind: 'refused', message: expect.stringContaining('signed out') });
   });
 
-  it('refuses the thirty-first within a minute', async () => {
+  it('the site refuses the thirty-first submission within a minute', async () => {
     const actor = await someActor();
     for (let index = 0; index < 30; index += 1) await submit(actor);
     const outcome = await submitJob('submission', actor, solution);
@@ -125,7 +125,7 @@ describe('handing in', () => {
 });
 
 describe('a submission', () => {
-  it('is not there for anybody else, nor under an id that is none', async () => {
+  it('another learner finds no submission, and neither does a malformed id', async () => {
     const actor = await someActor();
     const id = await submit(actor);
     expect(await selectOptionalSubmission(actor, id)).toMatchObject({ id, state: { kind: 'queued' } });
@@ -136,7 +136,7 @@ describe('a submission', () => {
     }
   });
 
-  it('counts the jobs ahead of it, including runs, with everyone’s first before anyone’s second', async () => {
+  it('a place in the queue counts runs too, with everyone’s first job before anyone’s second', async () => {
     await database().$executeRaw`delete from pgboss.job where name = 'judging'`;
     const [flooding, actor] = [await someActor(), await someActor()];
     const ids = [await submit(flooding)];
@@ -152,7 +152,7 @@ describe('a submission', () => {
     expect(await stateOf(ids[2]!)).toEqual({ kind: 'queued', ahead: 4, overBudget: true });
   });
 
-  it('that has lost its job waits behind all others until it gets another', async () => {
+  it('a submission that has lost its job waits behind all others until it gets another', async () => {
     const actor = await someActor();
     const id = await submit(actor);
     await database().$executeRaw`delete from pgboss.job where name = 'judging'`;
@@ -160,7 +160,7 @@ describe('a submission', () => {
     expect((await selectOptionalSubmission(actor, id))?.state).toEqual({ kind: 'queued', ahead: 1 });
   });
 
-  it('whose verdict cannot be read is our failure, not the learner’s', async () => {
+  it('a submission whose verdict cannot be read is our failure, not the learner’s', async () => {
     const actor = await someActor();
     const id = await submit(actor);
     await database().submission.update({ where: { id }, data: { state: 'done', verdict: { kind: 'failed' } } });
@@ -174,7 +174,7 @@ describe('a submission', () => {
   });
 });
 
-it('lists a learner’s own submissions, newest first, with their outcomes', async () => {
+it('a learner sees their own submissions, newest first, with their outcomes', async () => {
   const [actor, other] = [await someActor(), await someActor()];
   const common = { ...internalErrorVerdict({ id: '', kata: solution.kata }), schedules: 7 };
   const ids = [await submit(actor), await submit(actor), await submit(actor)];

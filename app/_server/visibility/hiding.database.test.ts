@@ -71,8 +71,8 @@ async function streamStatus(open: (request: Request) => Promise<Response>): Prom
   return statusOf(open(new Request('http://dojo.test/', { signal: browser.signal })), browser);
 }
 
-describe('while an attempt from memory is open', () => {
-  it('neither prompt nor hints nor contract nor starter is given, only the signatures', async () => {
+describe('an open from-memory attempt', () => {
+  it('a from-memory attempt gets the signatures, but no prompt, hints, contract or starter', async () => {
     const { actor } = await beginningAgain();
     const { signatures, prompt, hints } = await readKataTexts(kata);
     const texts = await selectKataTexts(actor, kata);
@@ -82,14 +82,14 @@ describe('while an attempt from memory is open', () => {
     expect((await selectKataTexts(await someActor(), kata)).kind).toBe('shown');
   });
 
-  it('its verdicts link to no sentence and no hint', async () => {
+  it('a from-memory attempt’s verdicts link to no sentence and no hint', async () => {
     const { actor } = await beginningAgain();
     expect(await selectRuleGuide(actor, kata)).toBeNull();
     const other = await selectRuleGuide(actor, 'raft-election');
     expect(other?.rules).toContainEqual({ rule: 'single-leader-per-term', hint: expect.any(Number) });
   });
 
-  it('every way to old work leads nowhere', async () => {
+  it('a from-memory attempt closes every way to old work', async () => {
     const { actor, old, submission, run } = await beginningAgain();
     expect(await selectOptionalSubmission(actor, submission)).toBeNull();
     expect(await listSubmissions(actor, { limit: 9 })).toEqual([]);
@@ -107,7 +107,7 @@ describe('while an attempt from memory is open', () => {
     expect(await streamStatus((request) => jobEvents(sessionFor(signedIn), 'run', run, request))).toBe(404);
   });
 
-  it('its own work is there, and so is that of other katas', async () => {
+  it('a from-memory attempt hides neither its own work nor other katas’', async () => {
     const { actor, memory } = await beginningAgain();
     const raft = await someAttempt(database(), actor.id, { kata: 'raft-election' });
     const common = { accountId: actor.id, language: 'typescript', source };
@@ -122,20 +122,20 @@ describe('while an attempt from memory is open', () => {
     expect(await streamStatus((request) => jobEvents(sessionFor(signedIn), 'run', run.id, request))).toBe(200);
   });
 
-  it('it hides until it has ended, its deadline past or not: time may still be granted', async () => {
+  it('old work stays hidden past the deadline until the attempt ends, as time may still be granted', async () => {
     const past = await beginningAgain();
     await database().attempt.update({ where: { id: past.memory.id }, data: { deadlineAt: hourAgo } });
     expect(await selectOptionalSubmission(past.actor, past.submission)).toBeNull();
     expect((await selectKataTexts(past.actor, kata)).kind).toBe('hidden');
   });
 
-  it('an editor that opens during it finds no earlier work', async () => {
+  it('an editor that opens during a from-memory attempt finds no earlier work', async () => {
     const { actor } = await beginningAgain();
     expect(JSON.stringify(await selectOpenAttempt(actor, kata))).not.toContain('remembered');
   });
 });
 
-it('once it has ended, everything is there again', async () => {
+it('everything is visible again once the from-memory attempt has ended', async () => {
   const past = await beginningAgain();
   await close(past);
   const { actor, old, submission, run, memory } = past;
@@ -147,8 +147,8 @@ it('once it has ended, everything is there again', async () => {
   expect(await streamStatus((request) => jobEvents(sessionFor(signedIn), 'run', run, request))).toBe(200);
 });
 
-describe('an open page is told', () => {
-  it('of another tab’s save, of time granted and of the end, and then no more', async () => {
+describe('an open page’s news', () => {
+  it('an open page hears of another tab’s save, granted time and the end, and then no more', async () => {
     const { actor, memory } = await beginningAgain();
     const attempt = memory.id;
     const response = await attemptEvents(sessionFor(signedIn), attempt, new Request('http://dojo.test/'));
@@ -167,7 +167,7 @@ describe('an open page is told', () => {
     expect(await next()).toBe('end');
   });
 
-  it('nothing about another learner’s attempt or an invalid id, and nothing while signed out', async () => {
+  it('a page hears nothing about another learner’s attempt or an invalid id, and nothing while signed out', async () => {
     const { memory } = await beginningAgain();
     signedIn = await someActor(true);
     expect(await streamStatus((request) => attemptEvents(sessionFor(signedIn), memory.id, request))).toBe(404);
@@ -178,7 +178,7 @@ describe('an open page is told', () => {
     expect((await attemptNow(sessionFor(signedIn), memory.id)).status).toBe(401);
   });
 
-  it('the server’s time, to set its clock', async () => {
+  it('an open page gets the server’s time, to set its clock', async () => {
     const { memory } = await beginningAgain();
     const before = Date.now();
     const { serverNow } = (await (await attemptNow(sessionFor(signedIn), memory.id)).json()) as { serverNow: number };

@@ -6,21 +6,21 @@ const operator = { ...actor, id: 'o', operator: true };
 const since = new Date('2026-03-01T10:00:00Z');
 const hidings: Hiding[] = [{ kata: 'logical-clocks', attempt: 'now', since }];
 
-it('shows one’s own attempts and those that their learner shares, and no others, not even to an operator', () => {
+it('users see only their own and shared work, even if they are operators', () => {
   expect(maySeeWork(actor, { accountId: 'a' }, { shared: false }).kind).toBe('allowed');
   expect(maySeeWork(actor, { accountId: 'b' }, { shared: true }).kind).toBe('allowed');
   expect(maySeeWork(actor, { accountId: 'b' }, { shared: false }).kind).toBe('denied');
   expect(maySeeWork(operator, { accountId: 'b' }, { shared: false }).kind).toBe('denied');
 });
 
-describe('while an attempt from memory is open', () => {
-  it('its kata’s texts are hidden, and no other’s', () => {
+describe('an open from-memory attempt', () => {
+  it('a from-memory attempt hides only its own kata’s texts', () => {
     expect(maySeeKataTexts(hidings, 'logical-clocks').kind).toBe('denied');
     expect(maySeeKataTexts(hidings, 'raft-election').kind).toBe('allowed');
     expect(maySeeKataTexts([], 'logical-clocks').kind).toBe('allowed');
   });
 
-  it('old work at its kata is hidden, and its own is not', () => {
+  it('a from-memory attempt hides old work on its kata, but not its own', () => {
     const kata = 'logical-clocks';
     expect(maySeeOldWork(hidings, { kata, attempt: 'before' }).kind).toBe('denied');
     expect(maySeeOldWork(hidings, { kata, attempt: 'now' }).kind).toBe('allowed');
@@ -28,7 +28,7 @@ describe('while an attempt from memory is open', () => {
     expect(maySeeOldWork([], { kata, attempt: 'before' }).kind).toBe('allowed');
   });
 
-  it('a run belongs to it if it was made since it began', () => {
+  it('a from-memory attempt shows only the runs made since it began', () => {
     const run = (ms: number) => ({ kata: 'logical-clocks', createdAt: new Date(since.getTime() + ms) });
     expect(maySeeOldWork(hidings, run(-1)).kind).toBe('denied');
     expect(maySeeOldWork(hidings, run(0)).kind).toBe('allowed');

@@ -34,8 +34,8 @@ async function returned(actor: Actor): Promise<StandaloneText> {
   return { kind: 'again', writing: outcome.id };
 }
 
-describe('a text that is written at leisure', () => {
-  it('is saved revision by revision in one row, and follows its writer to any machine', async () => {
+describe('a standalone draft', () => {
+  it('a standalone draft keeps its revisions in one row, and follows its writer to any machine', async () => {
     const actor = await someActor();
     expect(await kept(actor, first)).toBeNull();
     const tab = randomUUID();
@@ -59,7 +59,7 @@ describe('a text that is written at leisure', () => {
     expect(await kept(actor, { kind: 'explanation', kata: 'logical-clocks' })).toBeNull();
   });
 
-  it('keeps 100 kB of hostile text, and refuses an oversized draft', async () => {
+  it('a standalone draft holds 100 kB of hostile text, but nothing oversized', async () => {
     const actor = await someActor();
     const hostile = { sentence: `<script>\u0000\u202E\r\n${'é'.repeat(50_000)}` };
     expect(await save(actor, first, hostile)).toMatchObject({ kind: 'saved' });
@@ -74,7 +74,7 @@ describe('a text that is written at leisure', () => {
     expect(await kept(actor, first)).toEqual(hostile);
   });
 
-  it('is its writer’s alone', async () => {
+  it('only its writer can reach a standalone draft', async () => {
     const [actor, other] = [await someActor(), await someActor()];
     const text = await returned(actor);
     await save(actor, text, 'mine');
@@ -85,7 +85,7 @@ describe('a text that is written at leisure', () => {
     expect(await kept(other, first)).toEqual({ sentence: 'theirs' });
   });
 
-  it('needs a subject that exists', async () => {
+  it('a standalone draft needs a subject that exists', async () => {
     const actor = await someActor();
     for (const text of [
       { kind: 'explanation', kata: '../x' },
@@ -96,8 +96,8 @@ describe('a text that is written at leisure', () => {
   });
 });
 
-describe('handing it in', () => {
-  it('takes the draft away, and no tab that is late brings it back', async () => {
+describe('a standalone text’s submission', () => {
+  it('submitting a text deletes its draft, and a late tab cannot bring it back', async () => {
     const actor = await someActor();
     await save(actor, first, sentence);
     expect(await receiveExplanation(actor, { kata, sentence, revision: 1 })).toMatchObject({ kind: 'accepted' });
@@ -106,7 +106,7 @@ describe('handing it in', () => {
     expect(await database().leisureDraft.count({ where: { accountId: actor.id } })).toBe(0);
   });
 
-  it('is refused if another machine has saved since, so that nothing goes unseen', async () => {
+  it('the site refuses a text if another machine has saved its draft since', async () => {
     const actor = await someActor();
     const text = await returned(actor);
     await save(actor, text, again);
@@ -123,7 +123,7 @@ describe('handing it in', () => {
     expect(await save(actor, text, 'late', 2)).toMatchObject({ kind: 'ended' });
   });
 
-  it('allows no further draft while the submitted version awaits review', async () => {
+  it('the site allows no further draft while the submitted version awaits review', async () => {
     const actor = await someActor();
     const received = await receiveExplanation(actor, { kata, sentence });
     const waiting = { kind: 'again', writing: received.kind === 'accepted' ? received.id : '' } as const;
@@ -131,7 +131,7 @@ describe('handing it in', () => {
     expect(await save(actor, first, 'a second first')).toMatchObject({ kind: 'ended' });
   });
 
-  it('that does not hold keeps the draft', async () => {
+  it('submitting an incomplete text keeps its draft', async () => {
     const actor = await someActor();
     await save(actor, first, 'Two. Sentences.');
     expect(await receiveExplanation(actor, { kata, sentence: 'Two. Sentences.', revision: 1 })).toMatchObject({
@@ -163,7 +163,7 @@ it('during a from-memory attempt of its kata, a draft is hidden and saves are re
   expect(await kept(actor, first)).toEqual({ sentence: 'what I knew before' });
 });
 
-it('the page of an explanation opens with the draft of the text that comes next, and with none while one waits', async () => {
+it('an explanation’s page opens with the next text’s draft, or none while a text awaits review', async () => {
   const actor = await someActor();
   await save(actor, first, 'A leader');
   expect((await selectExplanationPage(actor, kata)).now).toMatchObject({
@@ -183,7 +183,7 @@ it('the page of an explanation opens with the draft of the text that comes next,
   });
 });
 
-it('a leisure draft is separate from an attempt’s draft', async () => {
+it('a standalone draft is separate from an attempt’s draft', async () => {
   const actor = await someActor();
   await save(actor, first, 'outside an attempt');
   const begun = { kata, tab: randomUUID(), base: 0, language: 'typescript', source: 'code' };
@@ -191,7 +191,7 @@ it('a leisure draft is separate from an attempt’s draft', async () => {
   expect(await kept(actor, first)).toEqual({ sentence: 'outside an attempt' });
 });
 
-describe('over HTTP', () => {
+describe('the draft route', () => {
   const put = async (actor: Actor, address: string, body: object): Promise<{ status: number; kind: string }> => {
     const [kind, of] = address.split('/') as [string, string];
     const headers = { 'content-type': 'application/json', 'sec-fetch-site': 'same-origin' };
@@ -214,7 +214,7 @@ describe('over HTTP', () => {
       expect(await put(actor, address, draft('x')), address).toMatchObject({ status: 404, kind: 'refused' });
   });
 
-  it('an editor that did not write it gets the newest revision, and nobody else does', async () => {
+  it('the writer’s other editor gets the newest revision, and nobody else does', async () => {
     const actor = await someActor();
     await save(actor, first, 'newest');
     const answer = await get(actor, first);

@@ -44,7 +44,7 @@ async function someCohort() {
 const keyOf = async (actor: Actor, id: string) => (await selectOptionalWriting(actor, id))?.rubric ?? null;
 
 describe('a writing submitted in a cohort', () => {
-  it('keeps its key shut when its writer leaves, and when they come back', async () => {
+  it('a cohort text’s key stays hidden when its writer leaves, and when they return', async () => {
     const { instructor, learner, join, leave } = await someCohort();
     const id = await at(2, () => explained(learner));
     await at(3, leave);
@@ -57,7 +57,7 @@ describe('a writing submitted in a cohort', () => {
     expect(await listWaiting(instructor)).toMatchObject([{ id }]);
   });
 
-  it('is still reviewed there after its writer left, so that it does not wait for ever', async () => {
+  it('a cohort still reviews a text after its writer has left', async () => {
     const { instructor, learner, leave } = await someCohort();
     const id = await at(2, () => explained(learner));
     await at(3, leave);
@@ -68,7 +68,7 @@ describe('a writing submitted in a cohort', () => {
     expect(await keyOf(learner, id)).not.toBeNull();
   });
 
-  it('is its writer’s to assess once the cohort is archived', async () => {
+  it('a writer assesses their own text once the cohort is archived', async () => {
     const { cohort, instructor, learner } = await someCohort();
     const id = await at(2, () => explained(learner));
     await archiveCohort(instructor, cohort, true);
@@ -78,7 +78,7 @@ describe('a writing submitted in a cohort', () => {
 });
 
 describe('a writing submitted outside a cohort', () => {
-  it('is no matter of a cohort that its writer had left', async () => {
+  it('a cohort does not review a text that was submitted after its writer left', async () => {
     const { instructor, learner, leave } = await someCohort();
     await at(2, leave);
     const id = await at(3, () => explained(learner));
@@ -88,7 +88,7 @@ describe('a writing submitted outside a cohort', () => {
     expect(await keyOf(learner, id)).not.toBeNull();
   });
 
-  it('goes to the instructor once its writer joins, for good', async () => {
+  it('an earlier text goes to the instructor for good once its writer joins', async () => {
     const { instructor, learner, join, leave } = await someCohort();
     await at(2, leave);
     const id = await at(3, () => explained(learner));
@@ -122,7 +122,7 @@ describe('the key of an analysis', () => {
   const over = (id: string) =>
     database().attempt.update({ where: { id }, data: { endedAt: minute(4), end: 'abandoned' } });
 
-  it('is hidden from its writer during another attempt on the same incident, and from nobody else', async () => {
+  it('another attempt on the same incident hides the key from the writer, and from nobody else', async () => {
     const { instructor, learner } = await someCohort();
     const id = await analysed(learner.id);
     await database().review.create({
@@ -141,7 +141,7 @@ describe('the key of an analysis', () => {
     expect(await keyOf(learner, id)).not.toBeNull();
   });
 
-  it('is hidden if they would assess themselves, too, and is back once the attempt is over', async () => {
+  it('a self-assessing writer gets the key back only once their new attempt is over', async () => {
     const learner = await someActor();
     const id = await analysed(learner.id);
     const { id: attempt } = await sits(learner.id, 1, incident);

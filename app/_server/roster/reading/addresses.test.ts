@@ -36,7 +36,7 @@ it.each([
   ['Correo institucional', 'Correo personal'],
   ['Correo del alumno', 'Correo electrónico del padre'],
   ['メールアドレス', '保護者メールアドレス'],
-])('takes %s rather than %s, in either order, and even where it is empty', (own, other) => {
+])('an import takes %s rather than %s, in either order, and even where it is empty', (own, other) => {
   const rows = [
     ['Name', own, other],
     ['Nneka Okafor', n, obi],
@@ -66,7 +66,7 @@ it.each([
   'Name,A,B',
   'Jina,Anwani,Mzazi',
   '',
-])('asks which address to take under %j, and has nothing ready until it knows', (headings) => {
+])('an import asks which address to take under %j, and has nothing ready until it knows', (headings) => {
   const text = `${headings}\nNneka Okafor,${obi},${n}\nTomás Ruiz,${marta},${t}`;
   expect(linesOf(readText(text))).toEqual(['asks 1 or 2']);
   expect(linesOf(readText(text, { email: 2 })).slice(-2)).toEqual([nneka, tomas]);
@@ -114,11 +114,11 @@ it.each([
     `Nneka Okafor,${n},${obi}\nTomás Ruiz,,${obi}\nDale Whitlock,${d},${obi}`,
     [nneka, 'Tomás Ruiz <>', dale],
   ],
-])('takes no wrong address if %s', (_, text, expected) => {
+])('an import takes no wrong address if %s', (_, text, expected) => {
   expect(linesOf(readText(text))).toEqual(expected);
 });
 
-it('reads two people from each line, if the instructor says so', () => {
+it('an import reads two people from each line, if the instructor says so', () => {
   const text = `Nneka Okafor,${n},Tomás Ruiz,${t}\nDale Whitlock,${d},Obi,${obi}`;
   expect(linesOf(readText(text))).toEqual(['asks 1 or 3']);
   const read = readText(text, { email: 'each' });
@@ -126,7 +126,7 @@ it('reads two people from each line, if the instructor says so', () => {
   expect(read).toMatchObject({ reading: { layout: { taken: { email: 'each' } } } });
 });
 
-it('says which columns it took, and takes those that the instructor chooses instead', () => {
+it('an import says which columns it took, and takes those that the instructor chooses instead', () => {
   const text = `ID,Preferred Name,First Name,Last Name,Email,Parent Email,Section,Lab\n1001,Nikki,Nneka,Okafor,${n},${obi},A,L1\n1002,,Tomás,Ruiz,${t},,B,L2`;
   const taken = { name: [2, 3], email: 4, studentId: 0, section: 6 };
   expect(readText(text)).toMatchObject({ reading: { layout: { taken } } });
@@ -137,7 +137,7 @@ it('says which columns it took, and takes those that the instructor chooses inst
   expect(linesOf(readText(text, { name: [3, 2] }))[0]).toBe(`Okafor Nneka <${n}> #1001 §A`);
 });
 
-it('asks about the only address if it follows a parent’s name, but not an adviser’s', () => {
+it('an import asks about the only address if it follows a parent’s name, but not an adviser’s', () => {
   const read = (heading: string) => linesOf(readText(`Student Name,${heading},Email\nNneka Okafor,Obi Okafor,${n}`));
   expect(read('Parent Name')).toEqual(['asks 2']);
   expect(read('Parent/Guardian')).toEqual(['asks 2']);

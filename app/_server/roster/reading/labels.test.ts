@@ -13,28 +13,28 @@ it.each([
   ['Dozent', 'Teilnehmer'],
   ['Waitlist', 'Enrolled'],
   ['Dropped', 'Section B'],
-])('sets aside the people under %j, but not those under %j', (first, second) => {
+])('an import sets aside the people under %j, but not those under %j', (first, second) => {
   const expected = [`Dale Whitlock: ${first}`, nneka, tomas];
   expect(read('Name,Email', `${first},`, `Dale Whitlock,${d}`, `${second},`, ...people)).toEqual(expected);
   expect(read(first, 'Name,Email', `Dale Whitlock,${d}`, '', second, 'Name,Email', ...people)).toEqual(expected);
 });
 
-it('keeps a label in force after a person without an address', () => {
+it('an import keeps a label in force after a person without an address', () => {
   const lines = read('Name,Email', ...people, 'Dropped,', 'Pat Moss,', `Dale Whitlock,${d}`);
   expect(lines).toEqual([nneka, tomas, 'Pat Moss: Dropped', 'Dale Whitlock: Dropped']);
 });
 
-it('reads the class, not a longer waiting list with other headings', () => {
+it('an import reads the class, not a longer waiting list with other headings', () => {
   const waiting = ['Waitlist', 'Position,Name,Email', `1,Tomás Ruiz,${t}`, `2,Dale Whitlock,${d}`];
   const expected = [nneka, 'Tomás Ruiz: In another table', 'Dale Whitlock: In another table'];
   expect(read('Name,Email', people[0]!, ...waiting)).toEqual(expected);
 });
 
-it('reads the class under a title whose instructor is left empty', () => {
+it('an import reads the class under a title whose instructor is left empty', () => {
   expect(read('Instructor:', 'Name,Email', ...people)).toEqual([nneka, tomas]);
 });
 
-it('reads a status or a role in brackets after a name', () => {
+it('an import reads a status or a role in brackets after a name', () => {
   expect(
     read('Name,Email', `Nneka Okafor (she/her),${n}`, `Tomás Ruiz (dropped),${t}`, `Dale Whitlock (TA),${d}`),
   ).toEqual([`Nneka Okafor (she/her) <${n}>`, 'Tomás Ruiz (dropped): dropped', 'Dale Whitlock (TA): TA']);

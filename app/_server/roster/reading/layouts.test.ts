@@ -263,11 +263,11 @@ const layouts: Record<string, [lines: string[], expected: string[]]> = {
   ],
 };
 
-it.each(Object.entries(layouts))('reads %s', (_, [lines, expected]) => {
+it.each(Object.entries(layouts))('an import reads %s', (_, [lines, expected]) => {
   expect(linesOf(readText(lines.join('\r\n')))).toEqual(expected);
 });
 
-it('reads Blackboard’s .xls, which is UTF-16 text', async () => {
+it('an import reads Blackboard’s .xls, which is UTF-16 text', async () => {
   const rows = [
     ['Last Name', 'First Name', 'Username', 'Student ID', 'Last Access', 'Availability', 'Total [Total Pts: 10] |7'],
     ['Okafor', 'Nneka', n, '0041', '2031-09-01', 'Yes', '9'],
@@ -311,7 +311,7 @@ it.each([
   '名,姓,メールアドレス,全平均',
   '名字,姓氏,電子郵件信箱,總平均',
   '이름,성,이메일 주소,전체 평균',
-])('reads Moodle’s %s, with either part of the name first', (words) => {
+])('an import reads Moodle’s %s, with either part of the name first', (words) => {
   const [given, family, email, average] = words.split(',');
   // These addresses do not spell the names, so only the headings show the order.
   const people = ['Nneka Okafor <s1@campus.example>', 'Tomás Ruiz <s2@campus.example>', `${average}: Not a person`];
@@ -322,7 +322,7 @@ it.each([
     expect(linesOf(readText(text))).toEqual(people);
 });
 
-it('puts a Korean family name first, also among others', () => {
+it('an import puts a Korean family name first, also among others', () => {
   expect(linesOf(readText(`이름,성,이메일 주소\n민준,김,${d}\nNneka,Okafor,${n}\nTomás,Ruiz,${t}`))).toEqual([
     `김 민준 <${d}>`,
     ...both,
@@ -360,7 +360,7 @@ it.each([
   ['Rolle', 'Teilnehmer/in', 'Dozent/in'],
   ['Rôle', 'Étudiant', 'Enseignant'],
   ['Rol', 'Estudiante', 'Profesor'],
-])('under %s, keeps %j and sets %j aside', (heading, kept, left, reason = left) => {
+])('an import under %s, keeps %j and sets %j aside', (heading, kept, left, reason = left) => {
   expect(linesOf(readText(`Name,${heading},Email\nNneka Okafor,${kept},${n}\nTomás Ruiz,${left},${t}`))).toEqual([
     nneka,
     `Tomás Ruiz: ${reason}`,
@@ -373,6 +373,6 @@ it.each([
   ['State', 'DC', 'WA'],
   ['Initials', 'NO', 'TA'],
   ['Prioridad', 'Alta', 'Baja'],
-])('under %s, sets neither %j nor %j aside', (heading, one, other) => {
+])('an import under %s, sets neither %j nor %j aside', (heading, one, other) => {
   expect(linesOf(readText(`Name,${heading},Email\nNneka Okafor,${one},${n}\nTomás Ruiz,${other},${t}`))).toEqual(both);
 });

@@ -56,7 +56,7 @@ function misread(list: readonly string[], headings: string): string | null {
   return JSON.stringify(found) === JSON.stringify(expected) ? null : `${text}\n=> ${JSON.stringify(found)}`;
 }
 
-it.each(Object.keys(forms))('reads everybody on a list that has a line with %s beside any others', (form) => {
+it.each(Object.keys(forms))('an import finds everybody if a line with %s stands among other forms', (form) => {
   const others = Object.keys(forms);
   const lists = others.flatMap((other) => [
     [form, other],

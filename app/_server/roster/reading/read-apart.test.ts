@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { readApart } from './read-apart.ts';
 
-it('reads a file in the chosen encoding, and a pasted text', async () => {
+it('an import reads a file in the chosen encoding, and a pasted text', async () => {
   const base64 = Buffer.from('Zo\xeb;zoe@example.test', 'latin1').toString('base64');
   const reads = await Promise.all([
     readApart({ kind: 'file', base64 }, { encoding: 'windows-1251' }),
@@ -13,7 +13,7 @@ it('reads a file in the chosen encoding, and a pasted text', async () => {
   ]);
 }, 60_000);
 
-it('gives up on a list that takes too long, and still reads the next', async () => {
+it('an import gives up on a list that takes too long, and still reads the next', async () => {
   const list = { kind: 'text', text: 'ada@example.test' } as const;
   expect(await Promise.all([readApart(list, {}, 1), readApart(list)])).toMatchObject([
     { kind: 'refused', message: expect.stringContaining('too complex') },

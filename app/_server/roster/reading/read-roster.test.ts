@@ -19,16 +19,16 @@ it.each([
   ['UTF-16, big end first', iconv.encode(german, 'utf-16be')],
   ['Windows-1252', iconv.encode(german, 'windows-1252')],
   ['a file of an old Mac', iconv.encode(german.replaceAll('\r\n', '\r'), 'windows-1252')],
-])('reads the same people from %s', async (_, bytes) => {
+])('an import reads the same people from %s', async (_, bytes) => {
   expect(people(await readFile(bytes))).toEqual(germans);
 });
 
-it('reads the upper half of Windows-1252, in which other encodings have no letters', async () => {
+it('an import reads the upper half of Windows-1252, in which other encodings have no letters', async () => {
   const read = await readFile(iconv.encode('name,email\n“Žofie” Šœ€,zofie@example.test\n', 'windows-1252'));
   expect(people(read)).toEqual(['2 “Žofie” Šœ€ <zofie@example.test>']);
 });
 
-it('says which encoding it assumed, and reads the file in another one when asked', async () => {
+it('an import says which encoding it assumed, and reads the file in another one when asked', async () => {
   const bytes = iconv.encode('Nazwisko;Imię;E-mail\nŻółkiewska;Łucja;lucja@example.test\n', 'windows-1250');
   expect(how(await readFile(bytes))).toBe(
     '1 row, separated by semicolons. Headings in row 1. Read as Western European text.',
@@ -37,7 +37,7 @@ it('says which encoding it assumed, and reads the file in another one when asked
   expect(people(await readFile(bytes, { encoding: polish }))).toEqual(['2 Łucja Żółkiewska <lucja@example.test>']);
 });
 
-it('stays with UTF-8 if a single byte is broken', async () => {
+it('an import stays with UTF-8 if a single byte is broken', async () => {
   const text = Buffer.from('name,email\nZoë Ünal Çağrı Şöğüt Ñandú Ölmez,zoe@example.test\nIn#s,ines@example.test\n');
   text[text.indexOf('#')] = 0xea;
   expect(people(await readFile(text))).toEqual([
@@ -130,11 +130,11 @@ it.each([
   ],
   ['cells that a spreadsheet must not compute', 'name,email\nAda Lovelace,"=""ada@example.test"""', [`2 ${ada}`]],
   ['Japanese columns', '姓,名,メールアドレス\n山田,太郎,taro@example.test', ['2 山田 太郎 <taro@example.test>']],
-])('reads a table with %s', (_, text, expected) => {
+])('an import reads a table with %s', (_, text, expected) => {
   expect(people(readText(text))).toEqual(expected);
 });
 
-it('keeps rows whose address is missing or mistyped, for somebody to mend', () => {
+it('an import keeps rows with a missing or mistyped address, for the instructor to correct', () => {
   const text = 'Inês Carvalho;ines.example.test\nAda Lovelace;ada@example.test\nGrace Hopper;';
   expect(people(readText(text))).toEqual(['1 Inês Carvalho <ines.example.test>', `2 ${ada}`, '3 Grace Hopper <>']);
 });
@@ -148,7 +148,7 @@ it.each([
   ['J.R. Tolkien', 'J.R. Tolkien'],
   // Unrecognised words become a row to fix, which the instructor can leave out.
   ['Distributed systems 8', 'Distributed systems 8'],
-])('does not mistake a first person without an address for a heading: %s', (first, name) => {
+])('an import does not mistake a first person without an address for a heading: %s', (first, name) => {
   for (const [separator, comma] of [',', ';', '\t'].flatMap((mark) => [[mark, mark] as const, [mark, ''] as const])) {
     const text = `${first}${comma}\nAda Lovelace${separator}ada@example.test\nGrace${separator}grace@example.test`;
     expect(people(readText(text))).toEqual([`1 ${name} <>`, `2 ${ada}`, '3 Grace <grace@example.test>']);
@@ -160,7 +160,7 @@ it.each([
   ['Ann Lee;;E-mail', 'Ann Lee'],
   ['Ann Lee;;Participant', 'Ann Lee'],
   ['Ad;;Student', 'Ad'],
-])('does not mistake a person for a heading because of a note about them: %s', (noted, name) => {
+])('an import does not mistake a person for a heading because of a note about them: %s', (noted, name) => {
   const [ada, grace] = ['Ada Lovelace;ada@example.test;Red', 'Grace Hopper;grace@example.test;Blue'];
   for (const list of [
     [noted, ada, grace],
@@ -174,13 +174,13 @@ it.each([
   }
 });
 
-it('leaves out a title above the headings, and says so', () => {
+it('an import leaves out a title above the headings, and says so', () => {
   const read = readText('Distributed systems 8\nName,E-mail\nAda Lovelace,ada@example.test');
   expect(people(read)).toEqual([`3 ${ada}`]);
   expect(how(read)).toContain('Title and headings in rows 1 to 2.');
 });
 
-it('reads names and addresses that take turns, line by line', () => {
+it('an import reads names and addresses on alternate lines', () => {
   const lines = ['Ada Lovelace', 'ada@example.test', '', 'Grace Hopper', 'grace@example.test'];
   expect(people(readText(lines.join('\n')))).toEqual([`1 ${ada}`, `2 ${grace}`]);
   const reversed = ['ada@example.test', 'Ada Lovelace', 'grace@example.test', 'Grace Hopper'];
@@ -199,7 +199,7 @@ it.each([
   ['people with nothing between them', `${ada} ${grace}`],
   ['two people on a line, in cells', 'Ada Lovelace,ada@example.test,Grace Hopper,grace@example.test'],
   ['a numbered list', '1. Ada Lovelace: ada@example.test\n2. Grace Hopper (grace@example.test)'],
-])('reads %s', (_, text) => {
+])('an import reads %s', (_, text) => {
   expect(people(readText(text))).toEqual([`1 ${ada}`, `2 ${grace}`]);
 });
 
@@ -209,11 +209,11 @@ it.each([
   'ada@example.test grace@example.test',
   'E-mail\nada@example.test; grace@example.test',
   'ada@example.test <ada@example.test>, grace@example.test<mailto:grace@example.test>',
-])('leaves names empty if there are only addresses: %j', (text) => {
+])('an import leaves names empty if there are only addresses: %j', (text) => {
   expect(people(readText(text))).toEqual(['1  <ada@example.test>', '2  <grace@example.test>']);
 });
 
-it('keeps an address without its @ in a list of addresses', () => {
+it('an import keeps an address without its @ in a list of addresses', () => {
   const text = 'ada@example.test, ines.example.test, grace@example.test';
   expect(people(readText(text))).toEqual([
     '1  <ada@example.test>',
@@ -234,11 +234,11 @@ it.each([
   ['an old Excel workbook', '\u00d0\u00cf\u0011\u00e0\u00a1\u00b1'],
   ['a PDF', '%PDF-1.7'],
   ['a web page', '<html><frameset><frame src="list_files/sheet001.htm">'],
-])('calls %s what it is', async (what, content) => {
+])('an import recognises %s, and says so', async (what, content) => {
   expect(how(await readFile(Buffer.from(content, 'latin1')))).toContain(`This is ${what}`);
 });
 
-it('says what is missing or too much', async () => {
+it('an import says what a list lacks, or which limit it exceeds', async () => {
   expect(how(readText(' \n'))).toBe('The list is empty.');
   expect(how(readText('name,town\nAda,London'))).toContain('No email addresses found.');
   expect(how(readText('ada@example.test\n'.repeat(2001)))).toContain('A roster can have at most 2000.');
@@ -246,7 +246,7 @@ it('says what is missing or too much', async () => {
 });
 
 it.each([',', ';;;', '\t\t', '"",""', '', ' , ', '2,,', ',,,0'])(
-  'counts empty rows of %j only in the row numbers',
+  'an import counts empty rows of %j only in the row numbers',
   (empty) => {
     const gap = `${empty}\n`.repeat(12_000);
     const read = readText(`${gap}Name,Email\n${gap}Ada,ada@example.test\n${gap}Grace,grace@example.test\n${gap}`);
@@ -255,12 +255,12 @@ it.each([',', ';;;', '\t\t', '"",""', '', ' , ', '2,,', ',,,0'])(
   },
 );
 
-it('reads 2,000 people with empty rows between them', () => {
+it('an import reads 2,000 people with empty rows between them', () => {
   const rows = Array.from({ length: 2000 }, (_, index) => `Ada,ada${index}@example.test\n${',\n'.repeat(9)}`);
   expect(people(readText(rows.join('')))).toHaveLength(2000);
 });
 
-it('refuses a line with far more names than a roster has', () => {
+it('an import refuses a line with far more names than a roster has', () => {
   expect(how(readText(`${'a b;'.repeat(150_000)}ada@example.test;grace@example.test`))).toBe(
     'A line of this list has too many entries. A roster can have at most 2000.',
   );

@@ -33,12 +33,12 @@ const rows = (...all: string[][]) => all.map((row) => `<row>${row.map(cell).join
 const sheet = (...all: string[][]) => `<sheetData>${rows(...all)}</sheetData>`;
 const roster = sheet(['Name', 'Email'], ['Nneka Okafor', n], ['Tomás Ruiz', t]);
 
-it('reads a workbook in the child process', async () => {
+it('an import reads a workbook in the child process', async () => {
   const base64 = Buffer.from(workbook({ Roster: roster })).toString('base64');
   expect(linesOf(await readApart({ kind: 'file', base64 }))).toEqual([nneka, tomas]);
 }, 60_000);
 
-it('takes the sheet with the class, and another if the instructor chooses it', async () => {
+it('an import takes the sheet with the class, and another if the instructor chooses it', async () => {
   const others = sheet(['Name', 'Email'], ['A', 'a@home.example'], ['B', 'b@home.example'], ['C', 'c@home.example']);
   const file = workbook({
     Cover: sheet(['Class list'], ['Contact', 'office@campus.example']),
@@ -55,7 +55,7 @@ it('takes the sheet with the class, and another if the instructor chooses it', a
   expect(linesOf(await readFile(file, { sheet: 4 }))).toEqual([dale]);
 });
 
-it('reads ids that are stored as numbers, with the zeros that their format shows', async () => {
+it('an import reads ids that are stored as numbers, with the zeros that their format shows', async () => {
   const styles =
     '<styleSheet><numFmts><numFmt numFmtId="164" formatCode="0000000"/></numFmts><cellXfs><xf numFmtId="0"/><xf numFmtId="164"/></cellXfs></styleSheet>';
   const ids = sheet(
@@ -71,7 +71,7 @@ it('reads ids that are stored as numbers, with the zeros that their format shows
   ]);
 });
 
-it('reads rich text, links and formulas under a merged title', async () => {
+it('an import reads rich text, links and formulas under a merged title', async () => {
   const rich =
     '<c t="inlineStr"><is><r><t xml:space="preserve">Nneka </t></r><r><rPr><b/></rPr><t>Okafor</t></r></is></c>';
   const formula = `<c t="str"><f>HYPERLINK("mailto:${d}","Email")</f><v>Email</v></c>`;
@@ -95,7 +95,7 @@ it('reads rich text, links and formulas under a merged title', async () => {
   expect(linesOf(await readFile(workbook({ Roster: cells + links }, parts)))).toEqual([nneka, tomas, dale]);
 });
 
-it('gives a merged section to each person beside it, but never a merged address', async () => {
+it('an import gives a merged section to each person beside it, but never a merged address', async () => {
   const cells = sheet(
     ['Section', 'Name', 'Email'],
     ['A', 'Nneka Okafor', n],
@@ -108,7 +108,7 @@ it('gives a merged section to each person beside it, but never a merged address'
   expect(linesOf(await readFile(workbook({ Roster: cells + merges })))).toEqual(expected);
 });
 
-it('refuses a workbook that understates the size of a sheet, wherever that cuts it', async () => {
+it('an import refuses a workbook that understates the size of a sheet, wherever that cuts it', async () => {
   const file = Buffer.from(workbook({ Roster: roster }));
   // The unpacked size stands 22 bytes before an entry's name in the archive's directory.
   const at = file.lastIndexOf('xl/worksheets/0.xml') - 22;
@@ -118,7 +118,7 @@ it('refuses a workbook that understates the size of a sheet, wherever that cuts 
   }
 });
 
-it('reads elements with a prefix, and ignores empty cells however far away they are', async () => {
+it('an import reads elements with a prefix, and ignores empty cells however far away they are', async () => {
   const far = roster.replace('</sheetData>', '<row r="1048576"><c r="XFD1048576" s="0"/></row>$&');
   const prefixed = `<dimension ref="A1:XFD1048576"/>${far}`.replaceAll(/<(\/?)/g, '<$1x:');
   expect(linesOf(await readFile(workbook({ Roster: prefixed })))).toEqual([nneka, tomas]);
@@ -140,7 +140,7 @@ it.each([
     () => workbook({ Roster: sheet(...Array.from({ length: 2001 }, (_, at) => ['Ada', `a${at}@campus.example`])) }),
   ],
 ])(
-  'refuses a workbook with “%s”',
+  'an import refuses a workbook with “%s”',
   async (words, make) => {
     expect(linesOf(await readFile(make()))).toEqual([expect.stringContaining(words)]);
   },
@@ -196,7 +196,7 @@ it.each([
     [nneka, tomas],
   ],
   ['spans beyond reason', table(tr('<td colspan=99999999>Title'), tr('Name', 'Email'), ...people), [nneka, tomas]],
-])('reads a web page with %s', async (_, page, expected) => {
+])('an import reads a web page with %s', async (_, page, expected) => {
   for (const bytes of [
     Buffer.from(page),
     iconv.encode(page, 'windows-1252'),
@@ -205,7 +205,7 @@ it.each([
     expect(linesOf(await readFile(bytes))).toEqual(expected);
 });
 
-it('reads a web page in the encoding that it names', async () => {
+it('an import reads a web page in the encoding that it names', async () => {
   const page = `<meta http-equiv="Content-Type" content="text/html; charset=iso-8859-2">${table(tr('Łucja Żak', n))}`;
   expect(linesOf(await readFile(iconv.encode(page, 'iso-8859-2')))).toEqual([`Łucja Żak <${n}>`]);
 });

@@ -26,7 +26,7 @@ it.each([
   ['Last Name,First Name,Email (name@campus.example)', ...turned],
   ['Your name,"Your email, e.g. abc@campus.example"', 'Nneka Okafor', 'Tomás Ruiz'],
   ['Wie heißt du?,E-Mail-Adresse', 'Nneka Okafor', 'Tomás Ruiz'],
-])('reads the names under %s', (headings, one, other) => {
+])('an import reads the names under %s', (headings, one, other) => {
   const lines = linesOf(readText(`${headings}\n${one},s1@campus.example\n${other},s2@campus.example`));
   expect(lines).toEqual(['Nneka Okafor <s1@campus.example>', 'Tomás Ruiz <s2@campus.example>']);
 });
@@ -35,11 +35,11 @@ it.each([
   'Ap. Paterno,Ap. Materno,Nombre(s)',
   'Paternal Surname,Maternal Surname,First Name',
   'Last Name 1,Last Name 2,First Name',
-])('keeps both family names under %s', (headings) => {
+])('an import keeps both family names under %s', (headings) => {
   expect(linesOf(readText(`${headings},Email\nRuiz,Vega,Tomás,${t}`))).toEqual([`Tomás Ruiz Vega <${t}>`]);
 });
 
-it('takes the other half from under an unknown heading only if the addresses spell it', () => {
+it('an import takes half a name from an unknown column only if the addresses spell it', () => {
   const read = (one: string, other: string) =>
     linesOf(readText(`First Name,Xyz,Email\nNneka,${one},${n}\nTomás,${other},${t}`));
   const given = [`Nneka <${n}>`, `Tomás <${t}>`];
@@ -48,7 +48,7 @@ it('takes the other half from under an unknown heading only if the addresses spe
   expect(read('nokafor', 'truiz')).toEqual(given);
 });
 
-it.each(['Student #', 'Student Code', 'PID'])('takes the id from %s, and never a national id', (heading) => {
+it.each(['Student #', 'Student Code', 'PID'])('an import takes the id from %s, and never a national id', (heading) => {
   expect(linesOf(readText(`Name,National ID,${heading},Email\nNneka Okafor,99887766,0041,${n}`))).toEqual([
     `${nneka} #0041`,
   ]);
