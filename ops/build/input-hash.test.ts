@@ -46,3 +46,12 @@ describe('the hash of a product’s inputs', () => {
     expect(hash()).toBe(before);
   });
 });
+
+it('a change to package.json’s imports causes a build, and a new version number does not', () => {
+  const hashWith = (version: string, room: string) => {
+    write('package.json', JSON.stringify({ version, imports: { '#ui/*': room } }));
+    return hashInputs(root, ['package.json']);
+  };
+  expect(hashWith('1', './a/*')).toBe(hashWith('2', './a/*'));
+  expect(hashWith('1', './a/*')).not.toBe(hashWith('1', './b/*'));
+});

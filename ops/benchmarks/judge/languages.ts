@@ -10,7 +10,7 @@ import { languageTraits } from '#contract/language/languages.ts';
 import { createJudge, billed, type Judge, type JudgeOptions } from '#grader/judge.ts';
 import { atMost, type Figure, figuresOf, median, type Row } from './figures.ts';
 import { grade } from './grade.ts';
-import type { FurtherLanguage, MeasuredKata, Program } from './katas.ts';
+import type { FurtherLanguage, MeasuredKata } from './katas.ts';
 import { withProcessorTime } from './processor-time.ts';
 import { createGoEngine } from '#grader/sandbox/go/engine.ts';
 import { defaultLimits } from '#grader/sandbox/limits.ts';

@@ -48,9 +48,9 @@ describe('the tally after a lesson', () => {
     ['a submission is gone', { jobs: [] }, { jobsLost: 1 }],
     ['a submission holds another text', { jobs: [job('x', { digest: 'other' })] }, { jobsLost: 1 }],
     ['one click made two submissions', { jobs: [job('x'), job('y', { digest: 'source x' })] }, { storedTwice: 1 }],
-    ['a worker began one twice', { jobs: [job('x', { taken: 2 })] }, { judgedTwice: 1 }],
+    ['a worker began a job twice', { jobs: [job('x', { taken: 2 })] }, { judgedTwice: 1 }],
     ['a verdict was written twice', { jobs: [job('x', { finished: 2 })] }, { judgedTwice: 1 }],
-    ['one has no verdict', { jobs: [job('x', { outcome: null, finished: 0 })] }, { neverJudged: 1 }],
+    ['a job has no verdict', { jobs: [job('x', { outcome: null, finished: 0 })] }, { neverJudged: 1 }],
     ['the judge failed', { jobs: [job('x'), job('y', { outcome: 'internal-error' })] }, { internalErrors: 1 }],
     ['a correct solution ran out of time', { jobs: [job('x', { outcome: 'exhausted' })] }, { solutionsFailed: 1 }],
   ])('the tally finds a fault if %s', (_where, stored, faults) => expect(faultsWith(stored)).toEqual(faults));

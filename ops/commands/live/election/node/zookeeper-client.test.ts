@@ -1,4 +1,4 @@
-/** What only a broken connection shows of the real client. ops/live/same-answers-zookeeper.test.ts tries its calls. */
+/** What only a broken connection shows of the real client. ../same-answers-zookeeper.test.ts tries its calls. */
 import { expect, onTestFinished, test } from 'vitest';
 import { realServers } from '#ops/commands/live/testing/real-servers.ts';
 import { openRelay } from '#ops/commands/live/testing/relay.ts';
