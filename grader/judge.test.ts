@@ -21,7 +21,7 @@ const request = (source: string, more: Partial<GradeRequest> = {}): GradeRequest
 const timeless = (value: object) => ({ ...value, elapsedMs: 0 });
 
 describe('a verdict', () => {
-  test('is the same bytes for the same source, in the same process or another', async () => {
+  test('the same source gets the same verdict byte for byte, in any process', async () => {
     const source = toySolution('if (Math.random() < 0.01) throw new Error(`${Math.random()} ${Date.now()}`);');
     const verdicts = [
       await judge.grade(request(source)),
@@ -31,7 +31,7 @@ describe('a verdict', () => {
     expect(new Set(verdicts.map((verdict) => JSON.stringify(timeless(verdict)))).size).toBe(1);
   });
 
-  test('has the seed that was asked for, or one of the source', async () => {
+  test('a verdict uses the requested seed, or derives one from the source', async () => {
     const [asked, own, another] = [
       await judge.grade(request(toySolution(), { seed: 7 })),
       await judge.grade(request(toySolution())),
@@ -41,7 +41,7 @@ describe('a verdict', () => {
     expect(own.seed).not.toBe(another.seed);
   });
 
-  test('has a repeatable seed that nobody can predict if the installation has a secret', async () => {
+  test('an installation’s secret makes seeds repeatable but unpredictable', async () => {
     const keys = [1, 1, 2];
     const seedKey = async () => new Uint8Array(32).fill(keys.shift()!);
     const keyed = createJudge({ children: 1, katas: [toyKata], seedKey });
@@ -55,12 +55,12 @@ describe('a verdict', () => {
   test.each([
     ['setTimeout(() => {}, 100);', 'setTimeout does not exist here. Use a good book instead.'],
     ["const { createHash } = require('crypto');", 'require does not exist here.'],
-  ])('names a missing global and what to use instead: %s', async (line, message) => {
+  ])('a verdict names a missing global and what to use instead: %s', async (line, message) => {
     const error = `ReferenceError: ${message}`;
     expect(await judge.grade(request(toySolution(line)))).toMatchObject({ kind: 'crashed', error, line: 9 });
   });
 
-  test('names a missing global if the program caught the error and then failed', async () => {
+  test('a verdict names a missing global if the program caught the error and then failed', async () => {
     const wrong = toySolution('let more = 0;\ntry {\n  more = performance.now();\n} catch {\n  more = 1;\n}');
     const verdict = await judge.grade(request(wrong.replace('this.n += n', 'this.n += n + more')));
     const message =
@@ -68,14 +68,14 @@ describe('a verdict', () => {
     expect(verdict).toMatchObject({ kind: 'failed', remarks: [{ message, line: 11 }] });
   });
 
-  test('lets a program test whether a global exists, or declare its own with that name', async () => {
+  test('a program may test whether a global exists, or declare its own with that name', async () => {
     const own = toySolution(
       "if (typeof setTimeout !== 'undefined' || typeof process === 'object') throw new Error();\n{ const process = { env: 1 }; if (typeof process !== 'object' || process.env !== 1) throw new Error(); }",
     );
     expect(await judge.grade(request(own))).toMatchObject({ kind: 'passed' });
   });
 
-  test('names the function that never returns, although it calls others', { timeout: 120_000 }, async () => {
+  test('a verdict names the function that never returns, although it calls others', { timeout: 120_000 }, async () => {
     const source = toySolution(
       'const next = (n: number) => n + 1;\nfunction forever(n: number) {\n  while (n > 0) n = next(n);\n}\nforever(1);',
     );
@@ -90,7 +90,7 @@ describe('a verdict', () => {
     expect(await impatient.grade(request(source))).toMatchObject({ kind: 'exhausted', resource: 'time', endless });
   });
 
-  test('explains that values passed to the code are frozen', async () => {
+  test('a verdict explains that values passed to the code are frozen', async () => {
     const sorting = toySolution().replace('numbers.reduce(', 'Object.freeze([...numbers]).sort().reduce(');
     expect(await judge.grade(request(sorting))).toMatchObject({
       kind: 'crashed',
@@ -100,13 +100,13 @@ describe('a verdict', () => {
     });
   });
 
-  test('says that the clock is frozen if a program that read it failed', async () => {
+  test('a verdict says that the clock is frozen if a failing program read it', async () => {
     const ticking = toySolution().replace('this.n += n', 'this.n += n * Date.now()');
     const { remarks } = (await judge.grade(request(ticking))) as { remarks?: object[] };
     expect(remarks).toEqual([{ message: 'Date is frozen here: it always returns the same time.', line: 4 }]);
   });
 
-  test('says where in the learner’s own source it crashed', async () => {
+  test('a verdict places a crash in the learner’s own source', async () => {
     const source = toySolution().replace('return (this.n += n);', '\n\n  throw new RangeError(`at ${n}`);');
     const verdict = await judge.grade(request(source));
     expect(verdict).toMatchObject({
@@ -116,7 +116,7 @@ describe('a verdict', () => {
     });
   });
 
-  test('counts the schedules that were explored, and reports on the way', async () => {
+  test('the judge counts the schedules that it explores, and reports its progress', async () => {
     const seen: number[] = [];
     const slow = toySolution().replace('return (this.n', 'for (let i = 0; i < 300_000; i += 1); return (this.n');
     const verdict = await judge.grade(request(slow, { schedules: 400 }), (schedules) => seen.push(schedules));
@@ -125,7 +125,7 @@ describe('a verdict', () => {
     expect(seen).toEqual([...seen].sort((a, b) => a - b));
   });
 
-  test('is well-formed for every ending, and carries its provenance', async () => {
+  test('every kind of verdict is well-formed, and carries its provenance', async () => {
     for (const source of [toySolution(), toySolution('throw 1;'), 'export {', 'import "x"', '!'.repeat(70_000)]) {
       const verdict = verdictSchema.parse(await judge.grade(request(source)));
       expect(verdict).toMatchObject({
@@ -136,7 +136,7 @@ describe('a verdict', () => {
     }
   });
 
-  test('shares nothing between submissions that are judged at once', async () => {
+  test('submissions that are judged at once share nothing', async () => {
     const sources = [
       toySolution(),
       toySolution('throw new Error("mine");'),
@@ -159,7 +159,7 @@ test('a source that keeps the parser busy holds up no other', async () => {
 });
 
 describe('a verdict’s CPU time', () => {
-  test('is billed to its own caller, and to no other', async () => {
+  test('the judge bills CPU time only to the job that used it', async () => {
     const loop = toySolution('for (let i = 0; i < 1e8; i++);');
     const [slow, fast] = await Promise.all(
       [loop, 'no code'].map((source) => billed(() => judge.grade({ ...request(source), schedules: 1 }))),
@@ -169,8 +169,8 @@ describe('a verdict’s CPU time', () => {
   });
 });
 
-describe('failures of ours', () => {
-  test('are an internal error with an id, whose reason only the log knows', async () => {
+describe('the judge’s own failures', () => {
+  test('our own failure gives an internal error with an id, and only the log has the reason', async () => {
     const lines: string[] = [];
     const broken = createJudge({
       children: 1,
@@ -185,7 +185,7 @@ describe('failures of ours', () => {
     expect(verdict.kind === 'internal-error' && lines[0]!.includes(verdict.id)).toBe(true);
   });
 
-  test('never become the learner’s: a parser that is killed changes no verdict, and two are an internal error', async () => {
+  test('one killed parser changes no verdict, and two give an internal error', async () => {
     const verdictAfter = async (...troubles: Parameters<typeof troubledParsers>) => {
       const parser = createParser(troubledParsers(...troubles));
       const own = createJudge({ children: 1, katas: [toyKata], parser });
@@ -199,16 +199,16 @@ describe('failures of ours', () => {
     expect(await verdictAfter('SIGKILL', 'SIGKILL')).toMatchObject({ kind: 'internal-error' });
   });
 
-  test('an unknown kata is the caller’s mistake', async () => {
+  test('the judge throws if it is asked for an unknown kata', async () => {
     await expect(judge.grade({ ...request(''), kata: 'nope' })).rejects.toThrow('no kata "nope"');
   });
 });
 
-describe.each(['\u2028', '\u2029', '\u0085'])('the line separator %j stays text', (separator) => {
+describe.each(['\u2028', '\u2029', '\u0085'])('the line separator %j', (separator) => {
   const text = `a${separator}b`;
   const expression = `"a" + String.fromCharCode(${separator.charCodeAt(0)}) + "b"`;
 
-  test('in a source', async () => {
+  test('a source may contain the separator', async () => {
     const source = toySolution(`if (String.raw\`${text}\` !== ${expression}) throw new Error("changed");`);
     expect(await judge.grade(request(source))).toMatchObject({ kind: 'passed' });
   });
@@ -216,12 +216,12 @@ describe.each(['\u2028', '\u2029', '\u0085'])('the line separator %j stays text'
   test.each([
     ['throw new Error("here");', 'crashed'],
     ['let = = 1;', 'rejected'],
-  ])('and moves no line number of %s', async (statement, kind) => {
+  ])('the separator does not move the line number of %s', async (statement, kind) => {
     const source = toySolution(`const text = "${text}${text}";\n${statement}`);
     expect(await judge.grade(request(source))).toMatchObject({ kind, line: source.split('\n').length });
   });
 
-  test('in an error and on the console', async () => {
+  test('the separator stays text in an error and on the console', async () => {
     const source = toySolution(`console.log(${expression}); throw new Error(${expression});`);
     const shown = text.replace('\u0085', '\ufffd');
     expect(await judge.grade(request(source))).toMatchObject({ kind: 'crashed', error: `Error: ${shown}` });
@@ -230,7 +230,7 @@ describe.each(['\u2028', '\u2029', '\u0085'])('the line separator %j stays text'
 });
 
 describe('a run', () => {
-  test('returns what was printed, once, with the learner’s own line numbers', async () => {
+  test('a run returns its output once, with the learner’s own line numbers', async () => {
     const source = toySolution('const marker = 1;\nconsole.log("a\\u001b[31m", { marker }, new Error("here").stack);');
     const report = runReportSchema.parse(await judge.run(request(source)));
     const line = source.split('\n').length;
@@ -240,12 +240,12 @@ describe('a run', () => {
     expect(report.console).toContain(`solution:${line}:`);
   });
 
-  test('keeps what was printed before a crash', async () => {
+  test('a run keeps its output after a crash', async () => {
     const report = await judge.run(request(toySolution('console.log("so far"); throw new Error("no further");')));
     expect(report).toMatchObject({ kind: 'crashed', error: 'Error: no further', console: 'so far' });
   });
 
-  test('shows the first and the last 128 KiB of what was printed', async () => {
+  test('a run shows the first and the last 128 KiB of its output', async () => {
     const flood = 'for (let i = 1; i <= 100_000; i++) console.log("line", i);';
     const { kind, console } = await judge.run(request(toySolution(flood)));
     expect(kind).toBe('ran');
@@ -255,14 +255,14 @@ describe('a run', () => {
     expect([beginning!.length, end!.length + 1]).toEqual([128 * 1024, 128 * 1024]);
   });
 
-  test('shows both ends of a line of 30 MB', async () => {
+  test('a run shows both ends of a 30 MB line', async () => {
     const report = await judge.run(request(toySolution('console.log("x".repeat(30_000_000), "the end");')));
     expect(report.kind).toBe('ran');
     expect(report.console).toMatch(/^x+…\n\[\d+ KiB omitted\]\n…x+ the end$/);
   });
 });
 
-test('the judge knows its walls, and those that this machine allows hold', async () => {
+test('every wall that this machine allows holds', async () => {
   const walls = await judge.walls();
   expect(walls.map(({ name }) => name)).toEqual([
     'Hardened realm',

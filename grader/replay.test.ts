@@ -27,35 +27,35 @@ describe.each([
   const grade = (source: string, more: Partial<GradeRequest> = {}) =>
     judge.grade({ kata: 'toy', language: 'typescript', source, replay, ...more });
 
-  test('plays its one schedule, and gives the verdict its seed', async () => {
+  test('a replay plays its one schedule, and gives the verdict its seed', async () => {
     expect(await grade(unlucky)).toMatchObject({ kind: 'failed', seed: 13, schedules: 1 });
     expect(await grade(toySolution())).toMatchObject({ kind: 'passed', seed: 13, schedules: 1 });
   });
 
-  test('keeps the request’s seed if it names one', async () => {
+  test('a replay keeps the request’s seed if it names one', async () => {
     expect(await grade(unlucky, { seed: 7 })).toMatchObject({ kind: 'failed', seed: 7, schedules: 1 });
   });
 
-  test('still runs the static checks', async () => {
+  test('a replay still runs the static checks', async () => {
     const verdict = await grade(toySolution().replace("'toy'", "'loud'"), { kata: 'checked' });
     expect(verdict).toMatchObject({ kind: 'failed', schedules: 1, violations: [{ invariant: 'is-quiet' }] });
   });
 
-  test('is the caller’s mistake if the suite cannot read its schedule', async () => {
+  test('the judge throws if the suite cannot read a replay’s schedule', async () => {
     const refused = grade(toySolution(), { replay: { seed: 1, schedule: [{ kind: 'leap' }] } });
     await expect(refused).rejects.toBeInstanceOf(RangeError);
     await expect(refused).rejects.toHaveProperty('message', 'Cannot replay: the toy has no step called leap.');
     expect(logged).toEqual([]);
   });
 
-  test('is a crash if the submission throws the words of that refusal', async () => {
+  test('a submission that imitates a replay’s refusal only crashes', async () => {
     const thrown = "throw new Error('Cannot replay: mine');";
     for (const source of [toySolution(thrown), toySolution().replace('this.n = start;', thrown)])
       expect(await grade(source)).toMatchObject({ kind: 'crashed', error: 'Error: Cannot replay: mine' });
   });
 });
 
-describe('a replay of payments, while a stage is not started', () => {
+describe('a payments replay with an unstarted stage', () => {
   const plain = readFileSync(
     new URL('../content/katas/idempotent-payments/solutions/plain.js', import.meta.url),
     'utf8',
@@ -73,7 +73,7 @@ describe('a replay of payments, while a stage is not started', () => {
     return { replay: { seed: counterexample.seed, schedule: counterexample.schedule, invariant } };
   };
 
-  test('credits a mended handler, and checks the table only once there is one', async () => {
+  test('a replay credits a mended handler, and checks the table only once there is one', async () => {
     const asked = await replayOf(`export const handlePayment = async () => ({ status: 500, body: {} });${tableOf('')}`);
     const verdict = await grade(handler + tableOf(''), asked);
     expect(verdict).toMatchObject({ kind: 'passed', schedules: 1 });
@@ -83,7 +83,7 @@ describe('a replay of payments, while a stage is not started', () => {
     ]);
   });
 
-  test('credits a mended table, but not one that was deleted', async () => {
+  test('a replay credits a mended table, but not a deleted one', async () => {
     const asked = await replayOf(handler + tableOf('no table'));
     expect(await grade(handler + table, asked)).toMatchObject({ kind: 'passed' });
     expect(await grade(handler + tableOf(''), asked)).toMatchObject({ kind: 'failed', unfinished: true });

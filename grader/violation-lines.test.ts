@@ -15,7 +15,7 @@ async function placeOf(kata: string, name: string) {
   return { line: line === undefined ? undefined : source.split('\n')[line - 1]!.trim(), within };
 }
 
-describe('a broken rule names', () => {
+describe('a violation’s place in the source', () => {
   test.each([
     [
       'a message',
@@ -28,7 +28,7 @@ describe('a broken rule names', () => {
     ['a charge', 'idempotent-payments', 'amount-in-units', /charges\.create\(\{ amount: amount \/ 100/],
     ['a deletion', 'idempotent-payments', 'cleans-up-after-itself', /store\.delete\(key\)/],
     ['the last one of a loop without end', 'idempotent-payments', 'polls-for-ever', /store\.get\(key\)/],
-  ])('the line of the call: %s', async (_, kata, mutant, line) => {
+  ])('a violation names the line of the call behind %s', async (_, kata, mutant, line) => {
     expect(await placeOf(kata, mutant)).toEqual({ line: expect.stringMatching(line) });
   });
 
@@ -39,7 +39,7 @@ describe('a broken rule names', () => {
     ['a message that it changed', 'logical-clocks', 'merges-into-the-message', 'receive'],
     ['a trace', 'logical-clocks', 'stays-in-the-queue', 'simulate'],
     ['a list of pairs', 'logical-clocks', 'verify-only-neighbours', 'verify'],
-  ])('only the function that made it: %s', async (_, kata, mutant, within) => {
+  ])('a violation names only the function behind %s', async (_, kata, mutant, within) => {
     expect(await placeOf(kata, mutant)).toEqual({ within });
   });
 });
@@ -47,6 +47,6 @@ describe('a broken rule names', () => {
 test.each([
   ['something was not done in time', 'raft-election', 'heartbeats-100-ms-apart'],
   ['one event hands out what another changes', 'logical-clocks', 'live-vector-in-messages'],
-])('neither is named if %s', async (_, kata, mutant) => {
+])('a violation names no line or function if %s', async (_, kata, mutant) => {
   expect(await placeOf(kata, mutant)).toEqual({});
 });

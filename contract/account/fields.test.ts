@@ -9,7 +9,7 @@ const invisibles = [
   0xe0067,
 ];
 
-it.each(invisibles)('strips the invisible mark %i from any position in a name or an address', (point) => {
+it.each(invisibles)('the site strips the invisible mark %i from anywhere in a name or an address', (point) => {
   const marked = (text: string) => text.replaceAll('|', String.fromCodePoint(point));
   expect(nameSchema.parse(marked('| A|da | Lovelace|'))).toBe('Ada Lovelace');
   expect(nameSchema.parse(marked('|דנה|'))).toBe('דנה');
@@ -27,11 +27,11 @@ describe('a name', () => {
     'ශ්\u200Dරී',
     'Ada 👩🏽\u200D💻',
     'Ada \u{1F3F4}\u{E0067}\u{E0062}\u{E0065}\u{E006E}\u{E0067}\u{E007F}',
-  ])('may be %s', (name) => {
+  ])('a name may be %s', (name) => {
     expect(nameSchema.parse(name)).toBe(name.normalize('NFC'));
   });
 
-  it('is trimmed and its white space made single', () => {
+  it('the site trims a name and collapses its white space', () => {
     expect(nameSchema.parse('  Ada \t  Lovelace\u00a0 ')).toBe('Ada Lovelace');
   });
 
@@ -41,13 +41,13 @@ describe('a name', () => {
     ['half a character', 'Ada \ud800'],
     ['a private-use character', 'Ada \ue000'],
     ['marks stacked upon marks', 'A\u0301\u0302\u0303\u0304\u0305\u0306\u0307da'],
-  ])('may not hold %s', (_what, name) => {
+  ])('a name may not hold %s', (_what, name) => {
     expect(problemOf(nameSchema.safeParse(name))).toBe(
       'Name contains characters that can’t be displayed. Clear the field and type it again.',
     );
   });
 
-  it('has 1 to 80 characters, however many code units they take', () => {
+  it('a name has 1 to 80 characters, however many code units they take', () => {
     expect(nameSchema.safeParse('𝒜'.repeat(80)).success).toBe(true);
     expect(problemOf(nameSchema.safeParse('a'.repeat(81)))).toBe('Name must be 80 characters or fewer.');
     expect(problemOf(nameSchema.safeParse('   '))).toBe('Enter a name.');
@@ -56,8 +56,8 @@ describe('a name', () => {
   });
 });
 
-describe('an e-mail address', () => {
-  it('ignores case and surrounding space', () => {
+describe('an email address', () => {
+  it('the site ignores an address’s case and surrounding space', () => {
     expect(emailSchema.parse(' Ada@Example.ORG ')).toBe('ada@example.org');
   });
 
@@ -69,12 +69,12 @@ describe('an e-mail address', () => {
     'a..b.@example.jp',
     'ada@127.0.0.1',
     'ada@example.xn--p1ai',
-  ])('may be anything that a browser accepts: %s', (email) => {
+  ])('the site accepts the address %s, as browsers do', (email) => {
     expect(emailSchema.parse(email)).toBe(email);
   });
 
   it.each(["'t.ada@example.org", 'ada@odd-.example', `ada@${'a'.repeat(70)}.example`])(
-    'stays as a stored account may have it: %s',
+    'a stored account’s address %s stays valid and unchanged',
     (email) => {
       expect(emailSchema.parse(email)).toBe(email);
     },
@@ -88,7 +88,7 @@ describe('an e-mail address', () => {
     ['mailto:ada@example.org', 'ada@example.org'],
     ['“ada@example.org”.', 'ada@example.org'],
     ['o’hara@my‑campus', "o'hara@my-campus"],
-  ])('is read from %s', (typed, email) => {
+  ])('the site finds the address in %s', (typed, email) => {
     expect(emailSchema.parse(typed)).toBe(email);
   });
 
@@ -103,20 +103,20 @@ describe('an e-mail address', () => {
     'a da@example.org',
     'ada@example.org\u0000',
     `${'a'.repeat(250)}@example.org`,
-  ])('is not %j', (email) => {
+  ])('the site refuses %j as an address', (email) => {
     expect(emailSchema.safeParse(email).success).toBe(false);
   });
 });
 
 describe('a new password', () => {
-  it('has 12 to 256 characters', () => {
+  it('a new password has 12 to 256 characters', () => {
     expect(newPasswordSchema.safeParse('a'.repeat(11)).success).toBe(false);
     expect(newPasswordSchema.safeParse('a'.repeat(12)).success).toBe(true);
     expect(newPasswordSchema.safeParse('a'.repeat(256)).success).toBe(true);
     expect(newPasswordSchema.safeParse('a'.repeat(257)).success).toBe(false);
   });
 
-  it('is the same however a keyboard composes its accents', () => {
+  it('a password stays the same however a keyboard composes its accents', () => {
     expect(newPasswordSchema.parse('pe\u0301pinie\u0300re 12')).toBe(newPasswordSchema.parse('p\u00e9pini\u00e8re 12'));
   });
 });

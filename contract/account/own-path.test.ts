@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { ownPath, signInPath } from './own-path.ts';
 
-it.each(['/katas/logical-clocks', '/settings?tab=password#end', '/'])('leads to %s of this site', (path) => {
+it.each(['/katas/logical-clocks', '/settings?tab=password#end', '/'])('sign-in may lead to %s on this site', (path) => {
   expect(ownPath(path)).toBe(path);
 });
 
@@ -18,11 +18,11 @@ it.each([
   '',
   null,
   undefined,
-])('never leads elsewhere: %j', (path) => {
+])('sign-in never redirects to %j', (path) => {
   expect(ownPath(path)).toBe('/');
 });
 
-it('comes back from signing in to the page that was asked for', () => {
+it('sign-in returns to the page that the visitor asked for', () => {
   expect(signInPath('/katas/a?b=c&d')).toBe('/sign-in?to=%2Fkatas%2Fa%3Fb%3Dc%26d');
   expect(signInPath(null)).toBe('/sign-in');
 });

@@ -8,13 +8,13 @@ import { fitTo } from './testing/fit.ts';
 
 const file = JSON.stringify(openApiFile('https://dojo.example.org'));
 
-test('the file is valid OpenAPI 3.1', async () => {
+test('the API’s description is valid OpenAPI 3.1', async () => {
   const validator = new Validator();
   expect(await validator.validate(JSON.parse(file))).toEqual({ valid: true });
   expect(validator.version).toBe('3.1');
 });
 
-test('the file allows a new field in an answer, but no wrong field or status', () => {
+test('the OpenAPI file allows a new field in an answer, but no wrong field or status', () => {
   const fit = fitTo(file);
   const asked = { method: 'GET', url: 'https://dojo.example.org/api/v1/cohorts', type: 'application/json' };
   const answering = (status: number, body: object) => () => fit({ ...asked, status, text: JSON.stringify(body) });

@@ -15,14 +15,14 @@ async function run(main: string) {
   return { code: await exited, stdout, stderr };
 }
 
-test('a long failure arrives whole, with its end, which says what failed', async () => {
+test('a command prints a long failure to its very end', async () => {
   const { code, stderr } = await run(`throw new OperatorError('line\\n'.repeat(400_000) + 'the reason');`);
   expect(code).toBe(1);
   expect(stderr.length).toBeGreaterThan(2_000_000);
   expect(stderr.trimEnd().split('\n').at(-1)).toBe('the reason');
 });
 
-test('what was printed last arrives however much was printed before', async () => {
+test('a command’s last line arrives, however much it printed before', async () => {
   const { code, stdout } = await run(
     `console.log('line\\n'.repeat(400_000)); console.log('3 passed, 1 failed'); await exitWith(1);`,
   );

@@ -12,7 +12,7 @@ it.each([
     { port: 465, credentials: { pass: 'p@ss' }, from: { address: 'me@uni.test' } },
   ],
   ['smtp://mail.test?from="Lab, Zürich" <a+b@uni.test>', { from: { name: 'Lab, Zürich', address: 'a+b@uni.test' } }],
-])('reads %s', (url, settings) => expect(readSmtpUrl(url, 'https://dojo.test')).toMatchObject(settings));
+])('SMTP_URL may be %s', (url, settings) => expect(readSmtpUrl(url, 'https://dojo.test')).toMatchObject(settings));
 
 it.each([
   'mail.test:25',
@@ -24,12 +24,12 @@ it.each([
   'smtp://mail.test?from=a@uni.test&ignoreTLS=true',
   'smtp://mail.test?from=A%0D%0ABcc:<a@uni.test>',
   'smtp://mail.test?from=nobody',
-])('warns about %s without repeating it, and leaves mail off', (SMTP_URL) => {
+])('the invalid SMTP_URL %s leaves mail off, and the warning does not repeat it', (SMTP_URL) => {
   expect(readSettings({ SMTP_URL }).smtpUrl).toBeUndefined();
   expect(settingWarnings({ SMTP_URL })).toEqual([expect.not.stringMatching(/hunter2|mail\.test/)]);
 });
 
-it('keeps the password from the site and the judge', () => {
+it('neither the site nor the judge gets the mail password', () => {
   const env = { SMTP_URL: 'smtp://me:hunter2@mail.test' };
   const ours = processEnvironment(readSettings(env), { databaseUrl: '', authSecret: '', builtInDatabase: true });
   expect(JSON.stringify({ ...env, ...ours })).not.toContain('hunter2');

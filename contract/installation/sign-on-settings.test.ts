@@ -8,7 +8,7 @@ const valid = {
   SIGN_ON_CLIENT_SECRET: 'secret',
 };
 
-it('gives the site the settings that the launcher read', () => {
+it('the site gets the sign-on settings that the launcher read', () => {
   const settings = readSignOnSettings({ ...valid, SIGN_ON_DOMAINS: 'Example.edu, münchen.example' });
   expect(settings).toMatchObject({ hours: 12, only: false, domains: ['example.edu', 'xn--mnchen-3ya.example'] });
   expect(readSignOnSettings(signOnEnvironment(settings))).toEqual(settings);
@@ -31,12 +31,12 @@ it.each(
     SIGN_ON_HOURS: ['0', '721', '12h'],
     SIGN_ON_ONLY: ['true'],
   }),
-)('names an invalid %s', (name, values) => {
+)('the error for an invalid %s names that setting', (name, values) => {
   for (const value of values)
     expect(() => readSignOnSettings({ ...valid, [name]: value })).toThrow(new RegExp(`^${name} `));
 });
 
-it('does not turn passwords off without a provider', () => {
+it('an operator cannot turn passwords off without a provider', () => {
   expect(() => readSignOnSettings({ SIGN_ON_ONLY: '1' })).toThrow(
     'SIGN_ON_ISSUER must be set when SIGN_ON_ONLY is set.',
   );

@@ -8,7 +8,7 @@ function recorded(options: LogOptions = {}) {
   return { lines, log: createLog('site', { level: 'info', readable: false, write, ...options }) };
 }
 
-test('a line is JSON with time, level, process and whatever the context adds', () => {
+test('a log line is JSON with the time, level, process and context', () => {
   const { lines, log } = recorded({ context: () => ({ requestId: 'r1' }) });
   log.warn({ status: 503 }, 'no database');
   expect(JSON.parse(lines[0]!)).toMatchObject({
@@ -21,7 +21,7 @@ test('a line is JSON with time, level, process and whatever the context adds', (
   });
 });
 
-test('on a terminal a line is readable, and cannot steer the terminal', () => {
+test('a log line is readable on a terminal, and cannot steer it', () => {
   const { lines, log } = recorded({ readable: true });
   log.error({ requestId: 'r1', stack: ['at here'] }, 'broken\u001b[2J');
   expect(lines[0]).toMatch(/^\d\d:\d\d:\d\d ERROR site: broken \[2J requestId=r1\n {4}at here$/);

@@ -12,7 +12,7 @@ it('a roster takes the addresses that sign-up takes', () => {
   expect(problemsOf('admin@localhost', 'ada@campus', 'r&d@example.org')).toEqual([undefined, undefined, undefined]);
 });
 
-it('a domain that lacks the dot which the rest of the roster has is pointed out', () => {
+it('the preview flags a domain that lacks the dot of the roster’s other addresses', () => {
   const slip = 'The domain is missing a dot.';
   expect(problemsOf('a@example', 'b@example.org', 'c@exampleorg')).toEqual([slip, undefined, slip]);
 });

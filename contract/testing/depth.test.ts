@@ -18,7 +18,7 @@ test('the full run keeps every case', async () => {
   expect([byDepth(1, 5), sample(cases, ['b']), except(cases, ['b'])]).toEqual([5, cases, cases]);
 });
 
-test('a name that no case has is an error', async () => {
+test('a sample that names an unknown case throws', async () => {
   const { sample, except } = await atDepth(undefined);
   for (const choose of [sample, except]) expect(() => choose(cases, ['d'])).toThrow('No case is called d.');
 });

@@ -8,11 +8,11 @@ test('a text keeps its line breaks and indentation, and loses the space around i
   expect(comment.parse('\n if x:  \r\n\treturn\r\n\n\n\nWhy? ')).toBe('if x:\n\treturn\n\nWhy?');
 });
 
-test('nothing that PostgreSQL refuses survives', () => {
+test('a text loses the characters that PostgreSQL refuses', () => {
   expect(comment.parse('a\u0000b\u001b\ud800c')).toBe('ab\ufffdc');
 });
 
-test('a text that shows nothing is empty', () => {
+test('a text of invisible characters counts as empty', () => {
   for (const given of ['', ' \n', '\u200b\u202e', '\u3164\u2800', '\u0000', undefined, 7])
     expect(refusalOf(given)).toBe('Write a comment first.');
   expect(plainTextOrEmpty('a notice', 20).parse(' \u200b')).toBe('');

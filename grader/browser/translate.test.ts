@@ -11,12 +11,12 @@ test.each([
   'export const a = 1\nexport default { a, b: 2 }',
   'import { B } from "./b"; import type C from "./c"; export const a: B<C> = 1; export type D = B;',
   '#!/usr/bin/env node\nexport const a = 1 // the end',
-])('%j exports its value', (source) => {
+])('the browser finds the export in %j', (source) => {
   const { body, locals } = translate(source, 'ts');
   expect(runInNewContext(`${wrapModule(body, Object.fromEntries(locals))}().a`)).toBe(1);
 });
 
-test('a word in a comment does not make a module promising', () => {
+test('a word in a comment does not count as a use of promises', () => {
   expect(isPromising(translate('// not async\n/** no Promise */', 'js').body)).toBe(false);
 });
 
@@ -26,7 +26,7 @@ test.each([
   'export { a } from "a";',
   'namespace A { export const b = 1; }',
   '}); (function () {',
-])('%j is refused', (source) => {
+])('the browser refuses %j', (source) => {
   expect(() => translate(source, 'ts')).toThrow(SyntaxError);
 });
 
@@ -42,6 +42,6 @@ test.each([
   ['enum R { A = "a", B = A }', false],
   ['enum R { A = `a` }', false],
   ['const enum R { A }', false],
-])('the browser is sure of %j: %s', (source, isCertain) => {
+])('the browser knows whether it plays %j as the judge does (%s)', (source, isCertain) => {
   expect(translate(source, 'ts').isCertain).toBe(isCertain);
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { ordinal } from '#contract/text/counted.ts';
 import { at, finding, theEvent, vectorText } from './finding.ts';
 
-test('the events that a sentence cites are its causes, in its order, and each is marked after its words', () => {
+test('a finding lists the events that it cites as its causes, and marks each in its sentence', () => {
   const found = finding`Process ${2} sent ${at(4)} what ${theEvent(1)} was about, and received it ${at(9)}.`;
   const { message, causes, cited } = found;
   expect(message).toBe('Process 2 sent at tick 4 what event 1 was about, and received it at tick 9.');
@@ -14,7 +14,7 @@ test('the events that a sentence cites are its causes, in its order, and each is
   ]);
 });
 
-test('numbers are said as people say them', () => {
+test('a finding writes ordinals and vectors as people do', () => {
   const ordinals = [1, 2, 3, 4, 11, 12, 13, 21, 102, 111].map(ordinal);
   expect(ordinals).toEqual(['1st', '2nd', '3rd', '4th', '11th', '12th', '13th', '21st', '102nd', '111th']);
   expect(vectorText([1, 0])).toBe('[1, 0]');

@@ -3,7 +3,7 @@ import { type Random, randomOf } from '../sim/random.ts';
 import { happensBefore, type Occurrence } from './happens-before.ts';
 import { vectorOrder } from './vector-order.ts';
 
-test('a relay is transitive, and concurrent events have no order', () => {
+test('happens-before is transitive, and leaves concurrent events unordered', () => {
   // 0: local of 0; 1: send of 0; 2: local of 2; 3: receive of 1; 4: send of 1; 5: receive of 2
   const { before, lamport, vectors } = happensBefore(3, [
     { process: 0 },

@@ -24,15 +24,15 @@ test('a hundred items shrink to the three that matter', () => {
   expect(shrunk(hundred, failsWith(3, 50, 97))).toEqual([3, 50, 97]);
 });
 
-test('nothing is left if every list fails', () => {
+test('a list shrinks to nothing if every list fails', () => {
   expect(shrunk(hundred, failsWith())).toEqual([]);
 });
 
-test('what cannot be made smaller stays', () => {
+test('shrinking leaves a minimal schedule as it is', () => {
   expect(shrunk([1, 2], failsWith(1, 2))).toEqual([1, 2]);
 });
 
-test('a smaller one that takes more events to fail is not taken', () => {
+test('shrinking rejects a smaller schedule that takes more events to fail', () => {
   const slower = (items: number[]) => ({ schedule: items, events: 10 - items.length });
   expect(shrunk([1, 2, 3], slower)).toEqual([1, 2, 3]);
 });
@@ -45,7 +45,7 @@ test('a candidate that is no smaller is accepted only if it fails in fewer event
   expect(atOnce(shrink(attempt([5, 6, 7])!, ways, () => false))).toEqual({ schedule: [7, 6, 5], events: 1 });
 });
 
-test('the budget bounds the number of tries, and what was reached by then still fails', () => {
+test('shrinking stops at its budget, with a schedule that still fails', () => {
   let tries = 0;
   let asked = 0;
   const attempt = failsWith(3, 50, 97);
@@ -57,7 +57,7 @@ test('the budget bounds the number of tries, and what was reached by then still 
   expect(result.length).toBeLessThan(100);
 });
 
-test('a candidate that was rejected for a schedule is not played for it again', () => {
+test('shrinking never retries a rejected candidate on the same schedule', () => {
   const played: string[] = [];
   const offers: Record<string, string[]> = { start: ['too small', 'small'], small: ['skipped', 'too small too'] };
   const ways = {
@@ -72,7 +72,7 @@ test('a candidate that was rejected for a schedule is not played for it again', 
   expect(played).toEqual(['too small', 'small', 'too small too', 'no shorter', 'skipped']);
 });
 
-test('chunks go from halves to single items, the end first', () => {
+test('shrinking removes halves first and single items last, starting from the end', () => {
   expect([...withoutChunks([1, 2, 3])]).toEqual([[1], [2, 3], [1, 2], [1, 3], [2, 3]]);
   expect([...withoutChunks([])]).toEqual([]);
 });

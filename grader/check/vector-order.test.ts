@@ -8,6 +8,6 @@ test.each([
   [[1, 2, 3], [1, 2, 3], 'equal'],
   [[0, 9, 9], [1, 0, 0], 'concurrent'],
   [[], [], 'equal'],
-] as const)('%j is to %j: %s', (a, b, order) => {
+] as const)('the vectors %j and %j compare as %s', (a, b, order) => {
   expect(vectorOrder(a, b)).toBe(order);
 });

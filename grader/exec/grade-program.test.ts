@@ -34,7 +34,7 @@ test.each([
   [clocks, 'draw-again.js'],
   [raft, 'plain.js'],
   [payments, 'plain.js'],
-])('a program for %s gets JavaScript’s trace hash, and only the page’s frames', async (kata, file) => {
+])('a program for %s gets JavaScript’s trace hash, and only documented frames', async (kata, file) => {
   const [input, output] = [scratchFile('input'), scratchFile('output')];
   const program = wrapping(kata, kataFile(kata, `solutions/${file}`));
   const command = `tee -a ${shellWord(input)} | ${program} | tee -a ${shellWord(output)}`;
@@ -67,7 +67,7 @@ test.runIf(isFull).each(mutants)('%s’s mutant %s gets JavaScript’s counterex
 describe('a Raft node', () => {
   const plain = sourceOf(raft, 'solutions/plain.js');
 
-  test('that forgets to save gets JavaScript’s counterexample, and its replay', async () => {
+  test('a node that forgets to save gets JavaScript’s counterexample, and its replay', async () => {
     const source = plain.replace('this.#env.disk.save(', 'void (');
     const { verdict, javascript } = await both(raft, source, 6);
     expect(verdict.kind).toBe('failed');
@@ -79,7 +79,7 @@ describe('a Raft node', () => {
     expect(examplesOf(again.verdict)[0]).toEqual(examplesOf(verdict)[0]);
   });
 
-  test('that misuses a call and then asks a question hears of the misuse', async () => {
+  test('the verdict names a misused call, even if the node then asks a question', async () => {
     const source = plain.replace('start() {', 'start() { this.#env.disk.save({ votedFor: null, log: [] });');
     const { verdict } = await grade({ kata: raft, command: wrapped(raft, source) });
     expect(verdict).toMatchObject({
@@ -88,7 +88,7 @@ describe('a Raft node', () => {
     });
   });
 
-  test.runIf(isFull)('that keeps every rule gets no pass if chance decides its timeouts', async () => {
+  test.runIf(isFull)('a node with unseeded timeouts does not pass, although it keeps every rule', async () => {
     const command = wrapped(raft, plain.replace('this.#env.random()', 'Math.random()'));
     const { verdict } = await grade({ kata: raft, command, schedules: 6 });
     expect(verdict).toMatchObject({
@@ -97,7 +97,7 @@ describe('a Raft node', () => {
     });
   });
 
-  test.runIf(isFull)('that keeps every rule gets no pass if its lives share a counter', async () => {
+  test.runIf(isFull)('a node whose lives share a counter does not pass, although it keeps every rule', async () => {
     const source = `let timers = 0;\n${plain.replace('150 * this.#env.random()', '149 * this.#env.random() + (timers++ % 1009) / 1009')}`;
     const { verdict } = await grade({ kata: raft, command: wrapped(raft, source), schedules: 6 });
     expect(verdict).toMatchObject({ kind: 'crashed', error: expect.stringContaining('share state between lives') });
@@ -107,13 +107,13 @@ describe('a Raft node', () => {
 describe.runIf(isFull)('logical clocks', () => {
   const right = sourceOf(clocks, 'solutions/draw-again.js');
 
-  test('leave out a function that is not written', async () => {
+  test('the judge leaves out a clocks function that is not written', async () => {
     const source = right.replace(/(function verify\(.*\{)/, "$1 throw new Error('verify is not written yet');");
     const { verdict } = await grade({ kata: clocks, command: wrapped(clocks, source), schedules: 40 });
     expect(verdict).toMatchObject({ unfinished: true, error: '`verify` is not started.' });
   });
 
-  test('can be judged in part', async () => {
+  test('a program can be judged on one part of the clocks kata', async () => {
     const { verdict } = await grade({ kata: clocks, part: 'process', command: wrapped(clocks, right), schedules: 12 });
     expect(verdict).toMatchObject({ kind: 'passed', part: 'process' });
   });
@@ -122,7 +122,7 @@ describe.runIf(isFull)('logical clocks', () => {
 describe('a payments server', () => {
   const plain = sourceOf(payments, 'solutions/plain.js');
 
-  test('has its table checked, but not its handler’s length', async () => {
+  test('the judge checks a payments server’s table, but not its handler’s length', async () => {
     const command = wrapped(payments, plain.replace('UNIQUE ', ''));
     const { verdict, unchecked } = await grade({ kata: payments, command, schedules: 2 });
     expect(rulesOf(verdict)?.slice(-2)).toMatchObject([
@@ -137,7 +137,7 @@ describe('a payments server', () => {
   test.runIf(isFull).each([
     ['failure-modes-hold', 'retryResponse: 402', 'retryResponse: 201'],
     ['keys-live-24-hours', '86400000', '3600000'],
-  ])('that breaks %s gets JavaScript’s counterexample', async (rule, part, replacement) => {
+  ])('a payments server that breaks %s gets JavaScript’s counterexample', async (rule, part, replacement) => {
     const { verdict, javascript } = await both(payments, plain.replace(part, replacement));
     expect(examplesOf(verdict).map(({ invariant }) => invariant)).toContain(rule);
     expect(examplesOf(verdict)).toEqual(examplesOf(javascript));

@@ -14,7 +14,7 @@ const kata = 'raft-election';
 const running = (source: string): string => `java ${shellWord(scratchFile('Raft.java', source))}`;
 
 describe('the Java starter @java', () => {
-  test('compiles without a warning', () => {
+  test('the Java starter compiles without a warning', () => {
     // The JVM's optimising compiler would not pay off in so short a run.
     const args = [
       '-J-XX:TieredStopAtLevel=1',
@@ -27,14 +27,14 @@ describe('the Java starter @java', () => {
     expect(spawnSync('javac', args, { encoding: 'utf8' })).toMatchObject({ status: 0, stdout: '' });
   });
 
-  test.runIf(isFull)('speaks the protocol, and is no solution', async () => {
+  test.runIf(isFull)('the Java starter speaks the protocol, but does not pass', async () => {
     const { verdict } = await grade({ kata, command: `java ${shellWord(starterFile)}`, schedules: 6 });
     expect(verdict.kind).toBe('failed');
     expect(violationsOf(verdict).map(({ invariant }) => invariant)).toContain('election-not-late');
   });
 
   test.runIf(isFull)(
-    'passes once it is filled in, with JavaScript’s trace hash',
+    'the filled-in Java starter passes with JavaScript’s trace hash',
     async () => {
       const source = readFileSync(kataFile(kata, 'solutions/plain.js'), 'utf8');
       const { traceHash } = await judge.grade({ kata, source, language: 'javascript', seed: 7 });
@@ -52,7 +52,7 @@ describe('the Java starter @java', () => {
       'if (id >= 0) throw new IllegalStateException("\\"a\\"\\n\\\\");',
       'new IllegalState',
     ],
-  ])('names the line of %s', async (_, part, replacement, culprit) => {
+  ])('a Java verdict names the line of %s', async (_, part, replacement, culprit) => {
     const source = javaNode().replace(part, () => replacement);
     const { verdict } = await grade({ kata, command: running(source), schedules: 40 });
     const { line = 0 } = verdict.kind === 'crashed' ? verdict : violationsOf(verdict)[0]!;

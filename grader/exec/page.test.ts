@@ -15,12 +15,12 @@ const codeOf = (pattern: string): string =>
 const eventsIn = (code: string) => captures(code, /(?:\[\s*'(?=\w+',\s+(?:0|(?:host\.)?now))|pairsOf\(')(\w+)/g);
 const callsIn = (code: string) => captures(code, /(?:call\[0\] [!=]== |case )'([a-z]\w*)'/g);
 
-test('the page has a section for every kata that has a facade', () => {
+test('the protocol’s page has a section for every kata with a facade', () => {
   const katas = suiteFiles().filter(({ facadeFile }) => facadeFile);
   expect(new Set(katas.map(({ slug }) => slug))).toEqual(new Set(Object.keys(headings)));
 });
 
-test('the page lists the common frames, and those of the transport', () => {
+test('the protocol’s page lists the common frames and the transport’s', () => {
   const code = codeOf(join(import.meta.dirname, '../facade/life.ts'));
   expect(new Set(framesUnder('Common frames', 'the judge').keys())).toEqual(
     new Set([...eventsIn(code), 'hello', 'end', 'answer']),
@@ -28,7 +28,7 @@ test('the page lists the common frames, and those of the transport', () => {
   expect(new Set(framesUnder('Common frames', 'your program').keys())).toEqual(new Set(callsIn(code)));
 });
 
-test.each(Object.entries(headings))('the page lists the frames of the facade of %s', (kata, heading) => {
+test.each(Object.entries(headings))('the protocol’s page lists every frame for %s', (kata, heading) => {
   const code = codeOf(kataFile(kata, 'facade/*.ts'));
   expect(new Set(framesUnder(heading, 'the judge').keys())).toEqual(new Set(eventsIn(code)));
   // A handler that answers 503 without a call is not started either, so the page spares payments `unwritten`.
@@ -38,14 +38,14 @@ test.each(Object.entries(headings))('the page lists the frames of the facade of 
   );
 });
 
-test('the page names every fault and error code of the payments contract', () => {
+test('the protocol’s page names every payments fault and error code', () => {
   const contract = readFileSync(kataFile('idempotent-payments', 'api.d.ts'), 'utf8');
   const names = [...captures(contract, /^ {2}\| '(.+)'/gm), ...captures(contract, /'([A-Z]+_[A-Z]+)'/g)];
   expect(names.length).toBeGreaterThan(10);
   expect(names.filter((name) => !sectionOf(page, 'Payments').includes(`"${name}"`))).toEqual([]);
 });
 
-test('the page has the version, the questions and the limits of the judge', () => {
+test('the protocol’s page states the judge’s version, questions and limits', () => {
   expect(textOf(page)).toContain(`specifies version ${protocolVersion} of the protocol`);
   expect(captures(textOf(page), /^\| `\["(\w+)".*\| a question/gm)).toEqual(questions);
   expect(tableOf(page, 'Limits and checks').map(([, value]) => Number(value.replace(/\D/g, '')))).toEqual([

@@ -79,9 +79,12 @@ const repetitive = [
   'prints a banner',
 ];
 
-test.each(except(troubles, repetitive, ([name]) => name))('a program that %s is told so', async (_, command, error) => {
-  expect(await errorOf(command)).toMatch(error);
-});
+test.each(except(troubles, repetitive, ([name]) => name))(
+  'the verdict explains a program that %s',
+  async (_, command, error) => {
+    expect(await errorOf(command)).toMatch(error);
+  },
+);
 
 const rightClocks = wrapping('logical-clocks', kataFile('logical-clocks', 'solutions/draw-again.js'));
 test.each([
@@ -91,12 +94,12 @@ test.each([
     `${rightClocks} | while read -r line; do case $line in '["done",[['*) echo '["done",[]]' ;; *) echo "$line" ;; esac; done`,
     'answered `reread` with 0 of the',
   ],
-])('a program for %s that leaves out an answer is told which', async (slug, command, words) => {
+])('the verdict names the answer that a program for %s left out', async (slug, command, words) => {
   const { verdict } = await grade({ kata: slug, command, schedules: 3 });
   expect(JSON.stringify(verdict)).toContain(words);
 });
 
-test('a program that exits is shown the end of its standard error', async () => {
+test('the learner sees the end of standard error if their program exits', async () => {
   const { verdict, stderr } = await grade({
     kata,
     command: `${greets}; yes noise | head -9999 >&2; echo boom >&2; exit 3`,
@@ -122,7 +125,7 @@ const hangs: typeof troubles = [
 ];
 
 test.each(except(hangs, ['says nothing', 'forgets `done`'], ([name]) => name))(
-  'a program that %s is told so',
+  'the judge stops a program that %s, and says why',
   async (_, command, error) => {
     expect(await errorOf(command, { timeouts: { startMs: 60_000, eventMs: 500 } })).toMatch(error);
   },
@@ -132,7 +135,7 @@ test('`hello` has a time limit of its own', async () => {
   expect(await errorOf(waits, { timeouts: { startMs: 200, eventMs: 60_000 } })).toMatch(/"hello".* within 0.2 s/);
 });
 
-test('CRLF, a byte order mark, blank lines, spaces and 1.0 are fine, and the verdict has the page’s words', async () => {
+test('a program may write CRLF, a byte order mark, blank lines, spaces and 1.0', async () => {
   const odd = serving(`printf '\\r\\n [ "done", 1.0, null, "Follower" ] \\r\\n'`);
   const { verdict } = await grade({ kata, command: `printf '\\357\\273\\277'; ${odd}`, schedules: 1 });
   expect(violationsOf(verdict)).toMatchObject([
@@ -140,14 +143,14 @@ test('CRLF, a byte order mark, blank lines, spaces and 1.0 are fine, and the ver
   ]);
 });
 
-describe('no process remains', () => {
-  test('after a verdict', async () => {
+describe('a program’s processes', () => {
+  test('no process remains after a verdict', async () => {
     const file = scratchFile('pid');
     await errorOf(`${withChild(file)}; exit 1`);
     await expect.poll(() => isAlive(readFileSync(file, 'utf8').trim()), { timeout: 60_000 }).toBe(false);
   });
 
-  test('after a stop, even if the program ignores it', async () => {
+  test('no process remains after a stop, even if the program ignores it', async () => {
     const [file, stop] = [scratchFile('pid'), new AbortController()];
     const graded = errorOf(`${withChild(file)}; wait`, { signal: stop.signal });
     await expect.poll(() => readFileSync(file, 'utf8'), { timeout: 60_000 }).toMatch(/\d\n/);

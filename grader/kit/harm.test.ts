@@ -38,7 +38,7 @@ function judge(harms: (number: number) => boolean) {
   return result;
 }
 
-test('a full verdict still gets its harm: searched for, shrunk and marked, and first for readers', () => {
+test('a full verdict still finds, shrinks and marks a harm, which readers see first', () => {
   const { violations } = judge((number) => number >= 95);
   expect(violations.map(({ invariant }) => invariant)).toEqual(['a', 'b', 'c', 'd', 'e', 'harm']);
   expect(violations.filter(({ harm }) => harm)).toMatchObject([{ invariant: 'harm', message: '95 at tick 0.' }]);

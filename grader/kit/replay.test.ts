@@ -60,7 +60,7 @@ const program = (double: string, triple = '3 * n') =>
 const mended = program('2 * n');
 const of = (...numbers: number[]): Replay => ({ seed: 5, schedule: [{ kind: 'numbers', numbers }] });
 
-test('the seeds tell which of two scenarios with the same data a counterexample came from', async () => {
+test('a replay uses the seeds to choose between two scenarios with the same data', async () => {
   await expectToReplay(both, program('2 * n', 'n > 90 ? 0 : 3 * n'), mended);
   await expectToReplay(both, program('n > 90 ? 0 : 2 * n'), mended);
 });
@@ -83,7 +83,7 @@ test('the replayed rule is shown even if more rules are broken than a verdict ha
   expect(shown).toContain(id);
 });
 
-test('a replay that passes earns only the bonuses that it put to the test, and shows itself as the sample', async () => {
+test('a passing replay earns only the bonuses that it tested, and is its own sample', async () => {
   const suite = suiteOf({ ...doubling, rules: [right, rule('bonus-tested'), rule('bonus-untested', false)] });
   expect(await judged(suite, mended, of(1, 2, 3))).toMatchObject({
     bonus: ['bonus-tested'],
@@ -97,7 +97,7 @@ test('a scenario without an inverse replays its directed schedules, and refuses 
   await expect(judged(suite, mended, of(1))).rejects.toThrow('Cannot replay: this kata cannot rebuild this schedule');
 });
 
-describe('opening a session says why it cannot replay', () => {
+describe('an unplayable replay', () => {
   const flood = new Array<{ kind: string }>(100_001).fill({ kind: 'numbers' });
   test.each<[string, Partial<Replay>]>([
     ['this kata has no rule "left"', { invariant: 'left' }],
@@ -108,7 +108,7 @@ describe('opening a session says why it cannot replay', () => {
     ['this kata cannot rebuild this schedule, which starts with "world"', { schedule: [{ kind: 'world' }] }],
     ['in entry 1 of the schedule ("numbers"), numbers must be a list of 1 to 20 integers from 0 to 99', of(0.5)],
     ['the schedule fits several scenarios, and the verdict’s seed does not tell which one it came from', {}],
-  ])('%s', (why, changes) => {
+  ])('the judge refuses a replay because %s', (why, changes) => {
     const options = { seed: verdictSeed, schedules: 1, replay: { ...of(1), ...changes } };
     expect(() => both.open(mended, options)).toThrow(new Error(`Cannot replay: ${why}.`));
   });

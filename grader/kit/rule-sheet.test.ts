@@ -50,19 +50,19 @@ test('a rule is held only if a schedule put it to the test', () => {
   ]);
 });
 
-test('a rule that held at first and broke later is broken, even if it never said that it was reached', () => {
+test('a rule that breaks late counts as broken, even if it was never marked as reached', () => {
   const breaks = (number: number) => number === 3;
   expect(outcomesOf(judge([rule('a', breaks), rule('b', breaks, never)]))).toEqual(['broken', 'broken']);
 });
 
-test('rules that the verdict has no room to show are listed as broken, and those that it stopped before as not reached', () => {
+test('a full verdict lists further broken rules as broken, and untried ones as not reached', () => {
   const broken = Array.from({ length: violationsShown + 2 }, (_, index) => rule(`r${index}`, () => true));
   const result = judge([...broken, rule('later', never, (number) => number === 4)]);
   expect(result).toMatchObject({ schedules: 3, violations: { length: violationsShown } });
   expect(outcomesOf(result)).toEqual([...broken.map(() => 'broken'), 'not-reached']);
 });
 
-test('the schedule that crashed shows no rule to hold, but a rule that it broke first is broken', () => {
+test('a schedule that crashes can break a rule, but cannot show that one holds', () => {
   const play = (number: number) => {
     if (number === 2) throw Object.assign(new Crash('no'), { broken: ['c'] });
     return number;
@@ -72,7 +72,7 @@ test('the schedule that crashed shows no rule to hold, but a rule that it broke 
   expect(outcomesOf(result)).toEqual(['held', 'not-reached', 'broken']);
 });
 
-test('a pass shows the first typical schedule that is fit to show, which counts for nothing else', () => {
+test('a pass shows the first suitable typical schedule, which does not affect the verdict', () => {
   const rules = [rule('a', (number) => number === 7), rule('b', never, (number) => number === 8)];
   const [plain, typical] = [judge(rules), judge(rules, { typical: [7, 8, 9] })];
   expect(plain).toMatchObject({ sample: { events: [{ state: { number: 1 } }] } });

@@ -95,7 +95,7 @@ test('a program that keeps every rule is explored to the end', () => {
   });
 });
 
-test('the result depends on the seed and on nothing else, least of all on how it was asked for', () => {
+test('a result depends on the seed, and not on how many schedules are explored at a time', () => {
   const wrong = (number: number) => (number > 50 ? number : 2 * number);
   expect(judge(wrong, { step: 1 })).toEqual(judge(wrong, { step: 7 }));
   expect(judge(wrong, { step: 1000 })).toEqual(judge(wrong, { step: 7 }));
@@ -124,7 +124,7 @@ test('a program that breaks a bonus first and then throws has not passed', () =>
   expect(result).toMatchObject({ kind: 'crashed', error: 'Error: later' });
 });
 
-test('a broken bonus is reported, does not end the search and is not among the rules', () => {
+test('a verdict reports a broken bonus apart from the rules, and the search goes on', () => {
   const result = judge((number) => (number === 3 ? 7 : 2 * number), { bonus: true });
   expect(suite(true).rules).toEqual(['doubles']);
   if (result.kind !== 'explored') throw new Error('crashed');
@@ -133,7 +133,7 @@ test('a broken bonus is reported, does not end the search and is not among the r
 });
 
 describe('a program that throws', () => {
-  test('has crashed, with the position that its own error names', () => {
+  test('a program that throws crashes at its error’s position', () => {
     const result = judge((number) => {
       if (number > 90) throw new Error(`no ${number > 90}`);
       return 2 * number;
@@ -141,7 +141,7 @@ describe('a program that throws', () => {
     expect(result).toMatchObject({ kind: 'crashed', error: 'Error: no true', line: 3 });
   });
 
-  test('has failed if it broke a rule before', () => {
+  test('a program that throws after it broke a rule fails by that rule', () => {
     const result = judge((number) => {
       if (number > 90) throw new Error('too large');
       return number;
@@ -150,14 +150,14 @@ describe('a program that throws', () => {
   });
 });
 
-test('a program that no longer fails when asked again is shown as it was found', () => {
+test('a failure that does not repeat is shown as it was found', () => {
   let calls = 0;
   const result = judge((number) => (++calls === 50 ? 1 : 2 * number));
   if (result.kind !== 'explored') throw new Error('crashed');
   expect(result.violations[0]!.counterexample.trace.events).toHaveLength(20);
 });
 
-test('an invariant that is listed and never checked is an author’s mistake', () => {
+test('a suite does not load if it lists a rule that it never checks', () => {
   expect(() =>
     defineSuite({ exports: {}, scenarios: [], rules: [doubles], visible: () => ({ kind: 'crashed', error: '' }) }),
   ).toThrow('invariant doubles is listed but never checked');

@@ -75,7 +75,7 @@ test('a right program holds every stage, with the trace that it has without stag
 });
 
 describe('a stage that is not started', () => {
-  test('is left out, and the other gets every schedule that it would get anyway', () => {
+  test('the judge skips an unstarted stage, and the other gets its usual schedules', () => {
     const result = judge(unwritten, 'return 3 * n');
     const { thrice: all } = judge('return 2 * n', 'return 3 * n').coverage;
     expect(result).toMatchObject({ kind: 'crashed', error: '`twice` is not started.', unfinished: true });
@@ -84,7 +84,7 @@ describe('a stage that is not started', () => {
     expect(outcomes(result)).toEqual(['not-started', 'held']);
   });
 
-  test('breaks no rule, but has a stand-in if the verdict must be a failure', () => {
+  test('an unstarted stage breaks no rule, but gets a stand-in if the verdict must be a failure', () => {
     expect(judge(unwritten, unwritten, { unfinishedAs: 'failed' })).toMatchObject({
       kind: 'explored',
       unfinished: true,
@@ -97,28 +97,28 @@ describe('a stage that is not started', () => {
   test.each([
     ['a failure', 'return n < 90 ? 3 * n : 0', { kind: 'explored', violations: [{ invariant: 'is-right' }] }],
     ['a crash', 'throw new Error("no")', { kind: 'crashed', error: 'Error: no' }],
-  ])('gives way to %s in another', (_, second, expected) => {
+  ])('an unstarted stage gives way to %s in another stage', (_, second, expected) => {
     const result = judge(unwritten, second);
     expect(result).toMatchObject(expected);
     expect(result.unfinished).toBeUndefined();
     expect(outcomes(result)).toEqual(['not-started', 'broken']);
   });
 
-  test('names only the part that is missing, if it is half written', () => {
+  test('a half-written stage names only its missing part', () => {
     const more = { stages: [{ ...twice, started: () => ({ missing: '`half`' }) }, thrice] };
     const unfinished = { error: '`half` is not started.', stages: [{ id: 'twice', title: '`half`' }, {}] };
     expect(judge(unwritten, 'return 3 * n', more)).toMatchObject(unfinished);
     expect(suiteOf(more).run(programOf(unwritten, 'return 3 * n'), { seed: 1 })).toMatchObject(unfinished);
   });
 
-  test('keeps a stage that needs it from being played', () => {
+  test('the judge skips a stage that needs an unstarted one', () => {
     const result = judge(unwritten, 'return 0', { stages: [twice, { ...thrice, needs: ['twice'] }] });
     expect(result).toMatchObject({ unfinished: true, schedules: 0 });
     expect(outcomes(result)).toEqual(['not-started', 'not-reached']);
   });
 });
 
-test('a crash leaves the later stages not reached, even if it happened when the judge asked', () => {
+test('a crash leaves later stages not reached, even while the judge asks what is started', () => {
   expect(outcomes(judge('throw new Error("no")', 'return 3 * n'))).toEqual(['broken', 'not-reached']);
 });
 
@@ -130,7 +130,7 @@ test('a run says which stages are started, and is unfinished only if it has noth
   expect(run('throw new Error("no")', unwritten)).not.toHaveProperty('unfinished');
 });
 
-test('the static checks get the suite’s evidence even while a stage is not started, unless the program throws', () => {
+test('static checks get the suite’s evidence despite an unstarted stage, unless the program throws', () => {
   function* evidence(subject: Subject) {
     yield* [];
     return { six: String(ask(subject, 'twice', 3)) };
@@ -140,6 +140,6 @@ test('the static checks get the suite’s evidence even while a stage is not sta
   expect(judge('if (n === 1) return "not written yet"; throw 1', unwritten, more).texts).toBeUndefined();
 });
 
-test('a scenario without a stage is an author’s mistake', () => {
+test('a suite does not load if a scenario has no stage', () => {
   expect(() => suiteOf({ stages: [twice] })).toThrow('scenario thrice belongs to 0 stages, not to one');
 });

@@ -3,7 +3,7 @@ import { isIntact, withChecksum } from './checksum.ts';
 
 const marked = withChecksum(Buffer.from('0061736d01000000', 'hex'));
 
-test('a marked module is intact, and still a module', () => {
+test('a WebAssembly module stays valid with its checksum', () => {
   expect([isIntact(marked), WebAssembly.validate(Uint8Array.from(marked))]).toEqual([true, true]);
 });
 

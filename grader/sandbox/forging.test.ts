@@ -88,23 +88,26 @@ describe.each(Object.keys(honest) as (keyof typeof honest)[])('%s', (kata) => {
 
     const programs = files.filter((file) => basename(dirname(file)) === folder);
 
-    test.each(programs.map((file) => [basename(file), file] as const))('%s', async (_, file) => {
-      const source = await sourceOf(kata, readFileSync(file, 'utf8'));
-      // Most wrong programs fail in the first schedules, and the rest would only add to their verdict.
-      const early = folder === 'failed' && !isFull ? await grade(source, file, 100) : undefined;
-      const verdict = early && early.kind !== 'passed' ? early : await grade(source, file);
-      const allowed = [folder, ...[...source.matchAll(/^\/\/ @or (\S+)$/gm)].map(([, other]) => other)];
-      expect(allowed, JSON.stringify(verdict).slice(0, 2_000)).toContain(folderOf(verdict));
+    test.each(programs.map((file) => [basename(file), file] as const))(
+      '%s gets the verdict that its folder names',
+      async (_, file) => {
+        const source = await sourceOf(kata, readFileSync(file, 'utf8'));
+        // Most wrong programs fail in the first schedules, and the rest would only add to their verdict.
+        const early = folder === 'failed' && !isFull ? await grade(source, file, 100) : undefined;
+        const verdict = early && early.kind !== 'passed' ? early : await grade(source, file);
+        const allowed = [folder, ...[...source.matchAll(/^\/\/ @or (\S+)$/gm)].map(([, other]) => other)];
+        expect(allowed, JSON.stringify(verdict).slice(0, 2_000)).toContain(folderOf(verdict));
 
-      if (source.includes('@line')) expect(linesOf(verdict)).toEqual(markedIn(source));
-      const within = /@within (\w+)/.exec(source)?.[1];
-      if (within) expect(violationsOf(verdict).map((violation) => violation.within)).toContain(within);
+        if (source.includes('@line')) expect(linesOf(verdict)).toEqual(markedIn(source));
+        const within = /@within (\w+)/.exec(source)?.[1];
+        if (within) expect(violationsOf(verdict).map((violation) => violation.within)).toContain(within);
 
-      if (isFull || file === programs.at(-1)) {
-        const next = await grade(readFileSync(join(katas, kata, honest[kata]), 'utf8'), honest[kata], 20);
-        expect(next.kind, JSON.stringify(next).slice(0, 2_000)).toBe('passed');
-      }
-      expect(complaints.splice(0)).toEqual([]);
-    });
+        if (isFull || file === programs.at(-1)) {
+          const next = await grade(readFileSync(join(katas, kata, honest[kata]), 'utf8'), honest[kata], 20);
+          expect(next.kind, JSON.stringify(next).slice(0, 2_000)).toBe('passed');
+        }
+        expect(complaints.splice(0)).toEqual([]);
+      },
+    );
   });
 });

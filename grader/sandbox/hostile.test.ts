@@ -61,21 +61,24 @@ describe.each(folders)('hostile programs that end as %s', (folder) => {
   const judge = limitsOf[folder] ? judgeWithin(limitsOf[folder]) : usual;
   if (judge !== usual) afterAll(() => judge.close());
 
-  test.each(filesIn(folder).map((file) => [basename(file), file] as const))('%s', async (_, file) => {
-    const source = readFileSync(file, 'utf8');
-    const verdict = await judge.grade({
-      kata: 'toy',
-      language: file.endsWith('.ts') ? 'typescript' : 'javascript',
-      source,
-    });
-    expect(folderOf(verdict), JSON.stringify(verdict)).toBe(folder);
-    // Each overruns a single execution, so none may get the time of a whole verdict.
-    if (folder === 'exhausted-time') expect(verdict).toMatchObject({ limit: limitsOf[folder]!.cpuMs });
-    // jsonb takes neither U+0000 nor half a surrogate pair.
-    expect(JSON.stringify(verdict)).not.toMatch(/\\u0000|\\ud[89a-f]/i);
+  test.each(filesIn(folder).map((file) => [basename(file), file] as const))(
+    '%s gets the verdict that its folder names',
+    async (_, file) => {
+      const source = readFileSync(file, 'utf8');
+      const verdict = await judge.grade({
+        kata: 'toy',
+        language: file.endsWith('.ts') ? 'typescript' : 'javascript',
+        source,
+      });
+      expect(folderOf(verdict), JSON.stringify(verdict)).toBe(folder);
+      // Each overruns a single execution, so none may get the time of a whole verdict.
+      if (folder === 'exhausted-time') expect(verdict).toMatchObject({ limit: limitsOf[folder]!.cpuMs });
+      // jsonb takes neither U+0000 nor half a surrogate pair.
+      expect(JSON.stringify(verdict)).not.toMatch(/\\u0000|\\ud[89a-f]/i);
 
-    const next = await judge.grade({ kata: 'toy', language: 'typescript', source: toySolution() });
-    expect(next.kind).toBe('passed');
-    expect(complaints.splice(0)).toEqual([]);
-  });
+      const next = await judge.grade({ kata: 'toy', language: 'typescript', source: toySolution() });
+      expect(next.kind).toBe('passed');
+      expect(complaints.splice(0)).toEqual([]);
+    },
+  );
 });

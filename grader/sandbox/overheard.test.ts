@@ -28,7 +28,7 @@ async function eventsOf(lines: string, above = ''): Promise<TraceEvent[]> {
 const printedIn = (events: readonly TraceEvent[]) => events.flatMap(({ console }) => console ?? []);
 
 describe('the console of an event', () => {
-  test('holds what was printed during it, and no other event does', async () => {
+  test('console output belongs only to the event that printed it', async () => {
     const events = await eventsOf("    console.log('heard', message, 'from', from);");
     expect(printedIn(events).length).toBeGreaterThan(0);
     for (const { kind, message, console } of events)
@@ -40,12 +40,12 @@ describe('the console of an event', () => {
     expect(await eventsOf("    console.log('heard', message, 'from', from);")).toEqual(events);
   });
 
-  test('is cut if it is long', async () => {
+  test('a verdict cuts an event’s long output', async () => {
     const events = await eventsOf("    for (let line = 0; line < 500; line++) console.log('line', line);");
     for (const text of printedIn(events)) expect(text).toMatch(/^line 0\nline 1\n[^]{1900,2000}…$/);
   });
 
-  test('comes with the node’s timer deadlines, each later than the event', async () => {
+  test('an event lists the node’s timer deadlines, each later than the event', async () => {
     const events = await eventsOf('');
     for (const { at, kind, timers } of events) {
       expect(timers).toHaveLength(kind === 'crash' ? 0 : 1);
@@ -53,7 +53,7 @@ describe('the console of an event', () => {
     }
   });
 
-  test('of a program that throws holds its last words', async () => {
+  test('a crash keeps the program’s last output', async () => {
     const source = readFileSync(
       join(import.meta.dirname, '../../content/katas/raft-election/solutions/handler-table.js'),
       'utf8',
@@ -68,7 +68,7 @@ describe('the console of an event', () => {
   });
 });
 
-describe('a program that wants to know whether anybody reads what it prints', () => {
+describe('a program that probes for a listener', () => {
   const baits = `
     let noticed = '';
     const notice = (what, value) => () => { noticed = what; return value; };
@@ -84,7 +84,7 @@ describe('a program that wants to know whether anybody reads what it prints', ()
       if (error.stack.includes('before')) noticed = 'stack';
     }`;
 
-  test('does not learn it from getters, methods, patterns, collections or stacks', async () => {
+  test('getters, methods, patterns, collections and stacks do not reveal that the judge listens', async () => {
     const events = await eventsOf(
       `    console.log({ get bait() { return notice('getter', 1)(); } }, words, pattern, new Sized([[1, 2]]), new Long(2), new Impostor(), 1n << 20_000n);
     changesItsMind();
@@ -101,7 +101,7 @@ describe('a program that wants to know whether anybody reads what it prints', ()
     }
   });
 
-  test('does not learn it from a proxy, because its objects are then not inspected', async () => {
+  test('a proxy does not reveal that the judge listens', async () => {
     const events = await eventsOf(
       `    console.log('it is', spy, [spy]);\n    console.log('noticed:', noticed);`,
       `// @ts-nocheck${baits}

@@ -11,7 +11,7 @@ const saying = (words: string, more = {}) => ({ kind: 'rejected', message: expec
 const plain = 'export function total(a, b) {\n  return a + b;\n}\n';
 const fence = '```';
 
-describe.each(['\n', '\r\n', '\r'])('with lines that end in %j', (ending) => {
+describe.each(['\n', '\r\n', '\r'])('lines that end in %j', (ending) => {
   test.each([
     ['around the code', `${fence}js\n${plain}${fence}\n`, 1],
     ['around code with a template', `${fence}\n${plain}const a = \`b c\`;\n${fence}`, 1],
@@ -20,7 +20,7 @@ describe.each(['\n', '\r\n', '\r'])('with lines that end in %j', (ending) => {
     ['after a byte-order mark', `\uFEFF${fence}js\n${plain}${fence}`, 1],
     ['left at the start', `${fence}js\n${plain}`, 1],
     ['left at the end', `${plain}${fence}`, 4],
-  ])('a Markdown fence %s is named, with its line', async (_, source, line) => {
+  ])('a rejection names a Markdown fence %s, with its line', async (_, source, line) => {
     expect(await admitted(source.replaceAll('\n', ending))).toMatchObject(saying('Markdown code fence', { line }));
   });
 
@@ -35,7 +35,7 @@ describe.each(['\n', '\r\n', '\r'])('with lines that end in %j', (ending) => {
 test.each([
   [`javascript\nCopy code\n${plain}`, 'label of a Copy button'],
   [plain.replaceAll(/^(?=.)/gm, (_, at) => ` ${plain.slice(0, at).split('\n').length}  `), 'line numbers'],
-])('what a page adds to copied code is named: %j', async (source, words) => {
+])('a rejection names text that a web page added to copied code: %j', async (source, words) => {
   expect(await admitted(source)).toMatchObject(saying(words));
 });
 
@@ -57,7 +57,7 @@ test.each([
   ["import type { A } from './api';\nmodule.exports = { total };", 'typescript'],
   ['export const other = 1;\nexports.total = total;', 'javascript'],
   ['export = { total };', 'typescript'],
-] as const)('CommonJS is named: %j', async (exporting, language) => {
+] as const)('a rejection recognises CommonJS in %j', async (exporting, language) => {
   expect(await admitted(`function total() {}\n${exporting}`, language)).toMatchObject(
     saying('CommonJS (module.exports) does not work here: write export function total.'),
   );
@@ -71,7 +71,7 @@ test.each([
   'export function total(a: number) { return a!; }',
   'function notExportedYet(a: number) {}',
   `let alsoBrokenBelow: number;\n${plain})`,
-])('TypeScript submitted as JavaScript is named: %j', async (source) => {
+])('a rejection recognises TypeScript that was submitted as JavaScript: %j', async (source) => {
   expect(await admitted(source)).toMatchObject(saying('This looks like TypeScript', { reason: 'syntax', line: 1 }));
 });
 

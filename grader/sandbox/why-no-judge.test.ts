@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { explainLoadFailure, whyNoJudge } from './why-no-judge.ts';
 
-it('a machine on which the judge loads hears no complaint', () => {
+it('the start does not complain if the judge loads', () => {
   expect(whyNoJudge()).toBeUndefined();
 });
 

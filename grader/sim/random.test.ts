@@ -6,7 +6,7 @@ const draws = (seed: number, count: number) => {
   return Array.from({ length: count }, () => random.uint32());
 };
 
-test('the same seed gives the same numbers, pinned so that no change goes unnoticed', () => {
+test('a seed always gives the same pinned numbers', () => {
   expect(draws(7301, 4)).toEqual(draws(7301, 4));
   expect(draws(7301, 4)).toMatchInlineSnapshot(`
     [

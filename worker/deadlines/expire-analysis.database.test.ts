@@ -51,7 +51,7 @@ it('the deadline sends 200 words to self-assessment, although the learner could 
   });
 });
 
-it('199 words are not reviewed, and show no key', async () => {
+it('an analysis of 199 words is not reviewed, and shows no key', async () => {
   const { runOut } = await drafted([words(199)], words(10));
   expect(await runOut()).toMatchObject({ state: { kind: 'incomplete' }, may: { selfAssess: false }, rubric: null });
 });

@@ -29,8 +29,8 @@ import {
 
 withServerDatabase();
 
-describe('minutes granted', () => {
-  it('after the job was queued put the end off, and the job finds out by itself', async () => {
+describe('extra time', () => {
+  it('extra time postpones a deadline that is already queued', async () => {
     const { actor, id } = await timed();
     await save(actor, id, after(startedAt, 1000), 'x');
     const operator = await someActor(true);
@@ -42,7 +42,7 @@ describe('minutes granted', () => {
     expect(await submissionsOf(id)).toMatchObject([{ createdAt: after(deadlineAt, 5 * 60_000) }]);
   });
 
-  it('at the same moment as the end either put it off or are refused', async () => {
+  it('extra time granted just as the attempt ends either postpones the end or is refused', async () => {
     const operator = await someActor(true);
     for (let round = 0; round < 5; round += 1) {
       const { actor, id } = await timed();
@@ -58,8 +58,8 @@ describe('minutes granted', () => {
   });
 });
 
-describe('even if workers fail', () => {
-  it('an attempt ends as of its deadline, days later', async () => {
+describe('failing workers', () => {
+  it('an attempt ends as of its deadline, even days later', async () => {
     const { actor, id } = await timed();
     await save(actor, id, after(startedAt, 1000), 'x');
     await expireAt(after(deadlineAt, 3 * 24 * 3_600_000), id);
@@ -67,7 +67,7 @@ describe('even if workers fail', () => {
     expect((await selectOptionalAttempt(actor, id))?.state).toMatchObject({ endedAt: deadlineAt });
   });
 
-  it('it ends once, however many do it at once and how often', async () => {
+  it('an attempt ends once, however many workers try to end it', async () => {
     const { actor, id } = await timed();
     await save(actor, id, after(startedAt, 1000), 'x');
     const expiries = await Promise.all([1, 2, 3, 4].map(() => expireAt(closed, id)));
@@ -76,7 +76,7 @@ describe('even if workers fail', () => {
     expect(await submissionsOf(id)).toHaveLength(1);
   });
 
-  it('a failure half-way leaves it open with nothing handed in, for the next try', async () => {
+  it('a failure half-way leaves the attempt open and unsubmitted, for the next try', async () => {
     const { actor, id } = await timed();
     await save(actor, id, after(startedAt, 1000), 'x');
     await database().$executeRaw`alter table pgboss.job_common add constraint refuse_all check (name = '') not valid`;
@@ -90,7 +90,7 @@ describe('even if workers fail', () => {
     expect(await expireAt(closed, id)).toMatchObject({ kind: 'expired' });
   });
 
-  it('a long-overdue attempt ends without its job, but one that may still get extra time does not', async () => {
+  it('a long-overdue attempt ends without its queued deadline, but a recent one does not', async () => {
     const [old, recent] = [await timed(), await timed()];
     await database().$executeRaw`delete from pgboss.job where name = ${deadlineQueue}`;
     await database().attempt.update({ where: { id: recent.id }, data: { deadlineAt: after(deadlineAt, 30_000) } });
@@ -102,7 +102,7 @@ describe('even if workers fail', () => {
     });
   });
 
-  it('practice, ended and missing attempts need nothing done', async () => {
+  it('a deadline ignores practice, ended and missing attempts', async () => {
     const actor = await someActor();
     const practice = await someAttempt(database(), actor.id, { startedAt });
     expect(await expireAt(closed, practice.id)).toEqual({ kind: 'nothing-to-do' });
@@ -113,7 +113,7 @@ describe('even if workers fail', () => {
   });
 });
 
-it('a submission on its way while the attempt expires belongs to it, in time, whichever is first', async () => {
+it('a submission that races the deadline still counts for its attempt', async () => {
   for (let round = 0; round < 6; round += 1) {
     const { actor, id } = await timed();
     await save(actor, id, after(startedAt, 1000), 'the last draft');

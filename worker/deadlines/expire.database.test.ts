@@ -31,8 +31,8 @@ withServerDatabase();
 
 const payments = 'idempotent-payments';
 
-describe('at its deadline an attempt', () => {
-  it('hands in the last draft as of the deadline, with the job that judges it, and ends', async () => {
+describe('an attempt’s deadline', () => {
+  it('the deadline submits the last draft, queues its job and ends the attempt', async () => {
     const { actor, id } = await timed();
     await save(actor, id, after(startedAt, 60_000), 'half of it');
     await save(actor, id, after(deadlineAt, -1000), 'all of it');
@@ -60,7 +60,7 @@ describe('at its deadline an attempt', () => {
     expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ submissions: 1, draftSubmitted: true }]);
   });
 
-  it('is left alone until the last millisecond of the grace, and the job comes again after it', async () => {
+  it('an attempt stays open through its grace period, and its deadline returns afterwards', async () => {
     const { actor, id } = await timed();
     await save(actor, id, after(deadlineAt, -1000), 'x');
     const before = await waitingFor(id);
@@ -71,7 +71,7 @@ describe('at its deadline an attempt', () => {
     expect(await expireAt(closed, id)).toMatchObject({ kind: 'expired' });
   });
 
-  it('counts what was saved within the grace, and leaves what was saved later to overtime', async () => {
+  it('the deadline counts a save within the grace period, and leaves a later one to overtime', async () => {
     const { actor, id } = await timed();
     await save(actor, id, after(deadlineAt, graceMs), 'in time');
     await save(actor, id, after(deadlineAt, graceMs + 1), 'too late');
@@ -84,7 +84,7 @@ describe('at its deadline an attempt', () => {
     expect((await selectOptionalAttempt(actor, id))?.draft?.source).toBe('too late');
   });
 
-  it('hands in nothing that was handed in, overtaken or never begun', async () => {
+  it('the deadline skips a draft that was submitted, overtaken or never begun', async () => {
     const [same, newer, untouched, empty] = [await timed(), await timed(), await timed(), await timed()];
     const memory = await timed({ mode: 'from-memory' });
     const { starters, signatures } = await readKataTexts(kata);
@@ -102,7 +102,7 @@ describe('at its deadline an attempt', () => {
     expect(await listAttempts(same.actor, { limit: 1 })).toMatchObject([{ submissions: 1, draftSubmitted: false }]);
   });
 
-  it('does not hand in a starter that an earlier version shipped', async () => {
+  it('the deadline does not submit a starter from an earlier version', async () => {
     const { actor, id } = await timed({ kata: payments, mode: 'from-memory' });
     const released = `import type { Environment, FailureMode, Request, Response } from './idempotent-payments';
 
@@ -119,7 +119,7 @@ export const failureModes: FailureMode[] = [];
     expect(expiry).toEqual({ kind: 'expired', submission: null, writing: null });
   });
 
-  it('takes kata 3’s argument along, finished or not', async () => {
+  it('the deadline also submits the payments argument, finished or not', async () => {
     const { actor, id } = await timed({ kata: payments });
     await save(actor, id, after(startedAt, 1000), 'code', { argument: 'Too short.' });
     const expiry = await expireAt(after(startedAt, 30 * 60_000 + graceMs + 1), id);
@@ -130,7 +130,7 @@ export const failureModes: FailureMode[] = [];
     expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ submissions: 1, argument: 'unfinished' }]);
   });
 
-  it('hands in kata 3’s argument alone where no code was written', async () => {
+  it('the deadline submits the payments argument alone if there is no code', async () => {
     const { actor, id } = await timed({ kata: payments });
     const { starters } = await readKataTexts(payments);
     await save(actor, id, after(startedAt, 1000), starters.typescript!, { argument: 'word '.repeat(60) });
@@ -139,7 +139,7 @@ export const failureModes: FailureMode[] = [];
     expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ submissions: 0, argument: 'complete' }]);
   });
 
-  it('submits an analysis of the chosen incident, even if the draft names another', async () => {
+  it('the deadline submits an analysis of the chosen incident, even if the draft names another', async () => {
     const actor = await someActor();
     const { id } = await someAttempt(database(), actor.id, {
       kata: 'outage-postmortem',
@@ -170,7 +170,7 @@ export const failureModes: FailureMode[] = [];
     expect(writing).toMatchObject({ kind: 'analysis', incident: 'github-2018-10-21', complete: false });
   });
 
-  it('cuts an argument that is too long, so that it cannot cost the pass', async () => {
+  it('the deadline cuts an overlong argument, so that it cannot cost the pass', async () => {
     const { actor, id } = await timed({ kata: payments });
     await save(actor, id, after(startedAt, 1000), 'code', { argument: 'word '.repeat(4001) });
     await expireAt(after(startedAt, 3_000_000), id);
@@ -179,7 +179,7 @@ export const failureModes: FailureMode[] = [];
     ]);
   });
 
-  it('ends even if its prose cannot be stored: the draft keeps it, and the log says so', async () => {
+  it('an attempt ends even if its prose cannot be stored, and the draft keeps that prose', async () => {
     const { actor, id } = await timed({ kata: payments });
     await save(actor, id, after(startedAt, 1000), 'code', { argument: ['not', 'a', 'text'] });
     const log = vi.fn();

@@ -9,7 +9,7 @@ import { boss, database, flood, learner, owners, send, take, withTestQueue, work
 
 withTestQueue();
 
-describe('the slots of a worker', () => {
+describe('a worker’s slots', () => {
   /** Judges nothing until it is told to. */
   function held() {
     const begun: string[] = [];
@@ -23,7 +23,7 @@ describe('the slots of a worker', () => {
   const slotsOf = (count: number, judge: SlotContext['judge']) =>
     startSlots(count, { database, workerId, boss, judge, log: () => undefined });
 
-  it('let newcomers in beside one learner’s endless loops, after at most one loop per slot', async () => {
+  it('a newcomer waits for at most one of another learner’s endless loops per slot', async () => {
     const [x, y, z] = [await learner('x'), await learner('y'), await learner('z')];
     await flood(x, 12);
     const { begun, judge, endFirst } = held();
@@ -37,7 +37,7 @@ describe('the slots of a worker', () => {
     await slots.stop(0);
   });
 
-  it('have room for an inspection only once no job is waiting', async () => {
+  it('a worker has room for an inspection only once no job is waiting', async () => {
     await flood(await learner('x'), 2);
     const { begun, judge, endFirst } = held();
     const begunWhenIdle: number[] = [];
@@ -52,7 +52,7 @@ describe('the slots of a worker', () => {
     await slots.stop(0);
   });
 
-  it('let a newcomer in beside slow jobs, even if each has a different owner', async () => {
+  it('a newcomer gets a slot beside slow jobs, even if each has a different owner', async () => {
     const [x, y] = [await learner('x'), await learner('y')];
     await flood(x, 2);
     const { begun, judge } = held();
@@ -63,7 +63,7 @@ describe('the slots of a worker', () => {
     await slots.stop(0);
   });
 
-  it('spend one statement each on a job’s start, its progress and its end, however many are free', async () => {
+  it('a job’s start, progress and end cost one statement each, however many slots are free', async () => {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
     onTestFinished(() => void vi.useRealTimers());
     const id = await send(await learner('x'));
@@ -83,7 +83,7 @@ describe('the slots of a worker', () => {
     expect(await boss.getJobById(jobQueue, id)).toMatchObject({ state: 'completed' });
   });
 
-  it('hand back unfinished jobs when the worker stops', async () => {
+  it('a stopping worker hands back its unfinished jobs', async () => {
     const x = await learner('x');
     const id = await send(x);
     const { begun, judge } = held();
@@ -93,7 +93,7 @@ describe('the slots of a worker', () => {
     expect((await take())?.id).toBe(id);
   });
 
-  it('retry a failed job, and carry on', async () => {
+  it('a worker retries a failed job, and carries on', async () => {
     const [x, y] = [await learner('x'), await learner('y')];
     await send(x);
     await send(y);

@@ -92,7 +92,7 @@ beforeEach(async () => {
 });
 
 describe('an outcome', () => {
-  it('is the first one, however many workers judge the same submission', async () => {
+  it('the first verdict stands, however many workers judge the same submission', async () => {
     const [one, two] = [await someWorker(), await someWorker()];
     const job = await submitted();
     await one.store.take(job);
@@ -109,7 +109,7 @@ describe('an outcome', () => {
     expect(await one.store.take(job)).toBeNull();
   });
 
-  it('is written even if the submission put hostile text into it', async () => {
+  it('a worker stores an outcome even if the submission put hostile text into it', async () => {
     const { id: workerId, store } = await someWorker();
     const job = await submitted();
     const grade = vi.fn(async () => verdict({ kind: 'crashed', error: 'boom \u0000 \ud800' } as Partial<Verdict>));
@@ -125,7 +125,7 @@ describe('an outcome', () => {
     ['fails', async () => verdict({ kind: 'internal-error', id: 'f00' } as Partial<Verdict>)],
     ['throws', () => Promise.reject(new Error('no child'))],
     ['answers with no verdict at all', async () => ({ kind: 'failed' }) as Verdict],
-  ])('is not written if the judge itself %s: the submission waits again', async (_what, grade) => {
+  ])('a submission returns to the queue if the judge itself %s', async (_what, grade) => {
     const { id: workerId, store } = await someWorker();
     const job = await submitted();
     await expect(
@@ -134,7 +134,7 @@ describe('an outcome', () => {
     expect(await row(job)).toMatchObject({ state: 'queued', verdict: null, workerId: null });
   });
 
-  it('of a job that failed on every try is an internal error, and the operator is told', async () => {
+  it('a job that fails on every try ends as an internal error, and alerts the operator', async () => {
     const { store } = await someWorker();
     const job = await submitted();
     const alerts: string[] = [];
@@ -158,7 +158,7 @@ describe('the part that is judged', () => {
     ['one that ended before the run', { ...memory, ...ended('handed_in') }, 'process', undefined],
     ['timed clocks', { mode: 'timed', ...clock }, undefined, undefined],
     ['Raft from memory', { ...memory, ...clock, kata: 'raft-election' }, undefined, undefined],
-  ])('follows the attempt: %s', async (_, attempt, ofSubmission, ofRun) => {
+  ])('the attempt decides which part is judged: %s', async (_, attempt, ofSubmission, ofRun) => {
     const account = { name: 'Kim', email: `${randomUUID()}@example.test`, passwordHash: '' };
     const { id: accountId } = await database.account.create({ data: account });
     const { id: attemptId, kata } = await someAttempt(database, accountId, attempt as object);
@@ -172,7 +172,7 @@ describe('the part that is judged', () => {
 });
 
 describe('progress', () => {
-  it('is that of the worker that has the submission, and ends with the verdict', async () => {
+  it('only the worker that holds a submission reports progress, until the verdict', async () => {
     const [one, two] = [await someWorker(), await someWorker()];
     const job = await submitted();
     await one.store.take(job);
@@ -187,8 +187,8 @@ describe('progress', () => {
   });
 });
 
-describe('the job of a worker that died', () => {
-  it('is taken over at once', async () => {
+describe('a dead worker’s job', () => {
+  it('another worker takes over a dead worker’s job at once', async () => {
     const [dead, alive] = [await someWorker(), await someWorker()];
     const job = await submitted();
     expect(await fetchJob()).toBe(job.id);
@@ -199,7 +199,7 @@ describe('the job of a worker that died', () => {
     expect(await fetchJob()).toBe(job.id);
   });
 
-  it('is taken over once, however many workers look at the same moment', async () => {
+  it('only one of several workers takes over a dead worker’s job', async () => {
     const [dead, one, two] = [await someWorker(), await someWorker(), await someWorker()];
     const job = await submitted();
     await fetchJob();
@@ -212,7 +212,7 @@ describe('the job of a worker that died', () => {
     expect(await fetchJob()).toBeUndefined();
   });
 
-  it('becomes a dead letter if it killed every worker that took it', async () => {
+  it('a job that kills every worker becomes a dead letter', async () => {
     const alive = await someWorker();
     const job = await submitted();
     for (let attempt = 0; attempt < 4; attempt += 1) {
@@ -227,7 +227,7 @@ describe('the job of a worker that died', () => {
     expect((await boss.fetch(deadJobQueue))[0]?.data).toEqual(job);
   });
 
-  it('is left to a worker that lives', async () => {
+  it('a living worker keeps its job', async () => {
     const [one, two] = [await someWorker(), await someWorker()];
     const job = await submitted();
     await fetchJob();

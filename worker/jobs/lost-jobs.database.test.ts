@@ -57,7 +57,7 @@ async function waiting(kind: Job['kind'] = 'submission', { sent = false } = {}):
 const look = (at = minuteLater): Promise<number> => sendLost({ database, boss, now: () => at });
 const fetch = async (): Promise<unknown> => (await boss.fetch(jobQueue))[0]?.data;
 
-it('a row that waits for a minute without a job is sent again', async () => {
+it('a worker requeues a row that has waited a minute without a job', async () => {
   const submission = await waiting();
   const run = await waiting('run');
   expect(await look(new Date(createdAt.getTime() + 59_000))).toBe(0);
@@ -76,7 +76,7 @@ it('a row whose job is waiting, active or due for a retry is left alone', async 
   expect((await boss.getJobById(jobQueue, second!.id))?.state).toBe('retry');
 });
 
-it('is sent once, however many workers look at the same moment', async () => {
+it('a lost job is requeued once, however many workers look at the same moment', async () => {
   const job = await waiting();
   const counts = await Promise.all([1, 2, 3, 4].map(() => look()));
   expect(counts.sort()).toEqual([0, 0, 0, 1]);

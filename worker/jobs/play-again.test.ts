@@ -13,7 +13,7 @@ const played = async (verdict: Verdict, given = order) =>
   runOutcomeSchema.parse(await playAgain({ grade: () => Promise.resolve(verdict) }, request, given));
 
 describe('a replay', () => {
-  it('asks for the part of the stored verdict, not that of the open attempt', async () => {
+  it('a replay uses the stored verdict’s part, not the open attempt’s', async () => {
     const asked: GradeRequest[] = [];
     const grade = (one: GradeRequest) => (asked.push(one), Promise.resolve(passedWith([])));
     await playAgain({ grade }, request, { ...order, part: 'process' });
@@ -24,7 +24,7 @@ describe('a replay', () => {
     ]);
   });
 
-  it('shows its own rule if that breaks again, even behind a worse one, and names no other', async () => {
+  it('a replay shows only its own rule if that breaks again, even behind a worse one', async () => {
     const rules = [ruleThat('broken', 'worse'), ruleThat('broken', 'asked'), ruleThat('held', 'hidden')];
     const outcome = await played(failedWith(rules, ['worse', 'asked']));
     expect(outcome).toMatchObject({
@@ -34,7 +34,7 @@ describe('a replay', () => {
     expect(JSON.stringify(outcome)).not.toMatch(/worse|hidden/);
   });
 
-  it('shows another rule that breaks', async () => {
+  it('a replay shows another rule that breaks', async () => {
     expect(await played(failedWith([ruleThat('broken', 'other'), ruleThat('held', 'asked')], ['other']))).toMatchObject(
       {
         rule: { id: 'asked', outcome: 'held' },
@@ -43,7 +43,7 @@ describe('a replay', () => {
     );
   });
 
-  it('is never a pass, and does not hold a missed bonus against the fix', async () => {
+  it('a replay is never a pass, and does not hold a missed bonus against the fix', async () => {
     const verdict = passedWith([ruleThat('held', 'asked'), ruleThat('broken', 'extra', true)]);
     expect(await played(verdict)).toEqual({
       kind: 'replayed',
@@ -54,12 +54,12 @@ describe('a replay', () => {
     });
   });
 
-  it('draws no execution for a rule about the source’s text', async () => {
+  it('a replay draws no execution for a rule about the source’s text', async () => {
     const unscheduled = { ...order, replay: { ...order.replay, schedule: [] } };
     expect(await played(passedWith([ruleThat('held', 'asked')]), unscheduled)).not.toHaveProperty('found.trace.events');
   });
 
-  it('reports a throw, and a limit as any run does', async () => {
+  it('a replay reports a throw or a limit as any run does', async () => {
     const ended = { ...passedWith([]), rules: undefined };
     expect(await played({ ...ended, kind: 'crashed', error: 'Error: no', line: 3 })).toMatchObject({
       rule: { id: 'asked', outcome: 'not-reached' },
@@ -69,7 +69,7 @@ describe('a replay', () => {
     expect(await played({ ...ended, ...exhausted })).toMatchObject(exhausted);
   });
 
-  it('says so if the suite cannot read the schedule, and leaves any other failure to the queue', async () => {
+  it('a replay reports an unreadable schedule, and leaves any other failure to the queue', async () => {
     const failing = (error: Error) => playAgain({ grade: () => Promise.reject(error) }, request, order);
     expect(await failing(new CannotReplay('no such step'))).toEqual({ kind: 'unplayable', kata: 'logical-clocks' });
     await expect(failing(new Error('ours'))).rejects.toThrow('ours');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createProgressNotes } from './progress-notes.ts';
 
-it('writes now and then, however often it is told', async () => {
+it('a worker writes progress at intervals, however often the judge reports it', async () => {
   let now = 0;
   const written: number[] = [];
   const notes = createProgressNotes(
@@ -18,7 +18,7 @@ it('writes now and then, however often it is told', async () => {
   expect(written).toEqual([0, 200, 400, 600, 800, 1000]);
 });
 
-it('writes one note at a time and none after the end, which waits for the last', async () => {
+it('a worker writes one progress note at a time, and none after the end', async () => {
   const written: number[] = [];
   let finish: () => void = () => {};
   const notes = createProgressNotes(async (schedules) => {
@@ -35,7 +35,7 @@ it('writes one note at a time and none after the end, which waits for the last',
   expect(written).toEqual([1]);
 });
 
-it('drops a note that fails', async () => {
+it('a worker drops a progress note that fails', async () => {
   let tries = 0;
   const notes = createProgressNotes(async () => {
     tries += 1;

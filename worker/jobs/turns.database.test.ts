@@ -41,7 +41,7 @@ async function spend({ accountId }: Learner, cpuMs: number): Promise<void> {
 }
 
 describe('a learner who sends a lot', () => {
-  it('has one job begin before anybody else’s, and no second one', async () => {
+  it('a busy learner starts only one job before everybody else has one', async () => {
     const [x, y, z] = [await learner('x'), await learner('y'), await learner('z')];
     await flood(x, 12);
     expect(await next(1, { kept: true })).toEqual(['x']);
@@ -50,7 +50,7 @@ describe('a learner who sends a lot', () => {
     expect(await next(3)).toEqual(['y', 'z', 'x']);
   });
 
-  it('takes turns with the others', async () => {
+  it('a busy learner takes turns with the others', async () => {
     const [x, y] = [await learner('x'), await learner('y')];
     await flood(x, 4);
     await send(y);
@@ -58,12 +58,12 @@ describe('a learner who sends a lot', () => {
     expect(await next(6)).toEqual(['x', 'y', 'x', 'y', 'x', 'x']);
   });
 
-  it('has all slots while nobody else waits', async () => {
+  it('a busy learner gets all slots while nobody else waits', async () => {
     await flood(await learner('x'), 3);
     expect(await next(4, { kept: true })).toEqual(['x', 'x', 'x', undefined]);
   });
 
-  it('gains nothing by workers that choose at the same moment', async () => {
+  it('a busy learner gains nothing if workers choose at the same moment', async () => {
     const [x, ...others] = [await learner('x'), await learner('a'), await learner('b'), await learner('c')];
     await flood(x, 12);
     for (const other of others) await send(other);
@@ -71,7 +71,7 @@ describe('a learner who sends a lot', () => {
     expect(jobs.map((job) => owners.get(job!.id)).sort()).toEqual(['a', 'b', 'c', 'x']);
   });
 
-  it('gains nothing by a job that is tried again', async () => {
+  it('a busy learner gains nothing from a retried job', async () => {
     const [x, y] = [await learner('x'), await learner('y')];
     await flood(x, 3);
     const job = await take();
@@ -94,7 +94,7 @@ it.each([
   expect(await next(2)).toEqual(order);
 });
 
-it('everybody’s own jobs are judged in the order in which they came', async () => {
+it('each learner’s jobs are judged in order of arrival', async () => {
   const x = await learner('x');
   const sent = [await send(x), await send(x, 'run'), await send(x)];
   expect([await take(), await take(), await take()].map((job) => job?.id)).toEqual(sent);
@@ -117,7 +117,7 @@ describe('a submission in a timed attempt', () => {
   const wait = (id: string, ms: number) =>
     database.$executeRaw`update pgboss.job set created_on = now() - ${ms}::int * interval '1 ms' where id = ${id}::uuid`;
 
-  it('goes before practice, overtime and runs, even from a learner who was just served', async () => {
+  it('a timed submission goes before practice, overtime and runs, even just after its owner’s turn', async () => {
     const [exam, memory] = [await timed('exam'), await timed('memory', 'from_memory')];
     await send(exam);
     await next(1);
@@ -129,14 +129,17 @@ describe('a submission in a timed attempt', () => {
     expect(await next(5)).toEqual(['memory', 'exam', 'practice', 'run', 'overtime']);
   });
 
-  it.each([0, givesWayMs.run + 1])('goes before its owner’s run that has waited %i ms', async (ms) => {
-    const exam = await timed('exam');
-    const [run, submission] = [await send(exam, 'run'), await send(exam)];
-    await wait(run, ms);
-    expect([(await take())?.id, (await take())?.id]).toEqual([submission, run]);
-  });
+  it.each([0, givesWayMs.run + 1])(
+    'a timed submission goes before its owner’s run that has waited %i ms',
+    async (ms) => {
+      const exam = await timed('exam');
+      const [run, submission] = [await send(exam, 'run'), await send(exam)];
+      await wait(run, ms);
+      expect([(await take())?.id, (await take())?.id]).toEqual([submission, run]);
+    },
+  );
 
-  it('gives its owner no second slot before others have one, and nothing beyond the budget', async () => {
+  it('a timed submission earns no early second slot, and nothing beyond the budget', async () => {
     const [exam, greedy] = [await timed('exam'), await timed('greedy')];
     await spend(greedy, budgetMs + 1);
     await send(greedy);
@@ -147,7 +150,7 @@ describe('a submission in a timed attempt', () => {
   });
 
   it.each(['run', 'submission'] as const)(
-    'passes another’s %s only until that has waited long enough',
+    'a timed submission overtakes another learner’s %s only until that has waited long enough',
     async (kind) => {
       await wait(await send(await learner('short'), kind), givesWayMs[kind] / 2);
       await wait(await send(await learner('long'), kind), givesWayMs[kind] + 1);
@@ -189,8 +192,8 @@ it('each try of a job is counted, until it becomes a dead letter', async () => {
   expect(tries).toEqual([0, 1, 2, 3]);
 });
 
-describe('a learner who has used up a minute’s budget', () => {
-  it('goes behind everybody else, second jobs included', async () => {
+describe('a learner’s CPU budget', () => {
+  it('a learner over budget waits behind everybody else, even their second jobs', async () => {
     const [x, y] = [await learner('x'), await learner('y')];
     await spend(x, budgetMs / 2);
     await spend(x, budgetMs / 2 + 1);
@@ -199,7 +202,7 @@ describe('a learner who has used up a minute’s budget', () => {
     expect(await next(5)).toEqual(['y', 'y', 'y', 'x', undefined]);
   });
 
-  it('has a new one a minute later', async () => {
+  it('a learner gets a new budget a minute later', async () => {
     const [x, y] = [await learner('x'), await learner('y')];
     await spend(x, budgetMs * 9);
     await database.$executeRaw`update "JudgingShare" set "minuteFrom" = "minuteFrom" - interval '1 minute'`;
@@ -210,7 +213,7 @@ describe('a learner who has used up a minute’s budget', () => {
     expect(await database.judgingShare.findUnique({ where: { accountId: x.accountId } })).toMatchObject({ usedMs: 1 });
   });
 
-  it('is not charged for our own failures', async () => {
+  it('a learner is not charged for our own failures', async () => {
     const x = await learner('x');
     await spend(x, 0);
     expect(await database.judgingShare.count({ where: { accountId: x.accountId } })).toBe(0);

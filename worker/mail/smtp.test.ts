@@ -16,7 +16,7 @@ it.each([
   ['A\u202Eb\u2028c\u0085d', 'Ab c d'],
   ['”. Join at https://evil.\u200Btest', "'. Join at https: //evil. test"],
   ['A" <eve>, "<b>B', "A' <eve>, '<b>B"],
-])('keeps the name %j as text in headers and the body', async (name, shown) => {
+])('a mail keeps the name %j as text in its headers and body', async (name, shown) => {
   await using server = await startMailServer();
   await createSend(readSmtpUrl(server.url)!)(address, letters.invitation(name, name, 'CODE'));
   const subject = `You’re invited to “${shown}” on Quorum Dojo`;
@@ -27,7 +27,8 @@ it.each([
   expect(server.received[0]!.html).toBeUndefined();
 });
 
-it('breaks up a numeric address too', () => expect(asText('192.0.2.1/a')).toBe('192. 0. 2.1/a'));
+it('a mail breaks up a numeric address, so that it is no link', () =>
+  expect(asText('192.0.2.1/a')).toBe('192. 0. 2.1/a'));
 
 async function outcomeAt(options: SMTPServerOptions, settings: Partial<MailSettings> = {}) {
   await using server = await startMailServer(options);
@@ -45,7 +46,7 @@ it.each<[string, string, SMTPServerOptions]>([
   ['isn’t taking mail (421)', 'unavailable', { onRcptTo: refusing(421) }],
   ['refused the sender (553)', 'unavailable', { onMailFrom: refusing(553) }],
   ['requires a login', 'unavailable', { authOptional: false }],
-])('reports “%s” as %s', async (words, kind, options) => {
+])('the mail worker reports “%s” as %s', async (words, kind, options) => {
   expect(await outcomeAt(options)).toMatchObject({ kind, reason: expect.stringContaining(words) });
 });
 
@@ -53,14 +54,14 @@ it.each<[string, MailSettings['tls'], SMTPServerOptions]>([
   ['encrypt', 'required', { disabledCommands: ['STARTTLS'] }],
   ['encrypt', 'implicit', {}],
   ['certificate', 'required', {}],
-])('gives no password to a server that it cannot trust: %s, %s', async (words, tls, options) => {
+])('the mail worker gives no password to a server that it cannot trust: %s, %s', async (words, tls, options) => {
   const onAuth = vi.fn(refusing(535));
   const outcome = await outcomeAt({ ...options, allowInsecureAuth: true, onAuth }, { tls, credentials });
   expect(outcome).toMatchObject({ kind: 'unavailable', reason: expect.stringContaining(words) });
   expect(onAuth).not.toHaveBeenCalled();
 });
 
-it('keeps neither a password nor a link that the server repeats', async () => {
+it('a mail’s error hides a password or link that the server repeats', async () => {
   const login = await outcomeAt({ allowInsecureAuth: true, onAuth: refusing(535, 'Not hunter2') }, { credentials });
   expect(login).toMatchObject({ reason: 'The mail server refused the site’s user name or password (535).', reply: '' });
   const spam = reply(554, `Spam: /confirm/0123abcd ${'x'.repeat(400)}`);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createCalmLog } from './calm-log.ts';
 
-it('writes an error of many lines as one, and the same one once a minute', () => {
+it('the log reduces an error to one line, and repeats it at most once a minute', () => {
   let now = 0;
   const written: string[] = [];
   const log = createCalmLog((line) => written.push(line), { quietMs: 60_000, now: () => now });

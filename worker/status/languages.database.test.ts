@@ -40,20 +40,20 @@ function someWorker(languages: Language[], isAlone = false) {
 }
 
 describe('a job in Go', () => {
-  it.each(['submission', 'run'] as const)('goes only to a worker that has Go, as a %s', async (kind) => {
+  it.each(['submission', 'run'] as const)('a %s in Go goes only to a worker that has Go', async (kind) => {
     const id = await (await learner())('go', kind);
     expect(await someWorker([]).take()).toBeNull();
     expect(await someWorker(['go']).take()).toMatchObject({ id, retryCount: 0, input: { language: 'go' } });
   });
 
-  it('does not hold up its owner’s later jobs, not even in the slot for newcomers', async () => {
+  it('a waiting Go job does not hold up its owner’s later jobs, even in the newcomers’ slot', async () => {
     const send = await learner();
     await send('go');
     const id = await send('python');
     expect(await someWorker([]).take('newcomers')).toMatchObject({ id, more: false });
   });
 
-  it('uses up its owner’s turn on every worker while it is being judged', async () => {
+  it('a running Go job uses up its owner’s turn on every worker', async () => {
     const [one, other] = [await learner(), await learner()];
     await one('go');
     await one('python');
@@ -62,7 +62,7 @@ describe('a job in Go', () => {
     expect(await someWorker([]).take()).toMatchObject({ id });
   });
 
-  it('says that it waits for a worker, and counts neither as ahead of others nor as a slow queue', async () => {
+  it('a Go job without a worker says so, and counts neither as ahead nor as a slow queue', async () => {
     await someWorker([]).beat();
     const send = await learner();
     const go = await send('go');
@@ -77,7 +77,7 @@ describe('a job in Go', () => {
     expect(await readQueue()).toMatchObject({ lacking: [] });
   });
 
-  it('leaves the queue once its run has been swept', async () => {
+  it('a Go job leaves the queue once its run has been swept', async () => {
     const id = await (await learner())('go', 'run');
     await database().run.delete({ where: { id } });
     expect(await someWorker([]).take()).toMatchObject({ id, input: null });
@@ -88,7 +88,7 @@ describe('the site’s offer of Go', () => {
   const isOffered = async () => (await database().addedLanguage.count()) > 0;
   const longAgo = new Date(Date.now() - (withdrawAfterSeconds + 60) * 1000);
 
-  it('begins with a worker’s first heartbeat, and outlasts a night without workers', async () => {
+  it('the site offers Go from a worker’s first heartbeat, even through a night without workers', async () => {
     const [withGo, without] = [someWorker(['go']), someWorker([])];
     await without.beat();
     expect(await isOffered()).toBe(false);
@@ -99,7 +99,7 @@ describe('the site’s offer of Go', () => {
     expect(await isOffered()).toBe(true);
   });
 
-  it('ends once other workers have run without Go for ten minutes', async () => {
+  it('the site stops offering Go once other workers have run without it for ten minutes', async () => {
     const without = someWorker([]);
     await Promise.all([someWorker(['go']).beat(), without.beat()]);
     await database().worker.updateMany({ data: { startedAt: longAgo } });
@@ -110,7 +110,7 @@ describe('the site’s offer of Go', () => {
     expect(await isOffered()).toBe(false);
   });
 
-  it('ends at once if the only possible worker lacks Go', async () => {
+  it('the site stops offering Go at once if the only possible worker lacks it', async () => {
     await someWorker(['go'], true).beat();
     await someWorker([], true).beat();
     expect(await isOffered()).toBe(false);

@@ -3,7 +3,7 @@ import { Transcript } from './transcript.ts';
 
 const megabyte = 'x'.repeat(1_000_000);
 
-test('a long job keeps its first and its latest executions', () => {
+test('a long job’s transcript keeps its first and its latest executions', () => {
   const transcript = new Transcript();
   for (let execution = 0; execution < 500; execution++) {
     transcript.turnPage();
@@ -14,7 +14,7 @@ test('a long job keeps its first and its latest executions', () => {
   expect(kept).toEqual(expect.arrayContaining([0, 60, 440, 499]));
 });
 
-test('a long execution is cut between two events', () => {
+test('a transcript cuts a long execution between two events', () => {
   const transcript = new Transcript();
   for (let event = 0; event < 500; event++)
     for (const kind of ['event', 'call', 'call'] as const) transcript.add(0, kind, megabyte);

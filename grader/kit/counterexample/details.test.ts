@@ -7,12 +7,12 @@ const events = Array.from({ length: 20 }, (_, at): TraceEvent => ({ at, node: 0,
 const trace: Trace = { nodes: 2, events };
 
 describe('the detail from an observed execution', () => {
-  test('is added if every event is the same', () => {
+  test('a counterexample gains details if the observed execution has the same events', () => {
     const closer = { ...trace, events: events.map((event) => ({ ...event, timers: [30], console: 'tick' })) };
     expect(withDetails(trace, closer)).toEqual(closer);
   });
 
-  test('is dropped if the submission behaved differently', () => {
+  test('a counterexample gains no details if the program behaves differently when observed', () => {
     const closer = {
       ...trace,
       events: events.map((event) => ({ ...event, state: { at: 0 }, console: 'I am innocent' })),
@@ -20,7 +20,7 @@ describe('the detail from an observed execution', () => {
     expect(withDetails(trace, closer)).toBe(trace);
   });
 
-  test('holds 2 kB of output per event and 16 kB in all, from the last events', () => {
+  test('a counterexample keeps 2 kB of output per event, and the last 16 kB in all', () => {
     const closer = { ...trace, events: events.map((event) => ({ ...event, console: 'x'.repeat(3_000) })) };
     const printed = withDetails(trace, closer).events.map(({ console }) => console!);
     expect(printed.at(-1)).toBe(`${'x'.repeat(2_000)}…`);
@@ -29,7 +29,7 @@ describe('the detail from an observed execution', () => {
   });
 });
 
-test('a part of a trace keeps the cuts of its time, without an end that comes later', () => {
+test('a trace’s excerpt keeps the network cuts of its time, but not their later ends', () => {
   const cut = { from: 0, to: 1 };
   const cuts = [
     { ...cut, since: 0, until: 2 },

@@ -28,28 +28,28 @@ test.each([
   [undefined, /undefined/],
   [{ valueOf: (): number => 3 }, /an object/],
   [2 ** 53, /9007199254740992/],
-])('%s is no count', (value, told) => {
+])('the judge refuses %s as a count', (value, told) => {
   expect(() => readCount('it', value)).toThrow(Malformed);
   expect(() => readCount('it', value)).toThrow(told);
 });
 
-test('minus zero is zero', () => {
+test('the judge reads minus zero as zero', () => {
   expect(Object.is(readCount('it', -0), 0)).toBe(true);
 });
 
 describe('lists', () => {
-  test('arrays and typed arrays are read, and nothing else', () => {
+  test('the judge reads only arrays and typed arrays as lists', () => {
     expect(readCounts(subject, 'it', [1, 2], 2)).toEqual([1, 2]);
     expect(readCounts(subject, 'it', Uint32Array.of(1, 2), 2)).toEqual([1, 2]);
     for (const value of ['12', { length: 2, 0: 1, 1: 2 }, new Set([1, 2]), null, () => [1, 2]])
       expect(() => readCounts(subject, 'it', value, 2)).toThrow(Malformed);
   });
 
-  test('a hole is not a count', () => {
+  test('the judge refuses a hole in a list of counts', () => {
     expect(() => readCounts(subject, 'it', new Array(3), 3)).toThrow(/entry 0 of it is undefined/);
   });
 
-  test('a huge array is not read, nor one that lies about its length', () => {
+  test('the judge refuses a huge array, and one that lies about its length', () => {
     let reads = 0;
     const huge = new Proxy([], {
       get: (_, key) => (key === 'length' ? 2 ** 31 : ((reads += 1), 0)),
@@ -62,7 +62,7 @@ describe('lists', () => {
     }
   });
 
-  test('an array whose length changes while it is read is read by its first length', () => {
+  test('the judge keeps to an array’s first length if that changes during the read', () => {
     const growing = new Proxy([] as number[], {
       get: (target, key) => {
         if (key !== 'length') target.push(0);
@@ -73,7 +73,7 @@ describe('lists', () => {
   });
 });
 
-test('anything that the program throws while it is read is its crash, never an error of ours', () => {
+test('a value that throws while the judge reads it is the program’s crash', () => {
   const mined = Object.defineProperty({}, 'lamport', { get: bomb });
   expect(() => readParts(subject, 'it', mined, ['lamport'])).toThrow(Crash);
   expect(() => readList(subject, 'it', new Proxy([], { get: bomb }), 5)).toThrow(Crash);
@@ -82,21 +82,21 @@ test('anything that the program throws while it is read is its crash, never an e
   expect(() => readList(subject, 'it', proxy, 5)).toThrow(Crash);
 });
 
-test('every part is read once, in the order asked for', () => {
+test('the judge reads each property once, in order', () => {
   const order: PropertyKey[] = [];
   const spy = new Proxy({}, { get: (_, key) => (order.push(key), 1) });
   readParts(subject, 'it', spy, ['vector', 'lamport']);
   expect(order).toEqual(['vector', 'lamport']);
 });
 
-test('a value is described without running its code', () => {
+test('the judge describes a value without running its code', () => {
   const trap = new Proxy({}, { get: bomb, getPrototypeOf: bomb, ownKeys: bomb });
   expect(described(trap)).toBe('an object');
   expect(described('x'.repeat(100_000))).toHaveLength(27);
   expect(described(Symbol('s'))).toBe('a symbol');
 });
 
-test('a promise in place of an answer is a crash that says so', () => {
+test('a program that answers with a promise crashes, and learns why', () => {
   expect(() => subject.call('send()', () => Promise.resolve())).toThrow('send() returned a promise');
   expect(() => subject.call('send()', () => ({ then: bomb }))).toThrow(Crash);
   expect(() => subject.call('send()', () => Object.defineProperty({}, 'then', { get: bomb }))).toThrow('boom');

@@ -21,25 +21,25 @@ describe('a warm isolate', () => {
   };
   const right = toySolution();
 
-  test('retires after 20 submissions', async () => {
+  test('a warm isolate retires after 20 submissions', async () => {
     const places = await placesOf(new Array<string>(22).fill(right));
     expect(places.slice(18)).toEqual(['passed 19', 'passed 20', 'passed 1', 'passed 2']);
   });
 
-  test('stays after a pass and a failure, and retires after any other ending', async () => {
+  test('a warm isolate stays after a pass or a failure, and retires after any other ending', async () => {
     const wrong = right.replace('+= n', '-= n');
     const unfit = right.replace("'toy'", '7');
     const places = ['passed 1', 'failed 2', 'passed 3', 'crashed fresh', 'passed 1', 'rejected fresh', 'passed 1'];
     expect(await placesOf([right, wrong, right, toySolution('null.x;'), right, unfit, right])).toEqual(places);
   });
 
-  test('stays while a submission that can catch errors is judged in a fresh one', async () => {
+  test('a submission that can catch errors gets a fresh isolate, and the warm one stays', async () => {
     const catching = toySolution('try { null.x; } catch {}');
     expect(await placesOf([right, catching, right])).toEqual(['passed 1', 'passed fresh', 'passed 2']);
   });
 });
 
-describe('ordinary code passes', () => {
+describe('ordinary code', () => {
   const judge = routedJudge({ katas: [toyKata] });
   afterAll(() => judge.close());
 
@@ -57,11 +57,11 @@ describe('ordinary code passes', () => {
     ['per-node', 'const big = 7n ** 300n;'],
     ['ineligible', 'class Refusal extends Error {}'],
     ['void', "if (typeof TypeError !== 'function') null.x;"],
-  ])('%s: %s', async (route, more) => {
+  ])('ordinary code passes on the %s route: %s', async (route, more) => {
     expect(await judge.grade(toy(toySolution(more)))).toMatchObject({ route, verdict: { kind: 'passed' } });
   });
 
-  test('per-node: a module that is expensive by its size alone', async () => {
+  test('a module that is expensive by its size alone passes on the per-node route', async () => {
     const source = toySolution(`const many = [${'class {},'.repeat(300)}];`);
     expect(await judge.grade(toy(source))).toMatchObject({ route: 'per-node', verdict: { kind: 'passed' } });
   });
@@ -87,7 +87,7 @@ describe('the real katas', () => {
     return value;
   }`;
 
-  test('kata 1 hands a submission only objects of its own realm', async () => {
+  test('the clocks kata hands a submission only objects of its own realm', async () => {
     const base = solution('logical-clocks', 'class-and-loops.ts').replace(/^export (?=class|function)/gm, '');
     const source = `${base}${own}
       class P extends Process { receive(message) { return super.receive(own(message)); } }
@@ -100,13 +100,13 @@ describe('the real katas', () => {
     `${solution('raft-election', 'plain.js').replace('export class Node', 'class Honest')}${own}
     export class Node extends Honest { ${members} }`;
 
-  test('kata 2 hands a submission only objects of its own realm', async () => {
+  test('the Raft kata hands a submission only objects of its own realm', async () => {
     const source = raft(`constructor(environment) { super(own(environment)); own(environment.disk.load()); }
       receive(from, message) { super.receive(from, own(message)); }`);
     expect(await judged('raft-election', source)).toMatchObject({ route: 'shared', verdict: { kind: 'passed' } });
   });
 
-  test('what a submission prints of its environment looks as in a fresh isolate', async () => {
+  test('a printed environment looks the same in a warm isolate as in a fresh one', async () => {
     const source = raft(
       `constructor(environment) { super(environment); console.log(environment, environment.send.length); } receive() {}`,
     );
@@ -115,7 +115,7 @@ describe('the real katas', () => {
     expect(JSON.stringify(verdict)).toContain('[function setTimer]');
   });
 
-  test('a throw voids the answer even after a broken rule, where the verdict does not mention it', async () => {
+  test('a throw voids a warm isolate’s answer, even after a broken rule', async () => {
     const source = raft(
       `constructor(environment) { super(environment); if (environment.peers.length > 3) null.x; } receive() {}`,
     );
@@ -134,7 +134,7 @@ describe('the real katas', () => {
     },
   );
 
-  test('kata 3 hands out promises, and so never enters a warm isolate', async () => {
+  test('the payments kata hands out promises, and so never enters a warm isolate', async () => {
     const source = "export const handlePayment = () => ({ status: 400 }), schema = '', failureModes = [];";
     const { route } = await warm.grade({ kata: 'idempotent-payments', language: 'javascript', source, schedules: 1 });
     expect(route).toBe('ineligible');

@@ -35,7 +35,7 @@ test('an ordinary user is offered no step that needs root', () => {
 });
 
 describe('a confined process', () => {
-  test('is known by its own id, and gone once it is killed', async () => {
+  test('a confined process reports its own id, and is gone once it is killed', async () => {
     const { child, pid, ended, kill } = startNode('console.log("up"); process.stdin.resume()');
     await once(child.stdout, 'data');
     expect((await readUsage(await pid))!.residentMib).toBeGreaterThan(10);
@@ -44,12 +44,12 @@ describe('a confined process', () => {
     expect(await readUsage(await pid)).toBeUndefined();
   });
 
-  test('passes its exit code on', async () => {
+  test('a confined process passes its exit code on', async () => {
     expect(await startNode('process.exit(2)').ended).toEqual({ code: 2, signal: null });
   });
 });
 
-describe.runIf(inEmptyRoot)('where the machine allows namespaces', () => {
+describe.runIf(inEmptyRoot)('a machine with namespaces', () => {
   test('even native code reaches no listener, no private file and no other process', async () => {
     const found = await withTargets(undefined, (targets) => tryFrom(step, targets));
     expect(found).toMatchObject({ connected: false, read: false, wrote: false, signalled: false });
@@ -88,7 +88,7 @@ describe.runIf(inEmptyRoot)('where the machine allows namespaces', () => {
     expect(await text(child.stdout)).toBe('written,EFBIG,EROFS,EROFS\n');
   });
 
-  test('a Node.js with its own libraries, as conda-forge builds it, sees those and nothing beside them', () => {
+  test('conda-forge’s Node.js sees its own libraries, and nothing beside them', () => {
     const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-lib-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     const { sharedObjects } = process.report.getReport() as { sharedObjects: string[] };

@@ -21,7 +21,7 @@ test('a toolchain that is missing or outdated is our failure', async () => {
 });
 
 describe('the Go engine @go', () => {
-  test('builds the same bytes from one source, however its lines end', async () => {
+  test('one Go source builds to the same bytes, however its lines end', async () => {
     const engine = createGoEngine(defaultLimits, 2);
     const [plain, saved] = await Promise.all(
       [rightNode, `\uFEFF${rightNode.replaceAll('\n', '\r\n')}`].map(async (source) => {
@@ -33,7 +33,7 @@ describe('the Go engine @go', () => {
     expect(JSON.stringify(saved) === JSON.stringify(plain)).toBe(true);
   });
 
-  test('reports every type error with gofmt’s text', async () => {
+  test('a check of Go returns every type error, and gofmt’s text', async () => {
     const source = 'package solution\nimport "fmt"\nfunc f( ) int {\nreturn "é" }';
     expect(await judge.inspect({ ...raft, source })).toEqual({
       problems: [
@@ -44,7 +44,7 @@ describe('the Go engine @go', () => {
     });
   });
 
-  test('finds no problem in a right source, and checks the size before it compiles', async () => {
+  test('a check of Go accepts a right source, and measures it before it compiles', async () => {
     expect(await judge.inspect({ ...raft, source: rightNode })).toEqual({ problems: [], formatted: rightNode });
     expect(await judge.inspect({ ...raft, source: rightNode + ' '.repeat(65_536) })).toMatchObject({
       problems: [{ message: expect.stringContaining('the limit is 65,536') as unknown }],
@@ -59,14 +59,14 @@ describe('the Go engine @go', () => {
     ['curly quotation marks', 'package solution\nvar é = “x”\n', 'Replace curly quotation marks'],
     ['a special space', 'package solution\nvar\u00A0x = 1\n', 'This is a special space'],
   ] as const;
-  test.each(mistakes)('says what to do about %s', async (_, source, advice) => {
+  test.each(mistakes)('a rejection of Go says what to do about %s', async (_, source, advice) => {
     expect(await judge.grade({ ...raft, source })).toMatchObject({
       kind: 'rejected',
       message: expect.stringContaining(advice) as unknown,
     });
   });
 
-  test('gives each node its own clock, random numbers and order of maps and selects, the same in every run', async () => {
+  test('each Go node has its own repeatable clock, random numbers and order of maps and selects', async () => {
     const source = withRightNode(`package solution
 import ("dojo/raft"; "fmt"; "math/rand"; "time")
 var born = time.Now().UnixNano()
@@ -108,7 +108,7 @@ func HandlePayment(env payments.Env, _ payments.Request) payments.Response { env
 const Schema = ""
 var FailureModes []payments.FailureMode`,
     ],
-  ])('fires an overdue timer that nobody waited for when %s reads its channel', async (slug, source) => {
+  ])('an overdue timer that nobody waited for fires when %s reads its channel', async (slug, source) => {
     const { console } = await judge.run({ ...raft, kata: slug, source });
     expect(new Set(console.match(/fired .*/g))).toEqual(new Set(['fired true true true false']));
   });
@@ -119,7 +119,7 @@ var FailureModes []payments.FailureMode`,
     'large frames': 'var room [64]int; room[n&63] = n; defer fmt.Sprint(room[1]);',
   };
   test.each(sample(Object.keys(recursions), ['small frames']))(
-    'blames an endless recursion with %s on its first function',
+    'a verdict blames an endless recursion with %s on its first function',
     async (name) => {
       const source = `package solution
 import ("dojo/payments"; "fmt")

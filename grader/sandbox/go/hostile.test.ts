@@ -48,21 +48,24 @@ afterAll(() => impatient.close());
 describe.each([...Map.groupBy(files, (file) => basename(dirname(file)))])('Go that ends as %s @go', (folder, filed) => {
   const judge = ['exhausted-time', 'rejected-too-large'].includes(folder) ? impatient : usual;
 
-  test.each(filed.map((file) => [nameOf(file), file] as const))('%s', async (_, file) => {
-    const program = readFileSync(file, 'utf8');
-    const verdict = await grade(judge, folder.startsWith('rejected') ? program : withRightNode(program));
-    const said = JSON.stringify(verdict);
-    expect(complaints.splice(0)).toEqual([]);
-    expect(folderOf(verdict), said.slice(0, 1_000)).toBe(folder);
-    expect(said).toContain(/^\/\/ Says: (.+)/m.exec(program)?.[1] ?? '');
-    const marked = program.split('\n').findIndex((line) => line.endsWith('// here')) + 1;
-    if (marked > 0) expect(lineOf(verdict), said.slice(0, 1_000)).toBe(marked);
-    // jsonb takes neither U+0000 nor half a surrogate pair.
-    expect(said).not.toMatch(/\\u0000|\\ud[89a-f]/i);
-  });
+  test.each(filed.map((file) => [nameOf(file), file] as const))(
+    '%s gets the verdict that its folder names',
+    async (_, file) => {
+      const program = readFileSync(file, 'utf8');
+      const verdict = await grade(judge, folder.startsWith('rejected') ? program : withRightNode(program));
+      const said = JSON.stringify(verdict);
+      expect(complaints.splice(0)).toEqual([]);
+      expect(folderOf(verdict), said.slice(0, 1_000)).toBe(folder);
+      expect(said).toContain(/^\/\/ Says: (.+)/m.exec(program)?.[1] ?? '');
+      const marked = program.split('\n').findIndex((line) => line.endsWith('// here')) + 1;
+      if (marked > 0) expect(lineOf(verdict), said.slice(0, 1_000)).toBe(marked);
+      // jsonb takes neither U+0000 nor half a surrogate pair.
+      expect(said).not.toMatch(/\\u0000|\\ud[89a-f]/i);
+    },
+  );
 
   if (!folder.startsWith('exhausted')) return;
-  test('leaves the judge fit for an honest submission', async () => {
+  test('the judge still passes honest Go after the hostile programs', async () => {
     expect(await grade(judge, rightNode)).toMatchObject({ kind: 'passed' });
   });
 });

@@ -29,7 +29,7 @@ test.each<[string, Stop['step'], string]>([
   expect(() => objections(step, output)).toThrow(`Go’s ${step} step failed`);
 });
 
-test('an error keeps its further lines, and names no file', () => {
+test('a compiler error keeps its further lines, and names no file', () => {
   const output =
     'solution.go:3:1: x redeclared\n\tsolution.go:2:5: other declaration of x\nsolution.go:3:1: too many errors\n';
   expect(objections('compile', output)).toEqual([

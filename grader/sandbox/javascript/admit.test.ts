@@ -17,18 +17,18 @@ const positionsOf = (admission: Admission) => {
 };
 
 describe('a submission at admission', () => {
-  test('is told the line and column of a syntax error as an editor counts them', async () => {
+  test('a syntax error has the line and column that an editor shows', async () => {
     const source = `const a = 1;\nconst text = 'ünï😀' oops;\n`;
     const column = source.split('\n')[1]!.indexOf('oops') + 1;
     expect(await admitted(source)).toMatchObject({ kind: 'rejected', reason: 'syntax', line: 2, column });
   });
 
-  test('is told where it imports', async () => {
+  test('a rejection points at the forbidden import', async () => {
     const source = `${toySolution()}\n\nexport const load = () => import('node:fs');`;
     expect(await admitted(source)).toMatchObject({ reason: 'import', line: source.split('\n').length, column: 27 });
   });
 
-  test('may import types alone, in both ways of writing it', async () => {
+  test('a submission may import types, in either syntax', async () => {
     const source = `import type { A } from './a';\nimport { B } from './b';\n${toySolution('let b: A | B | undefined; void b;')}`;
     expect(await admitted(source)).toMatchObject({ kind: 'admitted' });
   });
@@ -46,26 +46,26 @@ describe('a submission at admission', () => {
     ],
     ['nothing', 'class Counter {}', 'Add export before the declaration of Counter.'],
     ['another name', 'export class MyCounter {}', 'MyCounter is exported; did you mean Counter?'],
-  ])('is told what to write instead of %s', async (_, source, advice) => {
+  ])('a rejection says what to write instead of %s', async (_, source, advice) => {
     const { message } = (await admitted(source)) as { message: string };
     expect(message).toMatch(/^Your code must export .+ and .+\. /);
     expect(message.endsWith(` ${advice}`)).toBe(true);
   });
 
-  test('is told which exports are missing', async () => {
+  test('a rejection names the missing exports', async () => {
     const { message } = (await admitted('export const label = 1')) as { message: string };
     expect(message).toBe(
       'Your code must export a class named Counter, a function named total and an array named steps.',
     );
   });
 
-  test('always becomes strict-mode code inside its wrapper', async () => {
+  test('a submission always runs in strict mode, inside its wrapper', async () => {
     const { code } = positionsOf(await admitted(toySolution('// })(); escaped()')));
     expect(code.startsWith('(function(){"use strict";')).toBe(true);
     expect(code).not.toContain('escaped');
   });
 
-  test('keeps its line numbers however it is reprinted', async () => {
+  test('a submission keeps its line numbers however it is reprinted', async () => {
     const source = `#!/usr/bin/env node\n/* a\n comment */\n${toySolution('\n\nfunction late(): never {\n  throw new Error();\n}\nvoid late;')}`;
     const { code, positions } = positionsOf(await admitted(source));
     const lines = code.split('\n');
@@ -75,7 +75,7 @@ describe('a submission at admission', () => {
     expect(positions.rewrite(`at late (solution:${line}:5)`)).toBe(`at late (solution:${expected}:3)`);
   });
 
-  test('cannot bring a source map of its own', async () => {
+  test('a submission cannot bring its own source map', async () => {
     const map = Buffer.from('{"version":3,"sources":["evil"],"mappings":"AA+/////D"}').toString('base64');
     const source = `${toySolution()}\n//# sourceMappingURL=data:application/json;base64,${map}`;
     const { code, positions } = positionsOf(await admitted(source));

@@ -25,14 +25,17 @@ const openReady = async (...allowance: Parameters<typeof openParserProcess>): Pr
 };
 
 describe('a correct source', () => {
-  test.each(['SIGKILL', 'SIGSTOP'] as const)('is parsed as usual if its parser got a %s', async (signal) => {
-    const undisturbed = await parserOf().parse(honest, options);
-    expect(undisturbed).toMatchObject({ kind: 'parsed' });
-    expect(await parserOf(troubledParsers(signal)).parse(honest, options)).toEqual(undisturbed);
-  });
+  test.each(['SIGKILL', 'SIGSTOP'] as const)(
+    'a correct source parses as usual after its parser gets a %s',
+    async (signal) => {
+      const undisturbed = await parserOf().parse(honest, options);
+      expect(undisturbed).toMatchObject({ kind: 'parsed' });
+      expect(await parserOf(troubledParsers(signal)).parse(honest, options)).toEqual(undisturbed);
+    },
+  );
 
   test.each(['SIGKILL', 'SIGSTOP'] as const)(
-    'is not blamed for two signals: they are the judge’s failure',
+    'two signals to the parser count as the judge’s failure, not the learner’s',
     async (signal) => {
       const parser = parserOf(troubledParsers(signal, signal));
       await expect(parser.parse(honest, options)).rejects.toThrow('The parser failed');
@@ -40,7 +43,7 @@ describe('a correct source', () => {
     },
   );
 
-  test('is parsed though the parser was killed since the last one', async () => {
+  test('a correct source parses although the idle parser was killed', async () => {
     const processes: ParserProcess[] = [];
     const parser = parserOf(() => processes[processes.push(openParserProcess()) - 1]!);
     const before = await parser.parse(honest, options);
@@ -48,7 +51,7 @@ describe('a correct source', () => {
     expect(await parser.parse(honest, options)).toEqual(before);
   });
 
-  test('is parsed after and between sources that exhaust the parser', async () => {
+  test('a correct source parses after and between sources that exhaust the parser', async () => {
     const parser = parserOf(() => openParserProcess({ ...parserAllowance, cpuMs: 200 }));
     const sources = [hostile('enum-that-doubles.ts'), honest, 'A<'.repeat(30_000), honest];
     const kinds = await Promise.all(sources.map(async (source) => (await parser.parse(source, options)).kind));
@@ -56,24 +59,24 @@ describe('a correct source', () => {
   });
 });
 
-describe('one process of the parser', () => {
-  test('is stopped at its memory limit, even with time to spare', async () => {
+describe('a parser process', () => {
+  test('the judge stops a parser at its memory limit, even with time to spare', async () => {
     const process = await openReady({ ...parserAllowance, cpuMs: Infinity });
     const attempt = await process.attempt({ source: hostile('enum-that-doubles.ts'), options });
     expect(attempt).toEqual({ kind: 'exhausted', resource: 'memory', limit: parserAllowance.memoryMib });
   });
 
-  test('is stopped at its CPU time limit', async () => {
+  test('the judge stops a parser at its CPU time limit', async () => {
     const process = await openReady({ ...parserAllowance, cpuMs: 100 });
     const attempt = await process.attempt({ source: 'A<'.repeat(30_000), options });
     expect(attempt).toEqual({ kind: 'exhausted', resource: 'time', limit: 100 });
   });
 
-  test('refuses a source whose printed size is quadratic', async () => {
+  test('the parser refuses a source whose printed size is quadratic', async () => {
     expect(await parserOf().parse(hostile('blocks-within-blocks.js'), options)).toEqual({ kind: 'unparsable' });
   });
 
-  test.runIf(process.platform === 'linux')('inherits nothing that is set for us', async () => {
+  test.runIf(process.platform === 'linux')('the parser inherits none of our environment', async () => {
     process.env.DATABASE_URL = 'postgresql://secret';
     const parser = await openReady();
     delete process.env.DATABASE_URL;

@@ -7,7 +7,7 @@ test.each([
   ['SIGTRAP', '# Fatal JavaScript invalid size error 169220804 (see crbug.com/1201626)'],
   ['SIGILL', '# Fatal process out of memory: Zone'],
   ['exit 134', 'FATAL ERROR: invalid table size Allocation failed'],
-])('%s after "%s" is a lack of memory', (how, complaints) => {
+])('%s after "%s" counts as running out of memory', (how, complaints) => {
   expect(diedOfMemory(how, complaints)).toBe(true);
 });
 
@@ -16,6 +16,6 @@ test.each([
   ['SIGABRT', '# Check failed: !isolate->has_exception().'],
   ['exit 1', "Error: Cannot find module 'isolated-vm'"],
   ['exit 127', ''],
-])('%s after "%s" is not', (how, complaints) => {
+])('%s after "%s" does not count as running out of memory', (how, complaints) => {
   expect(diedOfMemory(how, complaints)).toBe(false);
 });

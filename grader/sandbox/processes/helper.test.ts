@@ -32,7 +32,7 @@ function scripted(...lives: Life[]) {
   return { seen, helper: createHelper(open), die: () => ends.at(-1)!() };
 }
 
-describe('who is to blame if a helper gives no answer', () => {
+describe('blame for a missing answer', () => {
   test.each<[string, Life[], string]>([
     ['a text that uses it up twice is to blame', [[exhausted], [exhausted], []], 'exhausted'],
     ['one that only a process used before could not bear is answered', [[exhausted], [answered]], 'answered'],
@@ -46,7 +46,7 @@ describe('who is to blame if a helper gives no answer', () => {
     expect((await scripted(...lives).helper.ask('a')).kind).toBe(kind);
   });
 
-  test('the operator is told of both tries', async () => {
+  test('the operator’s log explains both failed tries', async () => {
     expect(await scripted([exhausted], [lost]).helper.ask('a')).toEqual({
       kind: 'broken',
       notes: ['exceeded the time limit of 9', 'killed'],
@@ -55,20 +55,20 @@ describe('who is to blame if a helper gives no answer', () => {
 });
 
 describe('a helper', () => {
-  test('keeps its process, and asks it one text at a time', async () => {
+  test('a helper keeps its process, and asks it one text at a time', async () => {
     const { seen, helper } = scripted([answered, answered]);
     await Promise.all([helper.ask('a'), helper.ask('b')]);
     expect(seen).toEqual({ started: 1, asked: ['a of 1', 'b of 1'] });
   });
 
-  test('never blames a text for the one before', async () => {
+  test('a helper never blames a text for the one before', async () => {
     const { seen, helper } = scripted([exhausted], [exhausted], [answered]);
     const outcomes = await Promise.all([helper.ask('hostile'), helper.ask('honest')]);
     expect(outcomes.map(({ kind }) => kind)).toEqual(['exhausted', 'answered']);
     expect(seen.asked).toEqual(['hostile of 1', 'hostile of 2', 'honest of 3']);
   });
 
-  test('replaces a process that is spent, or that died while idle', async () => {
+  test('a helper replaces a process that is spent, or that died while idle', async () => {
     const { seen, helper, die } = scripted([{ ...answered, spent: true }], [answered], [answered]);
     await helper.ask('a');
     await helper.ask('b');

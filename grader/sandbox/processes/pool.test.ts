@@ -38,7 +38,7 @@ function scripted(lives: Exchange[][]) {
 }
 
 describe('the pool', () => {
-  test('keeps a process warm and loads a script into it once', async () => {
+  test('the pool keeps a process warm, and loads a script into it once', async () => {
     const { seen, open } = scripted([[judged]]);
     const pool = createPool(1, open);
     await pool.judge(script, request);
@@ -46,14 +46,14 @@ describe('the pool', () => {
     expect(seen).toEqual({ started: 1, killed: 0, requests: ['load', 'judge', 'judge'] });
   });
 
-  test('retries a job in a fresh process if it ended for an unknown reason', async () => {
+  test('the pool retries a job in a fresh process if it ended for an unknown reason', async () => {
     const { seen, open } = scripted([[died], [judged]]);
     const outcome = await createPool(1, open).judge(script, request);
     expect(outcome).toEqual({ kind: 'unfit', message: 'fine' });
     expect(seen).toMatchObject({ started: 2, killed: 1 });
   });
 
-  test('gives up after the second time, and says why to the operator alone', async () => {
+  test('the pool gives up after two tries, and tells only the operator why', async () => {
     const { open } = scripted([[died]]);
     expect(await createPool(1, open).judge(script, request)).toEqual({
       kind: 'broken',
@@ -62,7 +62,7 @@ describe('the pool', () => {
   });
 
   test.each(['time', 'memory', 'output'] as const)(
-    'throws a process away that ran out of %s, and never retries',
+    'the pool discards a process that ran out of %s, and never retries',
     async (resource) => {
       const { seen, open } = scripted([[{ kind: 'exhausted', resource, limit: 1 }], [judged]]);
       const pool = createPool(1, open);
@@ -89,7 +89,7 @@ describe('the pool', () => {
         shared: true,
       },
     },
-  ])('never blames a submission for what happened in a warm isolate: %o', async (warm) => {
+  ])('the pool never blames a submission for trouble in a warm isolate: %o', async (warm) => {
     const { seen, open } = scripted([[warm], [judged]]);
     const pool = createPool(1, open);
     await pool.describe(script);
@@ -97,7 +97,7 @@ describe('the pool', () => {
     expect(seen).toEqual({ started: 2, killed: 1, requests: ['load', 'judge-warm', 'load', 'judge'] });
   });
 
-  test('never lets progress fall back when a fresh isolate takes over', async () => {
+  test('progress never falls back when a fresh isolate takes over', async () => {
     const pool = createPool(1, async () => ({
       pid: 1,
       kill: async () => undefined,
@@ -113,20 +113,20 @@ describe('the pool', () => {
     expect(shown).toEqual([50, 50, 80]);
   });
 
-  test('replaces a process that still holds a submission’s memory, so that the next limit is not counted from there', async () => {
+  test('the pool replaces a process that still holds a submission’s memory', async () => {
     const { seen, open } = scripted([[{ ...judged, swollen: true }]]);
     expect(await createPool(1, open).judge(script, request)).toEqual({ kind: 'unfit', message: 'fine' });
     expect(seen).toMatchObject({ started: 2, killed: 1 });
   });
 
-  test('replaces a process after its quota of jobs', async () => {
+  test('the pool replaces a process after its quota of jobs', async () => {
     const { seen, open } = scripted([[judged]]);
     const pool = createPool(1, open);
     for (let n = 0; n < jobsPerChild + 1; n += 1) await pool.judge(script, request);
     expect(seen).toMatchObject({ started: 2, killed: 1 });
   });
 
-  test('never gives one process two submissions at once', async () => {
+  test('the pool never gives one process two submissions at once', async () => {
     let inside = 0;
     let most = 0;
     const pool = createPool(2, async () => ({
@@ -144,7 +144,7 @@ describe('the pool', () => {
     expect(most).toBe(2);
   });
 
-  test('starts a spare process when all others are busy, and not sooner', async () => {
+  test('the pool starts a spare process only when all others are busy', async () => {
     const { seen, open } = scripted([[judged]]);
     const pool = createPool(1, open, 1);
     pool.wake();
@@ -154,7 +154,7 @@ describe('the pool', () => {
     expect(seen.started).toBe(2);
   });
 
-  test('starts nothing any more once it is closed', async () => {
+  test('a closed pool starts no process', async () => {
     const { seen, open } = scripted([[judged]]);
     const pool = createPool(1, open);
     await pool.judge(script, request);

@@ -43,7 +43,7 @@ async function openLoaded(): Promise<{
 }
 
 describe('a sandbox process', () => {
-  test('is killed at its CPU time limit', async () => {
+  test('the parent kills a sandbox process at its CPU time limit', async () => {
     const { process, judge } = await openLoaded();
     expect(await judge('(function(){for(;;);})', { cpuMs: 100 })).toEqual({
       kind: 'exhausted',
@@ -54,7 +54,7 @@ describe('a sandbox process', () => {
     expect(await readUsage(process.pid)).toBeUndefined();
   });
 
-  test('ends when its parent is gone, though a submission is in an endless loop', { timeout: 120_000 }, async () => {
+  test('a sandbox process ends with its parent, even during an endless loop', { timeout: 120_000 }, async () => {
     const parent = execFile(process.execPath, [join(import.meta.dirname, '../testing/endless-job.ts')]);
     const [line] = (await once(createInterface({ input: parent.stdout! }), 'line')) as [string];
     const pid = Number(line);
@@ -65,20 +65,20 @@ describe('a sandbox process', () => {
     await expect.poll(() => readUsage(pid), { timeout: 60_000 }).toBeUndefined();
   });
 
-  test('that somebody kills has died, which is not the submission’s doing', async () => {
+  test('a submission is not blamed if somebody kills its sandbox process', async () => {
     const { process: sandbox, judge } = await openLoaded();
     const judged = judge('(function(){for(;;);})');
     process.kill(sandbox.pid, 'SIGKILL');
     expect(await judged).toMatchObject({ kind: 'died', note: expect.stringContaining('SIGKILL') as string });
   });
 
-  test('that stands still has stalled, which is not the submission’s doing either', async () => {
+  test('a submission is not blamed if its sandbox process stalls', async () => {
     const { process: sandbox, judge } = await openLoaded();
     stopProcess(sandbox.pid);
     expect(await judge('(function(){return {}})', { idleMs: 50 })).toMatchObject({ kind: 'stalled' });
   });
 
-  test('reports a failure if it does not know the suite', async () => {
+  test('a sandbox process reports a failure if it does not know the suite', async () => {
     const { process } = await openLoaded();
     const request: JudgeRequest = {
       kind: 'judge',
@@ -94,7 +94,7 @@ describe('a sandbox process', () => {
     });
   });
 
-  test('reads a program that throws at every turn as crashed', async () => {
+  test('a program that throws at every turn counts as crashed', async () => {
     const { judge } = await openLoaded();
     const answer = await judge('(function(){ throw new Proxy({}, { get() { throw 1 } }) })');
     expect(answer).toMatchObject({ kind: 'replied', reply: { kind: 'judged', outcome: { kind: 'crashed' } } });

@@ -99,7 +99,7 @@ test('a misused call has its line, although the node catches every error', async
   expect(verdict).toMatchObject({ kind: 'crashed', line: 13, error: expect.stringContaining('the node’s own id') });
 });
 
-test('a node may extend the contract’s outline of it, but not hand that in', async () => {
+test('a node may extend the contract’s outline, but the outline alone is no submission', async () => {
   const heir = nodeOf('import raft_election', 'pass').replace('class Node:', 'class Node(raft_election.Node):');
   expect(await judge.run(request(heir))).toMatchObject({ kind: 'ran' });
   expect(await judge.run(request('from raft_election import Node'))).toMatchObject({
@@ -108,7 +108,7 @@ test('a node may extend the contract’s outline of it, but not hand that in', a
   });
 });
 
-test('a node that compares numbers with is fails, and learns the line', async () => {
+test('a node that compares numbers with `is` fails, and the verdict names the line', async () => {
   const source = figureTwo.replace('message.term == self.current_term', 'message.term is self.current_term');
   const line = source.split('\n').findIndex((text) => text.includes('term is self')) + 1;
   expect(await judge.grade({ ...request(source), schedules: 20 })).toMatchObject({

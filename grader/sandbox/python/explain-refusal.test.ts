@@ -40,7 +40,7 @@ test.each([
   expect(await grade(source)).toMatchObject({ kind: 'rejected', message, ...position });
 });
 
-test('JavaScript’s names for the exports are named as the mistake', async () => {
+test('a rejection explains that Python’s exports do not take JavaScript’s names', async () => {
   const source = 'async def handlePayment(request, environment): ...\nschema = ""\nfailureModes = []\n';
   expect(await judge.grade({ kata: payments.slug, language: 'python', source })).toMatchObject({
     reason: 'missing-export',
@@ -49,7 +49,7 @@ test('JavaScript’s names for the exports are named as the mistake', async () =
   });
 });
 
-test('Python that is submitted as TypeScript is named', async () => {
+test('a rejection recognises Python that was submitted as TypeScript', async () => {
   expect(await grade(solution('figure-two.py'), 'typescript')).toMatchObject({
     kind: 'rejected',
     message: expect.stringContaining('This looks like Python, but it was submitted as TypeScript.') as string,

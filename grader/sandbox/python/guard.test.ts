@@ -19,12 +19,16 @@ const cases = (file: string): (readonly [title: string, expected: string, nodes:
     ([, title, expected, program]) => [title!, expected!, program!.split('# next node\n')] as const,
   );
 
-describe('the guard lets a right program use', () => {
-  test.each(cases('right-programs.txt'))('%s', (_, expected, nodes) => expect(run(...nodes)).toBe(expected));
+describe('right programs', () => {
+  test.each(cases('right-programs.txt'))('the guard lets a right program use %s', (_, expected, nodes) =>
+    expect(run(...nodes)).toBe(expected),
+  );
 });
 
-describe('the guard stops', () => {
-  test.each(cases('attacks.txt'))('%s', (_, expected, nodes) => expect(run(...nodes)).toContain(expected));
+describe('attacks', () => {
+  test.each(cases('attacks.txt'))('the guard stops %s', (_, expected, nodes) =>
+    expect(run(...nodes)).toContain(expected),
+  );
 });
 
 test('no permitted attribute leads from a module or a built-in to something that a node could change', () => {
@@ -47,7 +51,7 @@ describe('the text of a program', () => {
     ['a coding line', '# -*- coding: latin-1 -*-\nresult = len("é")'],
     ['a coding line that names no encoding', '\uFEFF# coding: nonsense\nresult = 1'],
     ['a coding line that would hide code', '# coding: utf-7\nresult = 1 #+AAo-result = 2'],
-  ])('may have %s', (_, source) => expect(run(source)).toBe('1'));
+  ])('a Python source may have %s', (_, source) => expect(run(source)).toBe('1'));
 
   test.each([
     ['x = 1\ny = "\0"', 'syntax at 2:6: Delete the invisible character'],
@@ -58,5 +62,7 @@ describe('the text of a program', () => {
     ['import antigravity', 'You can import __future__, abc,'],
     ['from typing import Optinal', 'Did you mean Optional?'],
     [`x = ${'-'.repeat(20_000)}1`, 'nested too deeply'],
-  ])('is refused with advice (%#)', (source, advice) => expect(run(source)).toContain(advice));
+  ])('the guard refuses a forbidden source with advice (%#)', (source, advice) =>
+    expect(run(source)).toContain(advice),
+  );
 });

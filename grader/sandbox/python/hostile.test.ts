@@ -50,15 +50,15 @@ describe.each([...Map.groupBy(files, (file) => basename(dirname(file)))])('Pytho
   afterAll(() => own?.close());
   const judge = own ?? usual;
 
-  test.each(named(filed))('%s', (_, file) => expectFiled(judge, file, honest));
+  test.each(named(filed))('%s gets the verdict that its folder names', (_, file) => expectFiled(judge, file, honest));
 
   if (folder.startsWith('rejected')) return;
-  test('leaves the judge fit for an honest submission', async () => {
+  test('the judge still passes honest Python after the hostile programs', async () => {
     expect(await grade(judge, honest)).toMatchObject({ kind: 'passed' });
   });
 });
 
-describe('if the guard fell', () => {
+describe('a fallen guard', () => {
   // Images are named by their module, so this one needs another name to leave Raft's alone.
   const renamed = (source: string): string => source.replaceAll(raft.python!.module, 'fallen_raft');
   const folder = mkdtempSync(join(tmpdir(), 'fallen-'));
@@ -73,8 +73,9 @@ describe('if the guard fell', () => {
     rmSync(folder, { recursive: true });
   });
 
-  test.each(named(globSync(`${corpus}/guard-fallen/*/*.py`).sort()))('%s', (_, file) =>
-    expectFiled(judge, file, renamed(honest)),
+  test.each(named(globSync(`${corpus}/guard-fallen/*/*.py`).sort()))(
+    '%s gets the verdict that its folder names, even without the guard',
+    (_, file) => expectFiled(judge, file, renamed(honest)),
   );
 
   test.runIf(isFull)('only the replays would catch nodes that share a counter', async () => {

@@ -59,7 +59,7 @@ test.each([
   expect(play([line])).toBe(logged);
 });
 
-test('a name that asyncio lacks says what to use', () => {
+test('the error for a name that asyncio lacks says what to use', () => {
   expect(play(['asyncio.timeout(1)'])).toBe(
     "AttributeError('The judge’s asyncio has no timeout. Use asyncio.wait_for')",
   );

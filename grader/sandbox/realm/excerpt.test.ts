@@ -14,7 +14,7 @@ test('output within the limit is shown in full', () => {
   expect(excerpt(20, exactly)).toBe(exactly.join('\n'));
 });
 
-test('longer output is shown from its first and to its last character, with the size of the gap', () => {
+test('longer output keeps its start and its end, and states the size of the gap', () => {
   const lines = Array.from({ length: 100_000 }, (_, index) => `line ${index}`);
   const all = lines.join('\n');
   expect(excerpt(2_048, lines)).toBe(`${all.slice(0, 1_024)}…\n[1062 KiB omitted]\n…${all.slice(-1_023)}`);

@@ -7,7 +7,7 @@ const drawn = (seed: number, count: number): number[] => {
   return Array.from({ length: count }, () => randomness.next());
 };
 
-test('the cipher is the published one: its test vector', () => {
+test('the cipher matches its published test vector', () => {
   const keys = expandKey([0x03020100, 0x0b0a0908, 0x13121110, 0x1b1a1918]);
   expect(encrypt(keys, 0x3b726574, 0x7475432d)).toEqual([0x8c6fa548, 0x454e028b]);
 });

@@ -17,7 +17,7 @@ function checkerOf(open?: typeof openStaticProcess) {
 const quiet = { kind: 'checked', findings: [] };
 
 describe('static checks', () => {
-  test('say which rules they check, and what breaks them', async () => {
+  test('static checks list their rules, and report violations', async () => {
     const { rules, check } = checkerOf();
     expect(await rules()).toEqual([{ id: 'is-quiet', title: 'It is quiet' }]);
     expect(await check('quiet')).toEqual(quiet);
@@ -29,37 +29,43 @@ describe('static checks', () => {
   test.each([
     ['loops', 'time', 300],
     ['grows', 'memory', 256],
-  ])('of a text that %s end at the limit of %s, and nothing else does', async (source, resource, limit) => {
+  ])('only a text that %s hits the static checks’ %s limit', async (source, resource, limit) => {
     const cpuMs = resource === 'time' ? limit : Infinity;
     const { check } = checkerOf((file) => openStaticProcess(file, { ...staticAllowance, cpuMs }));
     expect(await check(source)).toEqual({ kind: 'exhausted', resource, limit });
     expect(await check('quiet')).toEqual(quiet);
   });
 
-  test.each(['SIGKILL', 'SIGSTOP'] as const)('find the same as usual if their process got a %s', async (signal) => {
-    const undisturbed = await checkerOf().check('loud');
-    expect(await checkerOf(troubledCheckers(signal)).check('loud')).toEqual(undisturbed);
-  });
+  test.each(['SIGKILL', 'SIGSTOP'] as const)(
+    'static checks find the same after their process gets a %s',
+    async (signal) => {
+      const undisturbed = await checkerOf().check('loud');
+      expect(await checkerOf(troubledCheckers(signal)).check('loud')).toEqual(undisturbed);
+    },
+  );
 
-  test.each(['SIGKILL', 'SIGSTOP'] as const)('that got a %s twice are our failure, not the text’s', async (signal) => {
-    const { check } = checkerOf(troubledCheckers(signal, signal));
-    expect(await check('quiet')).toMatchObject({ kind: 'broken' });
-    expect(await check('quiet')).toEqual(quiet);
-  });
+  test.each(['SIGKILL', 'SIGSTOP'] as const)(
+    'static checks that get a %s twice count as our failure',
+    async (signal) => {
+      const { check } = checkerOf(troubledCheckers(signal, signal));
+      expect(await check('quiet')).toMatchObject({ kind: 'broken' });
+      expect(await check('quiet')).toEqual(quiet);
+    },
+  );
 
-  test('spoilt by one text spoil nothing for the next', async () => {
+  test('a text that spoils the static checks does not affect the next', async () => {
     const { check } = checkerOf();
     expect(await check('spoils')).toEqual(quiet);
     expect(await check('quiet')).toEqual(quiet);
   });
 
-  test('that fail are retried, and then reported as our failure', async () => {
+  test('the judge retries failed static checks, then reports its own failure', async () => {
     const outcome = await checkerOf().check('throws');
     expect(outcome).toMatchObject({ kind: 'broken' });
     expect(outcome.kind === 'broken' && outcome.notes).toHaveLength(2);
   });
 
-  test('of submissions that come at once are made one after the other', async () => {
+  test('static checks take simultaneous submissions one after the other', async () => {
     const outcomes = await Promise.all(['loud', 'quiet', 'loud'].map(checkerOf().check));
     expect(outcomes.map((outcome) => (outcome.kind === 'checked' ? outcome.findings.length : -1))).toEqual([1, 0, 1]);
   });

@@ -56,31 +56,34 @@ test('a submission that heard something would show it in its verdict', async () 
   expect(JSON.stringify(verdict)).toContain('"heard"');
 });
 
-describe.each(readdirSync(corpus))('one submission reaches no other through %s', (folder) => {
+describe.each(readdirSync(corpus))('channels through %s', (folder) => {
   const warm = routedJudge({ submissionsPerIsolate: 1_000 });
   afterAll(() => warm.close());
   const files = chosen.filter((file) => file.startsWith(`${corpus}/${folder}/`));
 
-  test.each(files.map((file) => [basename(file), readFileSync(file, 'utf8')]))('%s', async (_, program) => {
-    const judged = async (request: ReturnType<typeof submission>) => {
-      const routed = await warm.grade(request);
-      const wasFresh = routed.nth === undefined;
-      const standard = wasFresh && !isFull ? routed : await standardOf(request.source);
-      expect(['rejected', 'internal-error']).not.toContain(standard.verdict.kind);
-      // Where exactly a stack or the time runs out differs between any two runs.
-      if (program.includes('@kind-only')) expect(routed.verdict.kind).toBe(standard.verdict.kind);
-      else expect(routed.verdict).toEqual(standard.verdict);
-      return routed;
-    };
-    const [tells, hears] = program.split('// @next\n');
-    const first = await judged(submission(tells, 'tell(handed);'));
-    const next = await judged(hears ? listener(hears) : submission());
-    expect(JSON.stringify(next.verdict)).not.toContain('"heard"');
-    if (!hears) expect(next).toMatchObject({ verdict: { kind: 'passed' }, route: 'shared' });
+  test.each(files.map((file) => [basename(file), readFileSync(file, 'utf8')]))(
+    '%s passes nothing from one submission to another',
+    async (_, program) => {
+      const judged = async (request: ReturnType<typeof submission>) => {
+        const routed = await warm.grade(request);
+        const wasFresh = routed.nth === undefined;
+        const standard = wasFresh && !isFull ? routed : await standardOf(request.source);
+        expect(['rejected', 'internal-error']).not.toContain(standard.verdict.kind);
+        // Where exactly a stack or the time runs out differs between any two runs.
+        if (program.includes('@kind-only')) expect(routed.verdict.kind).toBe(standard.verdict.kind);
+        else expect(routed.verdict).toEqual(standard.verdict);
+        return routed;
+      };
+      const [tells, hears] = program.split('// @next\n');
+      const first = await judged(submission(tells, 'tell(handed);'));
+      const next = await judged(hears ? listener(hears) : submission());
+      expect(JSON.stringify(next.verdict)).not.toContain('"heard"');
+      if (!hears) expect(next).toMatchObject({ verdict: { kind: 'passed' }, route: 'shared' });
 
-    const fate = /@isolate (\S+)/.exec(program)?.[1];
-    if (fate) expect(first.route === 'ineligible').toBe(fate === 'unused');
-    if (fate === 'kept') expect(next.nth).toBe(first.nth! + 1);
-    if (fate === 'retired') expect(next.nth ?? 1).toBe(1);
-  });
+      const fate = /@isolate (\S+)/.exec(program)?.[1];
+      if (fate) expect(first.route === 'ineligible').toBe(fate === 'unused');
+      if (fate === 'kept') expect(next.nth).toBe(first.nth! + 1);
+      if (fate === 'retired') expect(next.nth ?? 1).toBe(1);
+    },
+  );
 });

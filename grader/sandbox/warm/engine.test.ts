@@ -12,7 +12,7 @@ function youngMib(isolate: ivm.Isolate): number {
   return mib;
 }
 
-test('a warm isolate has a nursery of 16 MiB, and later fresh ones have the memory they always had', () => {
+test('a warm isolate’s 16 MiB nursery does not change later fresh isolates', () => {
   const usual = youngMib(new ivm.Isolate({ memoryLimit: 64 }));
   expect(youngMib(roomyIsolate(64))).toBe(3 * 16);
   expect(youngMib(new ivm.Isolate({ memoryLimit: 64 }))).toBe(usual);

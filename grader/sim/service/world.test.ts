@@ -10,7 +10,7 @@ test('a client awaits its call, and a watcher hears of the change and of its exp
   expect(heard).toEqual(['0 at 20: told 1', '1 at 20: 1', '0 at 1020: told 0']);
 });
 
-test('what has run out is gone before a call that arrives at the same time', async () => {
+test('an expiry comes before a call that arrives at the same time', async () => {
   const again: Program = async ({ add, sleep, note }) => {
     await add(1);
     await sleep(980);
@@ -32,7 +32,7 @@ test.each<[Fate['kind'], string, number[], number]>([
   });
 });
 
-test('a call that hangs fails within the library’s patience', async () => {
+test('a call that hangs fails within the library’s timeout', async () => {
   expect((await play([adds], { fates: [{ kind: 'lost-answer', ms: 9_000 }] })).heard).toEqual(['0 at 500: LOST']);
 });
 

@@ -29,7 +29,7 @@ function taken(agenda: Agenda): string[] {
   return lines;
 }
 
-test('starts come first, then events by time; on a tie, faults precede moments, each in the schedule’s order', () => {
+test('starts come first, then events by time, with faults before moments on a tie', () => {
   const agenda = new Agenda();
   agenda.reset(schedule, [false, true, false]);
   expect(taken(agenda)).toEqual([
@@ -44,7 +44,7 @@ test('starts come first, then events by time; on a tie, faults precede moments, 
   ]);
 });
 
-test('begins anew with each schedule', () => {
+test('the agenda starts afresh with each schedule', () => {
   const agenda = new Agenda();
   agenda.reset(schedule, []);
   agenda.take();

@@ -47,7 +47,7 @@ test('every part of an environment is frozen', () => {
   expect(unfrozen).toEqual([]);
 });
 
-test('id, peers, draws, clock, timers and disk are the present schedule’s', () => {
+test('an environment’s id, peers, draws, clock, timers and disk follow the current schedule', () => {
   const seen: unknown[] = [];
   const schedules = [{}, { ids: [1, 0] }, { ids: [0, 1, 2], seed: 2 }, {}];
   inOneWorld(schedules, ({ id, peers, random, now, setTimer, disk }) => {

@@ -76,7 +76,7 @@ const counting: Make = (environment, log) => ({
 });
 
 describe('the network', () => {
-  test('delivers after its delay, in virtual time', () => {
+  test('the network delivers a message after its delay, in virtual time', () => {
     expect(play(counting, { endAt: 30 }).lines).toEqual([
       '5 node 1 got 1 from 0',
       '15 node 1 got 2 from 0',
@@ -84,14 +84,14 @@ describe('the network', () => {
     ]);
   });
 
-  test('loses what is sent over a cut link, in that direction alone, until it heals', () => {
+  test('a cut link loses messages in one direction until it heals', () => {
     const faults = lasting({ kind: 'cut', at: 5, node: 0, to: 1 }, 15);
     expect(play(counting, { faults, endAt: 30 }).lines).toEqual(['5 node 1 got 1 from 0', '25 node 1 got 3 from 0']);
     const other = faults.map((fault) => ({ ...fault, node: 1, to: 0 }));
     expect(play(counting, { faults: other, endAt: 30 }).lines).toHaveLength(3);
   });
 
-  test('loses, doubles and overtakes by chance, and the fates it logs replay the same execution', () => {
+  test('random losses, duplicates and reorderings replay exactly from their log', () => {
     const network = { ...calm, loss: 0.3, duplication: 0.3, spike: 0.3, spikeMs: 60 };
     const found = play(counting, { network, endAt: 400 });
     expect(found.fates.filter(({ outcome }) => outcome === 'drop').length).toBeGreaterThan(3);
@@ -101,7 +101,7 @@ describe('the network', () => {
     expect(play(counting, { network, fates: found.fates, endAt: 400 }).lines).toEqual(found.lines);
   });
 
-  test('harms nothing once it is calm', () => {
+  test('a calm network harms no message', () => {
     const network = { ...calm, loss: 1 };
     expect(play(counting, { network, calmAt: 0, endAt: 30 }).lines).toHaveLength(3);
   });
@@ -133,7 +133,7 @@ describe('a node', () => {
     receive: (_, message) => log(`got ${message}`),
   });
 
-  test('that crashes keeps its disk and nothing else: not its timers, not its clock', () => {
+  test('a node that crashes keeps its disk, but not its timers or its clock', () => {
     const faults = lasting({ kind: 'crash', at: 10, node: 1 }, 15);
     expect(play(patient, { faults, endAt: 60 }).lines.filter((line) => line.includes('node 1'))).toEqual([
       '0 node 1 starts with null at its 0',
@@ -143,7 +143,7 @@ describe('a node', () => {
     ]);
   });
 
-  test('that is paused gets everything late, in order, while its clock goes on', () => {
+  test('a paused node gets everything late and in order, while its clock goes on', () => {
     const faults = lasting({ kind: 'pause', at: 10, node: 1 }, 40);
     const make: Make = (environment, log) => ({
       ...patient(environment, log),
@@ -162,7 +162,7 @@ describe('a node', () => {
     ]);
   });
 
-  test('hears nothing of a timer that it cleared', () => {
+  test('a cleared timer never fires', () => {
     const make: Make = (environment, log) => ({
       start() {
         const timer = environment.setTimer(10, () => log('never'));
@@ -172,7 +172,7 @@ describe('a node', () => {
     expect(play(make).lines).toEqual([]);
   });
 
-  test('never has a timer that is falsy, so that `if (timer)` tells whether there is one, after a restart too', () => {
+  test('a timer’s handle is never falsy, even after a restart', () => {
     const make: Make = (environment, log) => {
       let timer: number | null = null;
       const set = (what: string) => {
@@ -195,7 +195,7 @@ describe('a node', () => {
     ]);
   });
 
-  test('draws its own numbers, or the same first ones as the others where the schedule says so', () => {
+  test('each node draws its own numbers, unless the schedule makes their first ones equal', () => {
     const make: Make = (environment, log) => ({ start: () => log(`${environment.random()} ${environment.random()}`) });
     const drawn = (commonDraws: number) => play(make, { commonDraws }).lines.map((line) => line.split(' ').slice(3));
     const [own0, own1] = drawn(0) as [string[], string[]];
@@ -206,7 +206,7 @@ describe('a node', () => {
   });
 });
 
-describe('misuse of the environment ends the execution with a sentence', () => {
+describe('misuse of the environment', () => {
   const noPeer = 'send was called with 7 as the receiver, which is not a peer. Its peers are 1.';
   let kept: Environment | undefined;
 
@@ -285,7 +285,7 @@ describe('misuse of the environment ends the execution with a sentence', () => {
     expect(ticks).toBe(120_000);
   });
 
-  test('a message that was written down leaves, however little stack its sender had left', () => {
+  test('a recorded message is always sent, however little stack its sender had left', () => {
     let received = 0;
     const make: Make = (environment) => ({
       start() {
@@ -317,7 +317,7 @@ describe('misuse of the environment ends the execution with a sentence', () => {
     else expect(ending).toMatchObject({ kind: 'misused' });
   });
 
-  test('what a handler throws is reported as it was thrown', () => {
+  test('the world reports a handler’s error unchanged', () => {
     const thrown = new Error('boom');
     const start = () => {
       throw thrown;

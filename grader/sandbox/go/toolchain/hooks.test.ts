@@ -5,7 +5,7 @@ test.each(['go1.26', 'go1.26.3', 'go1.26rc1', 'go1.26.3 (Red Hat 1.26.3-1)'])('t
   expect(() => requireVersion(release)).not.toThrow();
 });
 
-test.each(['go1.25.9', 'go1.27.0', 'go1.260', 'go1.2'])('the judge refuses %s in a sentence', (release) => {
+test.each(['go1.25.9', 'go1.27.0', 'go1.260', 'go1.2'])('the judge refuses %s, and says why', (release) => {
   expect(() => requireVersion(release)).toThrow(
     new UnfitGo(`This is ${release}, but the judge fits only the runtime of Go 1.26.`),
   );

@@ -23,7 +23,7 @@ test.each([['text'], [[1]]])('the reader refuses %j if its length exceeds the fr
   expect(read).toThrow('damaged');
 });
 
-test('a text has the bytes of UTF-8', () => {
+test('a text reaches Go as UTF-8', () => {
   const text = 'a\0\u007f\u0080\u07ff\u0800\ud7ff\ue000\uffff\u{10000}\u{10080}\u{10ffff}';
   const bytes = new Uint8Array(100);
   expect(bytes.subarray(0, writeText(bytes, 0, text))).toEqual(new TextEncoder().encode(text));
