@@ -45,6 +45,3 @@ export function findExplanationTask(slug: string): ExplanationTask | undefined {
 
 /** Null if the kata limits no function's length. */
 export const lineLimitOf = (kata: string): LineLimit | null => findKata(kata)?.lineLimit ?? null;
-
-/** The slugs of the katas that the completion standard and the Fluent distinction cover, in learning order. */
-export const requiredKatas: readonly string[] = catalogue.filter(({ required }) => required).map(({ slug }) => slug);

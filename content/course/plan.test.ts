@@ -10,27 +10,27 @@ const plan = (clocks: Partial<KataTerms>, raft: Partial<KataTerms> = {}, zone = 
 });
 const [friday, monday, tuesday] = ['2027-02-12T23:59', '2027-02-15T23:59', '2027-02-16T23:59'];
 
-describe('two instructors who change the course at once', () => {
+describe('simultaneous changes to a course', () => {
   const seen = plan({ due: friday });
 
-  it('both keep what only one of them changed', () => {
+  it('a change by only one of two instructors is kept', () => {
     const merged = mergePlans(seen, plan({ due: monday }), plan({ due: friday }, { due: tuesday }, 'Asia/Taipei'));
     expect(merged).toEqual({ plan: plan({ due: monday }, { due: tuesday }, 'Asia/Taipei'), conflicts: [] });
   });
 
-  it('are told if both changed the same date, unless they agree', () => {
+  it('two instructors are told if they changed the same date differently', () => {
     const conflict = { plan: plan({ due: tuesday }), conflicts: [{ kata: 'clocks', term: 'due' }] };
     expect(mergePlans(seen, plan({ due: monday }), plan({ due: tuesday }))).toEqual(conflict);
     expect(mergePlans(seen, plan({}), plan({ due: tuesday }))).toEqual(conflict);
     expect(mergePlans(seen, plan({ due: monday }), plan({ due: monday })).conflicts).toEqual([]);
   });
 
-  it('are told if both chose another zone', () => {
+  it('two instructors are told if both changed the time zone', () => {
     const [mine, theirs] = [plan({ due: friday }, {}, 'Asia/Taipei'), plan({ due: friday }, {}, 'Europe/Paris')];
     expect(mergePlans(seen, mine, theirs)).toEqual({ plan: theirs, conflicts: ['zone'] });
   });
 
-  it('both keep their ticks, and are told only if both changed the same points', () => {
+  it('two instructors both keep their ticks, and are told if both changed the same points', () => {
     const mine: Plan = { ...plan({ due: friday, points: 10 }, { isSet: false }), languages: ['javascript', 'python'] };
     const theirs: Plan = {
       ...plan({ due: friday, points: 20 }, { locked: true }),

@@ -1,6 +1,6 @@
 /**
- * A kata's public definition. Browsers receive it and `grade` loads it, so it holds plain data and no secrets. The suite,
- * solutions, mutants and rubrics live beside it, and it never imports them.
+ * A kata's public definition. Browsers receive it and `grade` loads it, so it holds plain data and no secrets. The
+ * suite, solutions, mutants and rubrics live beside it, and it never imports them.
  */
 import type { Language } from '#contract/language/languages.ts';
 import type { ConceptId } from '../concepts/concept.ts';
@@ -74,7 +74,9 @@ export interface ExplanationTask {
   reader: string;
 }
 
-/** A public report of a real system that broke some of a kata's rules. A kata's wild.ts lists them, for after a pass. */
+/**
+ * A public report of a real system that broke some of a kata's rules. A kata's wild.ts lists them, for after a pass.
+ */
 export interface WildMistake {
   /** The ids of the rules that this mistake breaks. */
   rules: readonly string[];

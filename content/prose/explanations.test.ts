@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { catalogue, findExplanationTask, requiredKatas } from '../catalogue.ts';
+import { catalogue, findExplanationTask } from '../catalogue.ts';
+import { requiredKatas } from '../standing/required-katas.ts';
 import { checkArgument } from './argument.ts';
 import { checkSentence } from './explanations.ts';
 

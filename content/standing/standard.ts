@@ -1,5 +1,6 @@
 /** The completion standard, assembled from the required katas, and a learner's standing against it. Pure. */
-import { catalogue, requiredKatas } from '../catalogue.ts';
+import { catalogue } from '../catalogue.ts';
+import { requiredKatas } from './required-katas.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { progressTowards } from './demands.ts';
 import { distinctionsOf } from './distinctions.ts';

@@ -5,7 +5,7 @@ import { randomOf } from '#grader/sim/random.ts';
 import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/work-items.ts';
 import { isVariant } from '../kata-definition/variants.ts';
 import { analysesOf, attemptsOf, isWhole } from './evidence.ts';
-import { requiredKatas } from '../catalogue.ts';
+import { requiredKatas } from './required-katas.ts';
 import { standingOf } from './standard.ts';
 import type { WorkItem } from './work.ts';
 

@@ -3,7 +3,7 @@ import { rubricOf } from '#domain/writing/rubric-of.ts';
 import { conceptIds } from '../concepts/concept.ts';
 import { katasDrilling, findExplanationTask } from '../catalogue.ts';
 import { standingOf } from '../standing/standard.ts';
-import { wordsOfKata } from '../words/lookup.ts';
+import { wordsOfKata } from '../find-words.ts';
 import { attempt, submission } from './work-items.ts';
 
 const kata = process.argv[2]!;

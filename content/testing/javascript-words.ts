@@ -9,7 +9,7 @@ import type { Trace } from '#contract/verdict/trace.ts';
 import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { quoted, type Wording } from '#contract/language/vocabulary.ts';
 import { inLanguage } from '#grader/in-language.ts';
-import { ofKata, wordsOf } from '../words/lookup.ts';
+import { ofKata, wordsOf } from '../find-words.ts';
 
 /** Names in camelCase, error codes, JavaScript's own words, and what half a replaced phrase leaves behind. */
 const javaScript =

@@ -7,7 +7,7 @@ import { silentCauses, troubleReading } from '#ui/execution/diagram/testing/legi
 import { upToTheBreak } from '#ui/execution/story/trim.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
-import { type KataTrace, ofKata, wordsOf } from '../words/lookup.ts';
+import { type KataTrace, ofKata, wordsOf } from '../find-words.ts';
 
 const places = [
   { size: 'mini', width: 374, direction: 'down' },

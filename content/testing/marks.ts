@@ -6,7 +6,7 @@ import { citedParts, type Citing } from '#ui/execution/story/citations.ts';
 import { upToTheBreak } from '#ui/execution/story/trim.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
-import { ofKata } from '../words/lookup.ts';
+import { ofKata } from '../find-words.ts';
 
 /** Lists the wrong marks, in the whole counterexample and in what pages show of it. `kata` is the slug. */
 export function wrongMarks(kata: string, { invariant, message, counterexample }: Violation): string[] {

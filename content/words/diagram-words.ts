@@ -65,7 +65,10 @@ export interface Records {
   writes: readonly {
     event: number;
     key: string;
-    /** Null if the write deleted the key. Times are in the trace's unit. `expires` is Infinity for never, and null if it is unknown. An expired record stays until `gone`. */
+    /**
+     * Null if the write deleted the key. Times are in the trace's unit. `expires` is Infinity for never, and null if it
+     * is unknown. An expired record stays until `gone`.
+     */
     record: { look: Exclude<LaneLook, 'plain'>; expires: number | null; gone?: number } | null;
   }[];
 }

@@ -1,4 +1,6 @@
-/** What an event's words may need to know about the rest of the trace, such as its lanes' names. Built once per trace. */
+/**
+ * What an event's words may need to know about the rest of the trace, such as its lanes' names. Built once per trace.
+ */
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 
 export interface Scene {

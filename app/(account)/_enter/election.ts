@@ -2,7 +2,7 @@
  * A hand-written trace for the sign-in pages, of two elections among five nodes: node 1 wins, leads and crashes, and
  * node 3 succeeds it. Each line below is one broadcast and its answers.
  */
-import type { KataTrace } from '#content/words/lookup.ts';
+import type { KataTrace } from '#content/find-words.ts';
 import type { TraceEvent } from '#contract/verdict/trace.ts';
 
 interface Broadcast {

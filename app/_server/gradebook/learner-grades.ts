@@ -1,6 +1,6 @@
 /** One learner's row of the gradebook, for their page. */
 import { hasPoints, type Course } from '#content/course/course.ts';
-import { requiredKatas } from '#content/catalogue.ts';
+import { requiredKatas } from '#content/standing/required-katas.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '../assignment/read-course.ts';

@@ -1,6 +1,7 @@
 /** The gradebook, the cohort's page, a learner's page and their home must agree, for any history. */
 import { beforeAll, expect, test } from 'vitest';
-import { findKata, requiredKatas } from '#content/catalogue.ts';
+import { findKata } from '#content/catalogue.ts';
+import { requiredKatas } from '#content/standing/required-katas.ts';
 import { totalOf, type Lateness } from '#content/course/credit.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import type { Prisma } from '#prisma/generated/client.ts';

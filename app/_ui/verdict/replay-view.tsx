@@ -2,7 +2,7 @@
 /** The answer to "Did my fix help?": what the counterexample's schedule did on the edited code, and its picture. */
 import { Check, Info, type LucideIcon } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { ofKata } from '#content/words/lookup.ts';
+import { ofKata } from '#content/find-words.ts';
 import type { ReplayFinding, ReplayReport } from '#contract/verdict/run-report.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Trace } from '#contract/verdict/trace.ts';

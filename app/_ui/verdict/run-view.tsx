@@ -2,7 +2,7 @@
 /** A run's report: the trace that the learner's code produced, drawn and listed, but not checked against any rule. */
 import { Play } from 'lucide-react';
 import { useMemo } from 'react';
-import { ofKata, wordsOf } from '#content/words/lookup.ts';
+import { ofKata, wordsOf } from '#content/find-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';

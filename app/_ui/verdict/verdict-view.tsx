@@ -1,7 +1,7 @@
 'use client';
 /** Shows a verdict of any kind: its heading, its findings and their evidence. */
 import { useMemo, useState, type ReactNode } from 'react';
-import { wordsOf, type KataTrace } from '#content/words/lookup.ts';
+import { wordsOf, type KataTrace } from '#content/find-words.ts';
 import { crashName, sampleName } from '#contract/verdict/execution.ts';
 import type { Explained, RuleNotes } from '#contract/job/progress.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';

@@ -1,7 +1,7 @@
 /**
  * The heading and summary of each kind of verdict. Numbers have units, and nothing reveals how the suite finds bugs.
  */
-import { wordsOfKata } from '#content/words/lookup.ts';
+import { wordsOfKata } from '#content/find-words.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { textIn } from '#content/words/reading.ts';
 import { visibleText } from '#content/words/visible-text.ts';

@@ -1,5 +1,5 @@
 /** Stored work that meets the completion standard, so that tests need not earn it in the browser. */
-import { requiredKatas } from '#content/catalogue.ts';
+import { requiredKatas } from '#content/standing/required-katas.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';

@@ -5,7 +5,7 @@ import { secondWayFor, type SecondWay } from '#content/standing/distinctions.ts'
 import { nextBestStep, stepForKata, type RequirementStep } from '#content/standing/next-best-step.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import type { Standing } from '#content/standing/standing.ts';
-import { ofKata } from '#content/words/lookup.ts';
+import { ofKata } from '#content/find-words.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import type { Actor } from '#server/session/actor.ts';
 import type { CourseProgress } from '#server/assignment/course-progress.ts';

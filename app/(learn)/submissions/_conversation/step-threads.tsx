@@ -2,7 +2,7 @@
 /** The conversations on steps, beside a submission's source, each with a way to its step. */
 import { StepForward } from 'lucide-react';
 import { type MouseEvent, useCallback } from 'react';
-import { ofKata } from '#content/words/lookup.ts';
+import { ofKata } from '#content/find-words.ts';
 import { type Place, placePath } from '#contract/teaching/conversation.ts';
 import { executionOf } from '#contract/verdict/execution.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';

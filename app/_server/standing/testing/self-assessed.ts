@@ -1,5 +1,5 @@
 /** A learner who has met the completion standard alone. */
-import { requiredKatas } from '#content/catalogue.ts';
+import { requiredKatas } from '#content/standing/required-katas.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Prisma } from '#prisma/generated/client.ts';

@@ -4,7 +4,7 @@
  * ring, and redraws no marks. It draws only what is near the viewport.
  */
 import { useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Line } from '../story/fold.ts';
 import { tellingOf } from '../story/telling.ts';

@@ -2,7 +2,7 @@
  * A caption for the event under the pointer, and how the others relate to it. It lies over the content after the
  * diagram, so that nothing moves and no room stays empty.
  */
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { momentOf } from '../story/names.ts';
 import { describeEvent, outcomeOf, spokenEvent } from '../story/describe.ts';

@@ -3,7 +3,7 @@
  * parses the log, and the second is the delimiter between executions. Each event follows as two lines: its text, then
  * its host and vector clock. ShiViz expects this order by default, so the log can also be pasted.
  */
-import { ofKata } from '#content/words/lookup.ts';
+import { ofKata } from '#content/find-words.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { gapInWords } from '../story/gaps.ts';
 import { momentOf, namesOf } from '../story/names.ts';

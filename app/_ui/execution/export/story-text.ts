@@ -2,7 +2,7 @@
  * An execution as plain text, for a mail, an issue or a screen reader: the sentence with its numbers, then a line for
  * each event.
  */
-import { ofKata } from '#content/words/lookup.ts';
+import { ofKata } from '#content/find-words.ts';
 import { counted } from '#contract/text/counted.ts';
 import { linesOf, type Line } from '../story/fold.ts';
 import { gapBefore } from '../story/gaps.ts';

@@ -4,7 +4,7 @@
  */
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { ofKata } from '#content/words/lookup.ts';
+import { ofKata } from '#content/find-words.ts';
 import { Drawing, Heads } from '../diagram/svg/drawing.tsx';
 import { layoutSpaceTime, type SpaceTimeLayout } from '../diagram/layout/layout.ts';
 import { LegendMarks } from '../diagram/svg/legend-marks.tsx';

@@ -1,7 +1,7 @@
 'use client';
 /** A counterexample as a diagram and a folded table. Pointing at an event in one marks it in the other. */
 import { type ReactNode, useMemo, useState } from 'react';
-import { ofKata, wordsOf } from '#content/words/lookup.ts';
+import { ofKata, wordsOf } from '#content/find-words.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { SpaceTime } from '../diagram/space-time.tsx';

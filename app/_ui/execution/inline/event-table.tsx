@@ -1,6 +1,6 @@
 /** Draws the table that a kata's words make of a trace. */
 import { Fragment, useMemo, type ReactNode } from 'react';
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import type { TableCell, TableColumn, TraceTable } from '#content/words/tables.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Relation } from '../story/happened-before.ts';

@@ -1,5 +1,5 @@
 /** Describes the diagram for screen readers: one sentence for the whole, and one per event. */
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import type { Names } from '#content/words/scene.ts';
 import { capitalised } from '#content/words/reading.ts';
 import { spanInWords } from '#content/words/spans.ts';

@@ -1,6 +1,6 @@
 /** What the viewer opens and shows of a verdict's executions. */
 import { findKata } from '#content/catalogue.ts';
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import { crashName, type Execution } from '#contract/verdict/execution.ts';
 import { type Language, languageTraits } from '#contract/language/languages.ts';
 import type { ReplayFinding } from '#contract/verdict/run-report.ts';

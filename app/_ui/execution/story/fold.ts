@@ -1,5 +1,5 @@
 /** Folds runs of events that change nothing, such as heartbeats, into one line. */
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import { eventsAfterCutChanges } from '#content/words/partitions.ts';
 import { before } from '#content/words/scene.ts';
 import type { Trace } from '#contract/verdict/trace.ts';

@@ -1,5 +1,5 @@
 /** Names a trace's lanes and moments in its kata's words. */
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import type { Names } from '#content/words/scene.ts';
 import { clip } from '#content/words/reading.ts';
 import type { Trace } from '#contract/verdict/trace.ts';

@@ -1,5 +1,5 @@
 /** The state after an event, as tables. */
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import type { StateView } from '#content/words/tables.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Trace } from '#contract/verdict/trace.ts';

@@ -2,7 +2,7 @@
  * Trims an execution to what explains the violation. If its kata asks for it, this drops the events after the
  * violation, and timers that changed nothing, as in a node that polls its clock.
  */
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import { omittedAmong } from '#contract/verdict/omitted.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';

@@ -1,7 +1,7 @@
 'use client';
 /** Steps through one execution: its claim, its events as a list, its diagram, and the current state. */
 import { Activity, memo, useCallback, useMemo, useState } from 'react';
-import { ofKata } from '#content/words/lookup.ts';
+import { ofKata } from '#content/find-words.ts';
 import type { Execution } from '#contract/verdict/execution.ts';
 import { Picture } from '../diagram/picture.tsx';
 import { grouped } from '#contract/text/counted.ts';

@@ -1,4 +1,6 @@
-/** The shape of a reference key. A reviewer sees the key beside an analysis, and the author sees it after submitting. */
+/**
+ * The shape of a reference key. A reviewer sees the key beside an analysis, and the author sees it after submitting.
+ */
 import { z } from 'zod';
 import { conceptIds } from '#content/concepts/concept.ts';
 

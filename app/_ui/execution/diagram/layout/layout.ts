@@ -4,7 +4,7 @@
  * itself, from process order and messages.
  */
 import type { LegendWords } from '#content/words/diagram-words.ts';
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import { playedByJudge } from '#content/words/lanes.ts';
 import type { Telling } from '#content/words/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';

@@ -1,5 +1,5 @@
 /** Lays out each partition as a band between the lanes that it divides, for its duration, labelled with its sides. */
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import { type Partition, partitionInWords, partitionsOf } from '#content/words/partitions.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { namesOf } from '#ui/execution/story/names.ts';

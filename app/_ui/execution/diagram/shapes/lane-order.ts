@@ -2,7 +2,7 @@
  * Orders the lanes from left to right. Unless the kata has its own order, each side of a partition stays together, as
  * far as one order for the whole trace allows.
  */
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import { type Partition, partitionsOf } from '#content/words/partitions.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 

@@ -1,5 +1,5 @@
 /** The events of a trace as marks on their lanes. */
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import { isNodeFault } from '#contract/verdict/faults.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { causeNumber } from '#ui/execution/story/citations.ts';

@@ -1,5 +1,5 @@
 /** Lays out each message as a line from its send to its end: received, lost, or still in flight when the trace ends. */
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import { playedByJudge } from '#content/words/lanes.ts';
 import { isLate, type Passage, passagesOf } from '#content/words/passages.ts';
 import type { Trace } from '#contract/verdict/trace.ts';

@@ -2,7 +2,7 @@
  * The time axis: round moments, close enough together to estimate any other. After a long gap, such as a day in which a
  * key expires, a stretch starts with its moment in full and counts on from there.
  */
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import { duration } from '#content/words/time.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Box, Segment } from './geometry.ts';

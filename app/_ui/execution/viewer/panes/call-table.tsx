@@ -2,7 +2,7 @@
 /** The short story of a kata of calls: a row per call, at the moment it takes effect. */
 import { Fragment, memo, type MouseEvent, useMemo } from 'react';
 import type { CallRow } from '#content/words/kata-words.ts';
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import { describeEvent } from '#ui/execution/story/describe.ts';
 import { gapBefore } from '#ui/execution/story/gaps.ts';
 import { CauseNumber } from '#ui/execution/story/cause-number.tsx';

@@ -1,6 +1,6 @@
 /** Chooses which events get a line: the short story, or all of them. */
 import type { CallRow } from '#content/words/kata-words.ts';
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import { pastOf } from '#ui/execution/diagram/shapes/cone.ts';
 import { causality } from '#ui/execution/story/happened-before.ts';
 import { linesOf, type Line } from '#ui/execution/story/fold.ts';

@@ -1,5 +1,5 @@
 /** Pure functions that find where a step leads. Lines are the list's lines, and events are indices into the trace. */
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import { messagesSent } from '#content/words/passages.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Line } from '#ui/execution/story/fold.ts';

@@ -10,7 +10,7 @@ import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { tableOf } from '#ops/commands/grade/counterexample-text.ts';
 import { painter } from '#ops/commands/grade/paint.ts';
-import { wordsOf } from '#content/words/lookup.ts';
+import { wordsOf } from '#content/find-words.ts';
 import { playSchedule } from '../../world/play/play.ts';
 import { at0, request, type Trouble } from '../../world/schedule.ts';
 import type { Store } from '../../world/store.ts';

@@ -1,8 +1,8 @@
 /** Finds the words for a trace. Only this file reads the generated list of the katas' words. */
 import type { Trace } from '#contract/verdict/trace.ts';
-import { words as listed } from '../generated/words.ts';
-import { genericWords } from './generic.ts';
-import type { KataWords, Words } from './kata-words.ts';
+import { words as listed } from './generated/words.ts';
+import { genericWords } from './words/generic.ts';
+import type { KataWords, Words } from './words/kata-words.ts';
 
 /** A trace that knows its kata's slug. A copy made by spreading keeps the slug; it is never stored or exported. */
 export type KataTrace = Trace & { kata?: string };

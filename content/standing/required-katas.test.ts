@@ -1,8 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { catalogue, findKata, requiredKatas } from './catalogue.ts';
-import type { Kata } from './kata-definition/kata.ts';
-import { standard, standingOf } from './standing/standard.ts';
-import { accepted, analysis, argument, attempt, explanation, submission } from './testing/work-items.ts';
+import { catalogue, findKata } from '../catalogue.ts';
+import { requiredKatas } from './required-katas.ts';
+import type { Kata } from '../kata-definition/kata.ts';
+import { standard, standingOf } from './standard.ts';
+import { accepted, analysis, argument, attempt, explanation, submission } from '../testing/work-items.ts';
 
 const payments = attempt('idempotent-payments', 'timed');
 const completed = [
@@ -20,12 +21,12 @@ async function standardWith(added: Kata) {
   vi.resetModules();
   const katas = [added, ...catalogue];
   const find = (slug: string) => katas.find((kata) => kata.slug === slug);
-  vi.doMock('./catalogue.ts', () => ({ catalogue: katas, findKata: find }));
-  return import('./standing/standard.ts');
+  vi.doMock('../catalogue.ts', () => ({ catalogue: katas, findKata: find }));
+  return import('./standard.ts');
 }
 
 afterEach(() => {
-  vi.doUnmock('./catalogue.ts');
+  vi.doUnmock('../catalogue.ts');
   vi.resetModules();
 });
 
