@@ -1,6 +1,6 @@
 /** The engines, and which one takes a language. */
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
-import { type EngineChoice, type Language, languageTraits } from '#contract/language/languages.ts';
+import { languageTraits, type EngineChoice, type Language } from '#contract/language/languages.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import type { Engine, Rejection } from './sandbox/engine.ts';
 import { createGoEngine } from './sandbox/go/engine.ts';
@@ -8,6 +8,7 @@ import { createJavaScriptEngine } from './sandbox/javascript/engine.ts';
 import type { Parser } from './sandbox/javascript/parser.ts';
 import type { Limits } from './sandbox/limits.ts';
 import { createPythonEngine } from './sandbox/python/engine.ts';
+import { isToolchainBuilt } from './sandbox/go/toolchain/index.ts';
 
 /** `lanes` is how many jobs may run at once. */
 export function createEngines(
@@ -41,3 +42,7 @@ function tooLarge(source: string): Rejection | undefined {
   const message = `Your code is ${bytes.toLocaleString('en')} bytes long; the limit is ${sourceLimitBytes.toLocaleString('en')}.`;
   return { kind: 'rejected', reason: 'too-large', message };
 }
+
+/** Whether a judge of these katas has all that it needs for a language. Without it, every job is an internal error. */
+export const hasToolchain = (language: Language, katas: JudgedKata[]): boolean =>
+  language !== 'go' || isToolchainBuilt(katas);

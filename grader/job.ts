@@ -1,5 +1,8 @@
 /**
  * One job inside the judge: prepare the suite, admit the source, execute it, run the static checks, give the result.
+ *
+ * To execute it, sandbox/processes/pool.ts sends it to a confined process, which runs sandbox/child/child.ts. Inside
+ * that process's isolate, sandbox/realm/main.ts loads it, and kit/session.ts plays the kata's schedules on it.
  */
 import { createHash, createHmac, randomUUID } from 'node:crypto';
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
@@ -50,8 +53,8 @@ interface PreparedJob {
   script: JudgeScript;
   description: SuiteDescription;
   statics: Statics | undefined;
-  /** How many invariants there are, including static ones and excluding bonuses. */
-  invariants: number;
+  /** How many rules there are, including static ones and excluding bonuses. */
+  ruleCount: number;
   /** The suite's version, the static checks and the engine included. */
   suite: string;
   seed: number;
@@ -97,7 +100,7 @@ export async function carryOut<Result>(
     elapsedMs: Math.round((performance.now() - startedAt) * 10) / 10,
     traceHash: '',
     coverage: {},
-    invariants: prepared?.invariants ?? 0,
+    invariants: prepared?.ruleCount ?? 0,
   });
   const fail = (notes: readonly string[]): Result => {
     const id = randomUUID();
@@ -126,9 +129,9 @@ async function prepare(request: JobRequest, { pool, engineOf, staticsOf, seedKey
   const statics = staticFile === undefined ? undefined : await staticsOf(staticFile);
   const others = [statics?.hash, version].filter((hash) => hash !== undefined);
   const suite = others.length > 0 ? mergedHash(script.hash, ...others) : script.hash;
-  const invariants = description.rules.length + (statics?.rules.length ?? 0);
+  const ruleCount = description.rules.length + (statics?.rules.length ?? 0);
   const seed = request.seed ?? seedOf(suite, request.source, await seedKey?.());
-  return { script, description, statics, invariants, suite, seed };
+  return { script, description, statics, ruleCount, suite, seed };
 }
 
 async function decide(
@@ -143,7 +146,7 @@ async function decide(
   const job = isStaticReplay(asked, statics) ? { kind: 'grade' as const, schedules: 1 } : asked;
   // The time limit is meant for the kata's own number of schedules, so it grows if the request asks for more.
   const stretch = job.kind === 'grade' ? Math.max(1, job.schedules / kata.schedules) : 1;
-  const stretched = { ...limits, cpuMs: limits.cpuMs * stretch, cpuFactor: engineOf(language).cpuFactor };
+  const stretched = { ...limits, cpuMs: limits.cpuMs * stretch, cpuFactor: engine.cpuFactor };
   const outcome = await pool.judge(script, { program: admission.program, seed, limits: stretched, job }, onProgress);
   if (outcome.kind === 'broken') return outcome;
   if (outcome.kind === 'unplayable' && job.kind === 'grade' && job.replay)

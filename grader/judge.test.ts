@@ -80,14 +80,14 @@ describe('a verdict', () => {
       'const next = (n: number) => n + 1;\nfunction forever(n: number) {\n  while (n > 0) n = next(n);\n}\nforever(1);',
     );
     const endless = { name: 'forever', line: 10, schedule: 1 };
-    const impatient = createJudge({
+    const strict = createJudge({
       children: 1,
       katas: [toyKata],
       limits: { cpuMs: 2_000 },
       submissionsPerIsolate: 0,
     });
-    onTestFinished(() => impatient.close());
-    expect(await impatient.grade(request(source))).toMatchObject({ kind: 'exhausted', resource: 'time', endless });
+    onTestFinished(() => strict.close());
+    expect(await strict.grade(request(source))).toMatchObject({ kind: 'exhausted', resource: 'time', endless });
   });
 
   test('a verdict explains that values passed to the code are frozen', async () => {

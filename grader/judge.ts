@@ -1,7 +1,7 @@
 /**
  * The judge's public interface: a request goes in, and a verdict or a report comes out, regardless of what the
  * submission does. It combines admission, the hidden suite and the sandbox, and knows nothing of databases, queues or
- * pages.
+ * pages. This file sets the parts up, and job.ts takes each request through them.
  */
 import { type Inspection, inspectionSchema } from '#contract/language/inspection.ts';
 import { type JudgedKata, narrowedTo } from '#contract/judge/judged-kata.ts';
@@ -36,7 +36,7 @@ export interface Judge {
    * `request.replay`. Every failure of ours is an `internal-error`.
    */
   grade(request: GradeRequest, onProgress?: OnProgress): Promise<Verdict>;
-  /** Executes the visible scenario once. */
+  /** Executes the visible schedule once. */
   run(request: RunRequest): Promise<RunReport>;
   /** Compiles and formats a source, and runs none of it. Rejects if we fail, or if the language's engine cannot. */
   inspect(request: RunRequest): Promise<Inspection>;

@@ -1,6 +1,6 @@
 /**
  * A worker takes jobs from the queue, judges them and writes the outcomes. Run any number, on any machine that can
- * reach the database.
+ * reach the database. jobs/job-slots.ts takes each job, and jobs/judge-job.ts sees it through.
  *
  *     DATABASE_URL=postgresql://… node worker/main.ts
  *
@@ -21,9 +21,9 @@ import { describeError } from '#contract/log/log-text.ts';
 import { createLog } from '#contract/log/log.ts';
 import { jobChannel, jobKinds } from '#contract/job/queue.ts';
 import { createJudge } from '#grader/judge.ts';
-import { hasToolchain } from '#grader/has-toolchain.ts';
+import { hasToolchain } from '#grader/engines.ts';
 import { backoff } from './outage/backoff.ts';
-import { bury } from './jobs/bury.ts';
+import { bury, sendLost, takeOver } from './jobs/lost-jobs.ts';
 import { createCalmLog } from './outage/calm-log.ts';
 import { expire, expireOverdue } from './deadlines/expire.ts';
 import { createHeartbeat } from './status/heartbeat.ts';
@@ -31,12 +31,10 @@ import { startInspections, sweepInspections } from './inspections.ts';
 import { startSlots, type JobSlots } from './jobs/job-slots.ts';
 import { judgeJob } from './jobs/judge-job.ts';
 import { watchLanguages } from './status/languages.ts';
-import { sendLost } from './jobs/lost-jobs.ts';
 import { createPresence } from './status/presence.ts';
 import { createJobStore } from './jobs/job-store.ts';
 import { readSeedKey } from '#domain/seed-key.ts';
-import { takeOver } from './jobs/take-over.ts';
-import { startWorking } from './work-loop.ts';
+import { startWorking } from './other-queues.ts';
 
 const environment = z.object({
   DATABASE_URL: z.string('DATABASE_URL must be set.'),
@@ -131,21 +129,21 @@ function every(ms: number, what: () => Promise<unknown>): void {
 }
 
 async function start(): Promise<void> {
-  const patiently = <T>(action: () => Promise<T>): Promise<T> =>
+  const retrying = <T>(action: () => Promise<T>): Promise<T> =>
     pRetry(action, {
       ...backoff((error, pauseMs) => log(`worker: not started yet (${error.message}); retrying in ${pauseMs} ms`)),
       signal: stopping.signal,
     });
   // From here on, other workers know that this one is alive. It takes no job before this.
   await presence.begin();
-  await patiently(() => boss.start());
-  await patiently(() => heartbeat.beat());
-  seedKey.resolve(await patiently(() => readSeedKey(database)));
+  await retrying(() => boss.start());
+  await retrying(() => heartbeat.beat());
+  seedKey.resolve(await retrying(() => readSeedKey(database)));
   await judge.warm();
   heartbeat.describe({ warm: true, walls: await judge.walls() });
-  await patiently(() => heartbeat.beat());
-  await patiently(() => takeOver(boss, store, presence));
-  await patiently(findLost);
+  await retrying(() => heartbeat.beat());
+  await retrying(() => takeOver(boss, store, presence));
+  await retrying(findLost);
   await startWorking(boss, {
     bury: (job) => bury(job, store, alert),
     expire: (job) => expire(job, expiring),
@@ -164,7 +162,7 @@ async function start(): Promise<void> {
     else if (isOfJob(news)) lookNow();
   };
   const catchUp = (): void => [inspections.lookNow, lookNow].forEach((look) => look());
-  await patiently(() => boss.getDb().listen!(jobChannel, hear, catchUp));
+  await retrying(() => boss.getDb().listen!(jobChannel, hear, catchUp));
   every(beatMs, () => heartbeat.beat());
   every(takeOverMs, async () => {
     if ((await takeOver(boss, store, presence)) > 0) lookNow();

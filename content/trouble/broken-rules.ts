@@ -3,7 +3,7 @@
  * rules uses this definition.
  */
 import { notStartedId } from '#contract/verdict/stages.ts';
-import { violationsShown } from '#contract/verdict/violations-shown.ts';
+import { violationsShown } from '#contract/verdict/violations.ts';
 import type { Try } from './stuck.ts';
 
 export interface RuleBroken<T extends Try> {

@@ -102,7 +102,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /api/submissions/[id]/conversations/events': api(readers),
   'GET /api/drafts/[attempt]': api(readers),
 
-  // Only the learner sees their runs and leisure drafts, and only the learner saves.
+  // Only the learner sees their runs and standalone drafts, and only the learner saves.
   'GET /api/runs/[id]/events': api(['owner']),
   'PUT /api/drafts/[attempt]': api(['owner']),
   'GET /api/drafts/leisure/[kind]/[of]': api(['owner']),

@@ -23,7 +23,7 @@ export function arrivedInTime(deadlineAt: Date | null, at: Date): boolean {
 }
 
 /**
- * How long the deadline job waits after an attempt closes, so that timely work is written first even if it had to wait
+ * How long the worker waits after an attempt closes, so that timely work is written first even if it had to wait
  * for its lock.
  */
 export const settleMs = 1000;

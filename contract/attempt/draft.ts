@@ -53,7 +53,7 @@ export const draftSaveSchema = z.object({
 });
 export type DraftSave = z.input<typeof draftSaveSchema>;
 
-/** A leisure draft holds only prose. */
+/** A standalone draft holds only prose. */
 export const standaloneSaveSchema = draftSaveSchema.pick({ tab: true, base: true }).extend({ prose: proseSchema });
 
 /** A text written outside an attempt. Once submitted, it becomes a writing or a review. */
@@ -107,7 +107,7 @@ export const draftAnswerSchema = z.discriminatedUnion('kind', [
   /** 200. */
   z.object({
     kind: z.literal('saved'),
-    /** The attempt that received the draft; null for a leisure draft. */
+    /** The attempt that received the draft; null for a standalone draft. */
     attempt: z.uuid().nullable(),
     revision: z.number().int(),
     savedAt: z.number(),
@@ -118,7 +118,7 @@ export const draftAnswerSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('diverged'), attempt: z.uuid().nullable(), theirs: draftSchema }),
   /**
    * 410: this attempt accepts no more work. `current` is the kata's attempt that does, if any. All fields are null for
-   * a leisure draft.
+   * a standalone draft.
    */
   z.object({
     kind: z.literal('ended'),

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { announcementSchema } from '../teaching/announcements.ts';
 
-/** A job judges a submission, which is kept, or runs the visible scenario. */
+/** A job judges a submission, which is kept, or runs the visible schedule. */
 export const jobKinds = ['submission', 'run'] as const;
 
 /** A job names only its row, and the worker reads the source from the database. The queue's job id is the same `id`. */
@@ -38,7 +38,7 @@ export const jobQueue = 'judging';
  */
 export const deadJobQueue = 'judging-dead';
 
-/** Holds a job per attempt that starts after its deadline, so that the attempt ends even if every browser is closed. */
+/** Holds an entry per attempt, due after its deadline, so that the attempt ends even if every browser is closed. */
 export const deadlineQueue = 'deadlines';
 export const deadlineSchema = z.object({ attempt: z.uuid() });
 export type Deadline = z.infer<typeof deadlineSchema>;
@@ -52,10 +52,10 @@ const hourSeconds = 3600;
 const retentionSeconds = 2 ** 31 - 1;
 
 /**
- * Options for pg-boss's `createQueue`. The dead-letter queue comes first, because the judging queue refers to it.
+ * Options for pg-boss's `createQueue`. The dead-letter queue comes first, because the job queue refers to it.
  *
  * A dead worker is detected by its heartbeat (10 s is pg-boss's minimum) and, sooner, by the other workers
- * (worker/jobs/take-over.ts). Its job is retried at once, because waiting gains nothing.
+ * (worker/jobs/lost-jobs.ts). Its job is retried at once, because waiting gains nothing.
  *
  * `deleteAfterSeconds` is only the earliest time, because pg-boss sweeps once a day.
  */

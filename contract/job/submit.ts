@@ -28,7 +28,7 @@ const submissionRowSchema = z.object({
   createdAt: z.coerce.date(),
   state: z.enum(['queued', 'running', 'done']),
   outcome: z.custom<Verdict['kind']>((kind) => typeof kind === 'string').nullable(),
-  /** The first broken invariant, or the error; null if there is none. */
+  /** The first broken rule, or the error; null if there is none. */
   headline: z.string().nullable(),
   /** What pages call the outcome. */
   shown: z.custom<ShownOutcome>((kind) => typeof kind === 'string').nullable(),

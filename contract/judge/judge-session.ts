@@ -41,7 +41,7 @@ export interface Crash extends CrashSite, Partial<Tally>, Staged {
 }
 
 /**
- * Which program code did what. Keys are the judge's own records: a message sent, a state saved, an event. A value is the
+ * Which program code did what. Keys are the judge's own objects: a message sent, a state saved, an event. A value is the
  * program function that ran, or an Error that the judge created inside the program's call to its environment.
  */
 export type Sights = Map<object, unknown>;
@@ -140,7 +140,7 @@ export interface Suite {
    * throws an Error whose message starts with `Cannot replay: `.
    */
   open(program: Program, options: { seed: number; schedules: number; effort?: number; replay?: Replay }): JudgeSession;
-  /** Executes the visible scenario once. Throws if the submission must be awaited. */
+  /** Executes the visible schedule once. Throws if the submission must be awaited. */
   run(program: Program, options: { seed: number }): RunResult;
   /** As `run`, in steps. */
   running?(program: Program, options: { seed: number }): Generator<void, RunResult>;

@@ -65,3 +65,12 @@ export const descriptionOf = ({ description }: symbol): string | undefined =>
   description?.startsWith(foreignMark)
     ? description.slice(foreignMark.length).slice(0, descriptionUnitsMax)
     : undefined;
+
+const jsonMark = 'wrong type';
+
+/** JSON drops a symbol. For a suite that keeps arguments as JSON, a facade passes this list, which fails alike. */
+export const foreignInJson = (description: string): [string, string] => [jsonMark, description];
+
+/** Undefined for any other list. */
+export const descriptionInJson = ([first, description]: readonly unknown[]): string | undefined =>
+  first === jsonMark && typeof description === 'string' ? description.slice(0, descriptionUnitsMax) : undefined;

@@ -24,8 +24,7 @@ export const gradeRequestSchema = z.object({
 });
 export type GradeRequest = z.infer<typeof gradeRequestSchema>;
 
-export const runRequestSchema = gradeRequestSchema.omit({ schedules: true, replay: true });
-export type RunRequest = z.infer<typeof runRequestSchema>;
+export type RunRequest = Omit<GradeRequest, 'schedules' | 'replay'>;
 
 /** 64 KiB, in UTF-8. */
 export const sourceLimitBytes = 65_536;

@@ -1,5 +1,5 @@
 /**
- * The languages that a submission may be written in, one record each. Code that treats languages differently asks this
+ * The languages that a submission may be written in, one row each. Code that treats languages differently asks this
  * table.
  */
 import { z } from 'zod';

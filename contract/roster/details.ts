@@ -1,4 +1,4 @@
-/** A person's student ID and section, which the registrar knows them by. Shared with the browser. */
+/** A person's student ID and section, which the registrar knows them by. */
 import { z } from 'zod';
 import { withoutInvisibleMarks } from '../text/invisible-marks.ts';
 

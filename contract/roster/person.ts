@@ -1,4 +1,3 @@
-/** Shared with the browser, so it must not import server code. */
 import type { Delivery } from '../installation/mail-delivery.ts';
 
 /** Someone known to a cohort, either from a roster or as a member. */

@@ -1,5 +1,3 @@
-/** Shared with the browser, so it must not import server code. */
-
 /** A person on a roster that is being imported, as read from the file or as corrected. */
 export interface RosterRow {
   /** The row number as a spreadsheet shows it, or the position among pasted lines. */

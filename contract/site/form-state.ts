@@ -1,4 +1,4 @@
-/** What a form shows after it was sent. Shared with the browser, so it must not import server code. */
+/** What a form shows after it was sent. */
 export type FormField = 'name' | 'email' | 'password' | 'current' | 'token';
 
 export type FormState =

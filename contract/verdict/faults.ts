@@ -1,5 +1,5 @@
 /**
- * The faults that the simulated world inflicts, one record each. The world, the shrinkers, the books, the diagram and
+ * The faults that the simulated world inflicts, one row each. The world, the shrinkers, the books, the diagram and
  * the words ask this table.
  */
 

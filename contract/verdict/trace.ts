@@ -49,7 +49,7 @@ export const traceEventSchema = z.object({
   sent: z.array(messageSchema).optional(),
   /** The node's observable state after the event, as the submission reported it. */
   state: z.record(z.string(), z.json()),
-  /** The judge's own record after the event. It holds only what differs from `state` or does not belong there. */
+  /** The judge's own notes after the event. They hold only what differs from `state` or does not belong there. */
   ledger: z.record(z.string(), z.json()).optional(),
   /** When the node's next timers are due after the event, earliest first and at most ten. */
   timers: z.array(z.number()).optional(),

@@ -1,12 +1,14 @@
 /**
  * Turns a source into a function's body, and keeps every line in its place. The judge uses esbuild for this, which is
  * too large for a page. Sucrase removes types but checks little, so acorn then reads the result as a module.
+ *
+ * Two results differ from esbuild's: the `name` of a class that shadows another, and TypeScript in which only a type or
+ * modifier, and no semicolon, stands before a line's opening bracket.
  */
-import { type Comment, type ModuleDeclaration, type Node, parse, type Statement } from 'acorn';
+import { parse, type Comment, type ModuleDeclaration, type Node, type Statement, type ClassBody } from 'acorn';
 import { simple as walk } from 'acorn-walk';
 import { transform } from 'sucrase';
 import { absentGlobals } from '../sandbox/absent-globals.ts';
-import { parameterFields } from './parameter-fields.ts';
 
 export interface Translation {
   /** Has no comments, because a word in one must not make the module count as promising. */
@@ -85,4 +87,22 @@ const refuseImport = (): never => refuse('Modules cannot be imported');
 
 function refuse(message: string): never {
   throw new SyntaxError(message);
+}
+
+/**
+ * The declarations that Sucrase left out of a class; `code` is its translation of `source`. For `constructor(private
+ * id)`, esbuild declares `id` before all other fields, but Sucrase only assigns it, which would reorder the keys.
+ */
+export function parameterFields({ body }: ClassBody, code: string, source: string): string {
+  const statements = body.flatMap((member) =>
+    member.type === 'MethodDefinition' && member.kind === 'constructor' ? member.value.body.body : [],
+  );
+  // Sucrase writes each assignment right after a semicolon.
+  const names = statements.flatMap(
+    ({ start, end }) => /^;this\.(\w+) = \1;$/.exec(code.slice(start - 1, end))?.[1] ?? [],
+  );
+  return names
+    .filter((name) => new RegExp(`\\b(?:public|protected|private|readonly|override)\\s+${name}\\b`).test(source))
+    .map((name) => `${name};`)
+    .join('');
 }

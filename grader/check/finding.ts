@@ -11,7 +11,7 @@ export interface Finding {
   /** For each cause, the index in the message just past its words. */
   cited: number[];
   /**
-   * What broke the rule: the judge's record of something the submission did, or one of its functions. Undefined for an
+   * What broke the rule: the judge's note of something the submission did, or one of its functions. Undefined for an
    * omission.
    */
   by?: object | undefined;

@@ -4,15 +4,14 @@ import type { Replay } from '#contract/verdict/replay.ts';
 import { notStartedId, notStartedSentence } from '#contract/verdict/stages.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { RuleResult } from '#contract/verdict/verdict.ts';
-import { violationsShown } from '#contract/verdict/violations-shown.ts';
-import { violationWithoutExecution } from '#contract/verdict/without-execution.ts';
+import { violationsShown, violationWithoutExecution } from '#contract/verdict/violations.ts';
 import type { Steps } from '../check/steps.ts';
 import type { Broken } from './counterexample/breaches.ts';
-import { crashOf, endOf, type Shrinking, type Told, violationOf } from './counterexample/counterexample.ts';
-import { located } from './counterexample/located.ts';
-import { typicalSample } from './sample.ts';
+import { crashOf, endOf, violationOf, located, type Shrinking, type Told } from './counterexample/counterexample.ts';
 import type { Play, Scenario } from './scenario/scenario.ts';
 import { Crash, type Subject } from './world/subject.ts';
+import { tallyLog } from './world/log.ts';
+import { playOnce } from './scenario/playing.ts';
 
 /** The options of a session that its conclusion needs. */
 export interface Concluding {
@@ -116,6 +115,20 @@ function* evidenceOf({ evidence, program, subject, seed }: Concluding): Steps<Pi
     if (!(error instanceof Crash)) throw error;
     return {};
   }
+}
+
+/**
+ * The execution that a pass shows: the first typical schedule that keeps every rule and that its scenario wants to show.
+ * It is played after the exploration, so it changes neither the verdict nor its trace hash.
+ */
+export function* typicalSample(sampling: Concluding): Steps<Trace | null> {
+  for (const [index, play] of sampling.scenarios.flatMap(({ typical }) => typical).entries()) {
+    // Each gets its own seed, or code that draws from Math.random would do the same in all of them.
+    const outcome = yield* playOnce(sampling, play, (sampling.seed + index) >>> 0, tallyLog());
+    const sample = outcome.kind === 'played' && outcome.findings.size === 0 ? outcome.sample() : null;
+    if (sample) return sample;
+  }
+  return null;
 }
 
 const sampleEventsMax = 2_000;

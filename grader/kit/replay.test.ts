@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Replay } from '#contract/verdict/replay.ts';
-import { violationsShown } from '#contract/verdict/violations-shown.ts';
+import { violationsShown } from '#contract/verdict/violations.ts';
 import { at, finding } from '../check/finding.ts';
 import { withoutChunks } from '../check/shrink.ts';
 import { defineRule } from './scenario/rule.ts';

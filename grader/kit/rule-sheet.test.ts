@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { at, finding } from '../check/finding.ts';
-import { violationsShown } from '#contract/verdict/violations-shown.ts';
+import { violationsShown } from '#contract/verdict/violations.ts';
 import { defineRule, type Rule } from './scenario/rule.ts';
 import { type Plan, scenario } from './scenario/scenario.ts';
 import { Crash } from './world/subject.ts';

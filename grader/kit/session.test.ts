@@ -160,5 +160,5 @@ test('a failure that does not repeat is shown as it was found', () => {
 test('a suite does not load if it lists a rule that it never checks', () => {
   expect(() =>
     defineSuite({ exports: {}, scenarios: [], rules: [doubles], visible: () => ({ kind: 'crashed', error: '' }) }),
-  ).toThrow('invariant doubles is listed but never checked');
+  ).toThrow('rule doubles is listed but never checked');
 });

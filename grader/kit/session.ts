@@ -1,11 +1,15 @@
 /**
  * A session judges one submission, from its first schedule to its verdict. The result depends only on the suite, program,
  * seed and number of schedules, never on how many are explored at a time.
+ *
+ * A pass plays every schedule, because seeded ones still find new bugs after the 700th. They are short, because many
+ * short ones find more bugs than a few long ones. One process plays them all: if idle slots shared them, a program that
+ * leaks memory would get another verdict on a busy machine.
  */
 import { atOnce, type Steps } from '../check/steps.ts';
 import type { Explored, JudgeSession, SessionResult } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { violationsShown } from '#contract/verdict/violations-shown.ts';
+import { violationsShown } from '#contract/verdict/violations.ts';
 import { type Broken, noteBreach } from './counterexample/breaches.ts';
 import { type Concluding, conclusionOf, type Found } from './conclusion.ts';
 import { sessionLog } from './world/log.ts';
@@ -92,13 +96,8 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     if (explored === 1) first = outcome.trace();
     for (const [id, finding] of outcome.findings) {
       const events = outcome.told(finding)?.length ?? log.events - before;
-      noteBreach(
-        failures,
-        id,
-        { play, seed, finding, observed: outcome.observed, events },
-        outcome,
-        breachesKept * effort,
-      );
+      const breach = { play, seed, finding, observed: outcome.observed, events };
+      noteBreach(failures, id, breach, outcome, breachesKept * effort);
       if (bonus.has(id) || firstFailure !== undefined) continue;
       firstFailure = next;
       eventsAtFailure = log.events;

@@ -40,8 +40,8 @@ export interface KitSuite extends Required<Omit<Suite, 'reset'>>, Pick<Suite, 'r
 export function defineSuite(definition: SuiteDefinition): KitSuite {
   const ids = definition.rules.map((rule) => rule.id);
   const checked = new Map(definition.scenarios.flatMap((scenario) => scenario.rules).map((rule) => [rule.id, rule]));
-  for (const id of checked.keys()) if (!ids.includes(id)) throw new Error(`invariant ${id} is checked but not listed`);
-  for (const id of ids) if (!checked.has(id)) throw new Error(`invariant ${id} is listed but never checked`);
+  for (const id of checked.keys()) if (!ids.includes(id)) throw new Error(`rule ${id} is checked but not listed`);
+  for (const id of ids) if (!checked.has(id)) throw new Error(`rule ${id} is listed but never checked`);
   const { stages = [], unfinishedAs = 'crashed' } = definition;
   checkStages(stages, definition.scenarios);
 

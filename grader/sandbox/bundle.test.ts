@@ -2,8 +2,9 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';
-import { bundleJudge } from './bundle.ts';
+import { bundleJudge, bundleExpression, stopBundling } from './bundle.ts';
 import { toyKata } from './testing/toy.ts';
+import { expect, test } from 'vitest';
 
 const suites = catalogue
   .filter(({ status }) => status === 'open')
@@ -24,4 +25,11 @@ test.each([toyKata.suiteFile, ...suites].filter((file) => existsSync(file)))(
 
 test('a suite is bundled once per process', async () => {
   expect(bundleJudge(toyKata.suiteFile)).toBe(bundleJudge(toyKata.suiteFile));
+});
+
+test('a bundle that has begun is finished before esbuild stops', async () => {
+  // No other test spells the path like this, so the bundle is not remembered.
+  const bundle = bundleExpression('./go/../go/transport/index.ts');
+  await stopBundling();
+  expect(await bundle).toContain('WebAssembly');
 });

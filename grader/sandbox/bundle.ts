@@ -32,8 +32,8 @@ export interface JudgeScript {
 const sandboxFolder = dirname(fileURLToPath(import.meta.url));
 
 /**
- * Bundles the realm with the suite in `suiteFile` and perhaps a facade (both absolute), once per process. The same sources give the same bytes
- * anywhere.
+ * Bundles the realm with the suite in `suiteFile` and perhaps a facade (both absolute), once per process. The same
+ * sources give the same bytes anywhere.
  */
 export const bundleJudge = (suiteFile: string, facadeFile = ''): Promise<JudgeScript> =>
   bundled(`${suiteFile}\n${facadeFile}`);

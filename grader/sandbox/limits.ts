@@ -3,12 +3,9 @@
  * own limits.
  */
 export interface Limits {
-  /**
-   * Milliseconds of CPU time for one execution, over all threads of the sandbox process. A whole job gets `cpuFactor`
-   * times as much.
-   */
+  /** Milliseconds of CPU time for one execution, over all threads of the sandbox process. */
   cpuMs: number;
-  /** Replaces `cpuFactor`, for an engine that needs longer for the same events. */
+  /** How many times `cpuMs` a whole job gets, if its engine needs more than processes/watch-process.ts allows. */
   cpuFactor?: number | undefined;
   /**
    * Wall-clock milliseconds with almost no CPU time used. This is a backstop for our own failures, because a submission

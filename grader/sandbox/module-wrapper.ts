@@ -14,7 +14,7 @@ export const wrapperLines = 1;
  * data.
  *
  * The module's statements go directly into that function. esbuild's own wrapper creates three objects with getters and
- * nine functions per instance, which took a tenth of a short schedule of kata 2: every simulated process is an
+ * nine functions per instance, which took a tenth of a short Raft schedule: every simulated process is an
  * instance, and so is every restart.
  *
  * @param body the module's statements without their exports; modules are strict, so the wrapper adds "use strict"

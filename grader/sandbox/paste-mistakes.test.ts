@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { pasteMistake } from './paste-mistakes.ts';
-import { admit } from './javascript/admit.ts';
+import { admit } from './javascript/engine.ts';
 import { sharedParser } from './javascript/parser.ts';
 
 afterAll(() => sharedParser.stop());

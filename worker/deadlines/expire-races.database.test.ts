@@ -10,7 +10,7 @@ import { eventually } from '#prisma/testing/eventually.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { deadlineQueue } from '#contract/job/queue.ts';
 import { expire, expireOverdue } from './expire.ts';
-import { startWorking } from '../work-loop.ts';
+import { startWorking } from '../other-queues.ts';
 import {
   queue,
   startedAt,
@@ -107,9 +107,9 @@ describe('failing workers', () => {
     const practice = await someAttempt(database(), actor.id, { startedAt });
     expect(await expireAt(closed, practice.id)).toEqual({ kind: 'nothing-to-do' });
     expect(await expireAt(closed, randomUUID())).toEqual({ kind: 'nothing-to-do' });
-    const handedIn = await timed();
-    await database().attempt.update({ where: { id: handedIn.id }, data: { endedAt: deadlineAt, end: 'handed_in' } });
-    expect(await expireAt(closed, handedIn.id)).toEqual({ kind: 'nothing-to-do' });
+    const submitted = await timed();
+    await database().attempt.update({ where: { id: submitted.id }, data: { endedAt: deadlineAt, end: 'handed_in' } });
+    expect(await expireAt(closed, submitted.id)).toEqual({ kind: 'nothing-to-do' });
   });
 });
 
@@ -117,12 +117,12 @@ it('a submission that races the deadline still counts for its attempt', async ()
   for (let round = 0; round < 6; round += 1) {
     const { actor, id } = await timed();
     await save(actor, id, after(startedAt, 1000), 'the last draft');
-    const [handedIn, expiry] = await Promise.all([
+    const [submitted, expiry] = await Promise.all([
       submit(actor, after(deadlineAt, graceMs), 'the last word'),
       expireAt(closed, id),
     ]);
     expect(expiry.kind).toBe('expired');
-    expect(handedIn).toMatchObject({ kind: 'accepted', attempt: id });
+    expect(submitted).toMatchObject({ kind: 'accepted', attempt: id });
     expect(await database().attempt.count({ where: { accountId: actor.id } })).toBe(1);
     const rows = await submissionsOf(id);
     expect(rows.map(text)).toContain('the last word');

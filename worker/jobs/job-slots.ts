@@ -8,8 +8,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { PgBoss } from 'pg-boss';
 import { jobQueue } from '#contract/job/queue.ts';
-import type { JobInput } from './job-store.ts';
-import { takeTurn, type Taking, type Turn, type Whose } from './take-turn.ts';
+import { takeTurn, type JobInput, type Taking, type Turn, type Whose } from './job-store.ts';
 
 export interface SlotContext extends Taking {
   boss: Pick<PgBoss, 'complete' | 'fail' | 'touch'>;

@@ -9,12 +9,11 @@ import { eventually } from '#prisma/testing/eventually.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { bury } from './bury.ts';
+import { bury, takeOver } from './lost-jobs.ts';
 import { judgeJob } from './judge-job.ts';
 import { createHeartbeat } from '../status/heartbeat.ts';
 import { createPresence, type Presence } from '../status/presence.ts';
 import { createJobStore, type JobStore } from './job-store.ts';
-import { takeOver } from './take-over.ts';
 
 let url: string;
 let database: PrismaClient;

@@ -10,7 +10,6 @@ import { verdictSchema } from '#contract/verdict/verdict.ts';
 import { billed, type Judge } from '#grader/judge.ts';
 import { backoff } from '../outage/backoff.ts';
 import { playAgain } from './play-again.ts';
-import { createProgressNotes } from './progress-notes.ts';
 import type { Finished, JobInput, JobStore } from './job-store.ts';
 
 export interface JobRunner {
@@ -78,4 +77,31 @@ async function outcomeOf(
   } finally {
     await notes.end();
   }
+}
+
+/** Writes progress at intervals, one note at a time. The judge never waits for a note, and a failed one is dropped. */
+export function createProgressNotes(
+  write: (schedules: number, of: number) => Promise<void>,
+  everyMs = 500,
+  now = () => performance.now(),
+) {
+  let writing: Promise<void> | undefined;
+  let lastAt = -Infinity;
+  let ended = false;
+  return {
+    note(schedules: number, of: number): void {
+      if (ended || writing !== undefined || now() - lastAt < everyMs) return;
+      lastAt = now();
+      writing = write(schedules, of)
+        .catch(() => {})
+        .finally(() => {
+          writing = undefined;
+        });
+    },
+    /** Resolves once no write is in progress. None begins afterwards. */
+    async end(): Promise<void> {
+      ended = true;
+      await writing;
+    },
+  };
 }

@@ -10,8 +10,7 @@ import { passedWith } from '#contract/testing/verdicts.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { judgeJob } from './judge-job.ts';
 import { sendLost } from './lost-jobs.ts';
-import { createJobStore } from './job-store.ts';
-import { takeTurn } from './take-turn.ts';
+import { createJobStore, takeTurn } from './job-store.ts';
 
 let database: PrismaClient;
 let boss: PgBoss;

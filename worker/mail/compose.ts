@@ -1,4 +1,4 @@
-/** Turns a row into a letter, by the records as they are now: much can change while a mail waits. */
+/** Turns a row into a letter, by the database as it is now: much can change while a mail waits. */
 import { findKata } from '#content/catalogue.ts';
 import type { Mail, PrismaClient } from '#prisma/generated/client.ts';
 import { makeMailedPasswordLink } from '#domain/account/password-link.ts';

@@ -11,7 +11,7 @@ import { someAttempt } from '#prisma/testing/attempt.ts';
 import { sendJob } from '#domain/queue.ts';
 import { createHeartbeat, withdrawAfterSeconds } from './heartbeat.ts';
 import { watchLanguages } from './languages.ts';
-import { takeTurn, type Whose } from '../jobs/take-turn.ts';
+import { takeTurn, type Whose } from '../jobs/job-store.ts';
 
 withServerDatabase();
 beforeEach(() => database().$executeRaw`truncate pgboss.job, "Worker", "AddedLanguage", "Account" cascade`);

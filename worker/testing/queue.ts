@@ -7,7 +7,7 @@ import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
 import { jobQueue, type Job } from '#contract/job/queue.ts';
-import { takeTurn, type Whose } from '../jobs/take-turn.ts';
+import { takeTurn, type Whose } from '../jobs/job-store.ts';
 
 export let database: PrismaClient;
 export let boss: PgBoss;

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { RuleNotes } from '#contract/job/progress.ts';
 import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
-import { violationsShown } from '#contract/verdict/violations-shown.ts';
+import { violationsShown } from '#contract/verdict/violations.ts';
 import { Fold } from '../controls/fold.tsx';
 import { countRules } from './rule-groups.ts';
 import { count, coverageLabel } from './words.ts';

@@ -27,15 +27,15 @@ export interface Broken {
 /** Records another schedule that broke a rule. Keeps at most `keptMax` per rule, the shortest. */
 export function noteBreach(
   broken: Map<string, Broken>,
-  invariant: string,
+  rule: string,
   breach: Breach,
   outcome: Extract<Outcome, { kind: 'played' }>,
   keptMax: number,
 ): void {
-  const known = broken.get(invariant);
+  const known = broken.get(rule);
   if (known === undefined) {
     const { play, seed, finding } = breach;
-    broken.set(invariant, {
+    broken.set(rule, {
       first: { play, seed, finding, trace: outcome.trace(), told: outcome.told(finding) },
       shortest: [breach],
     });

@@ -2,10 +2,10 @@
 import { type Failing, shrink } from '#grader/check/shrink.ts';
 import type { Finding } from '#grader/check/finding.ts';
 import type { Steps } from '#grader/check/steps.ts';
-import type { Program } from '#contract/judge/judge-session.ts';
+import type { Program, LocatedViolation } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Counterexample, Violation } from '#contract/verdict/verdict.ts';
-import { withoutIdleTimers } from './idle-timers.ts';
+import { withoutIdleTimers, withinBounds } from './within-bounds.ts';
 import { tallyLog } from '../world/log.ts';
 import { mayBeObserved, playedClosely, playOnce } from '../scenario/playing.ts';
 import { withDetails } from './details.ts';
@@ -13,7 +13,6 @@ import type { Play, Shown } from '../scenario/scenario.ts';
 import type { Crash, Subject } from '../world/subject.ts';
 import type { Breach, Broken } from './breaches.ts';
 import { partOf } from '../world/with-events.ts';
-import { withinBounds } from './within-bounds.ts';
 
 /** The failing program, and the budget for shrinking. The budget counts executions and events, never time. */
 export interface Shrinking {
@@ -42,19 +41,19 @@ export interface Told {
 }
 
 /** Reports a broken rule. Of the breaches kept, it shows the one that shrinks to the fewest events. */
-export function* violationOf(shrinking: Shrinking, invariant: string, broken: Broken, bonus: boolean): Steps<Told> {
+export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken, bonus: boolean): Steps<Told> {
   const budget = budgetOf(shrinking);
   function* attempt(play: Play, seed: number): Steps<Smaller<Finding> | undefined> {
     const before = budget.log.events;
     const outcome = yield* playOnce(shrinking, play, seed, budget.log);
-    const finding = outcome.kind === 'played' ? outcome.findings.get(invariant) : undefined;
+    const finding = outcome.kind === 'played' ? outcome.findings.get(rule) : undefined;
     if (outcome.kind !== 'played' || finding === undefined) return undefined;
     const events = outcome.told(finding)?.length ?? budget.log.events - before;
     return { schedule: play, seed, shows: finding, observed: outcome.observed, events };
   }
   const shown = (finding: Finding, observed: unknown): Shown<unknown> => ({
     kind: 'broken',
-    invariant,
+    invariant: rule,
     finding,
     observed,
   });
@@ -71,7 +70,7 @@ export function* violationOf(shrinking: Shrinking, invariant: string, broken: Br
   }
   // The schedule and seed are the same, and instances share nothing, so it fails again unless the program has an unknown
   // source of randomness, such as the stack's depth. In that case, show the breach as it was found.
-  const last = (best && (yield* again(shrinking, invariant, best))) ?? null;
+  const last = (best && (yield* again(shrinking, rule, best))) ?? null;
   const { finding, trace, told, seed, play } = last ?? broken.first;
   const counterexample = {
     seed,
@@ -79,7 +78,29 @@ export function* violationOf(shrinking: Shrinking, invariant: string, broken: Br
     ...only(told, finding, trace),
     shrunkFrom: broken.first.trace.events.length,
   };
-  return { violation: { invariant, bonus, message: finding.message, counterexample }, last };
+  return { violation: { invariant: rule, bonus, message: finding.message, counterexample }, last };
+}
+
+/**
+ * Plays the counterexample once more, so that no other execution pays for this. Adds the statement or else the function
+ * that broke the rule, if that is certain, and the details of its events. Call it after everything else is concluded.
+ * It keeps nothing else, so a program that detects it can only hide or change its own line and output.
+ */
+export function* located(shrinking: Shrinking, { violation, last }: Told): Steps<LocatedViolation> {
+  if (last === null) return violation;
+  const { program } = shrinking;
+  const { by } = last.finding;
+  // A function's answer broke the rule, and no event took place.
+  if (typeof by === 'function') return { ...violation, ...program.locate(by) };
+  if (by === undefined && !mayBeObserved(last.trace)) return violation;
+  const { outcome, sights } = yield* playedClosely(shrinking, last.play, last.seed);
+  const same = outcome.kind === 'played' ? outcome.findings.get(violation.invariant) : undefined;
+  if (outcome.kind !== 'played' || same?.message !== violation.message) return violation;
+  const { counterexample } = violation;
+  const closer = only(outcome.told(same), same, outcome.trace());
+  const trace = withDetails(counterexample.trace, closer.trace);
+  const at = by && same.by ? program.locate(sights.get(same.by)) : undefined;
+  return { ...violation, counterexample: { ...counterexample, trace }, ...at };
 }
 
 export interface CrashedAs {
@@ -159,11 +180,11 @@ function simplerThan(one: Smaller<Finding>, other: Smaller<Finding>): boolean {
   return one.schedule.asData().length < other.schedule.asData().length;
 }
 
-function* again(shrinking: Shrinking, invariant: string, best: Smaller<Finding>): Steps<Broken['first'] | undefined> {
+function* again(shrinking: Shrinking, rule: string, best: Smaller<Finding>): Steps<Broken['first'] | undefined> {
   const { schedule: play, seed } = best;
   const outcome = yield* playOnce(shrinking, play, seed, tallyLog());
   if (outcome.kind !== 'played') return undefined;
-  const finding = outcome.findings.get(invariant);
+  const finding = outcome.findings.get(rule);
   return finding && { play, seed, finding, trace: outcome.trace(), told: outcome.told(finding) };
 }
 

@@ -1,5 +1,5 @@
 /** Chooses the events to show if an execution has too many for a verdict, such as when a handler retries for ever. */
-import type { TraceEvent } from '#contract/verdict/trace.ts';
+import type { TraceEvent, Trace } from '#contract/verdict/trace.ts';
 
 /** How many events to show from the end, where the rule was broken. */
 const lastShown = 1_000;
@@ -57,4 +57,15 @@ function turnsOf(events: readonly TraceEvent[], early: readonly number[]): numbe
     lane.seen.add(now);
   }
   return [...lanes.values()].flatMap(({ turns, last }) => [...turns.slice(-turnsShown), last]);
+}
+
+/** Indices of all events but timers that changed nothing, such as a poll of the clock. The last event always stays. */
+export function withoutIdleTimers({ events }: Trace): number[] {
+  const before = new Map<number, string>();
+  return events.flatMap((event, index) => {
+    const state = JSON.stringify([event.state, event.ledger]);
+    const idle = event.kind === 'timer' && !event.sent?.length && before.get(event.node) === state;
+    before.set(event.node, state);
+    return !idle || index === events.length - 1 ? [index] : [];
+  });
 }

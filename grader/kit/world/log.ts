@@ -1,4 +1,4 @@
-/** A session's record of its executions: a running hash, the number of events, and coverage counts. */
+/** A session's log of its executions: a running hash, the number of events, and coverage counts. */
 export interface Log {
   /** Hashes and counts one event. Pass only integers that the judge has checked. */
   event(...words: readonly number[]): void;

@@ -16,7 +16,7 @@ export interface WorldDefinition {
   /** In the order in which a learner writes them. */
   stages?: readonly WorldStage[];
   /**
-   * Plays the visible scenario, and checks no rule. It may throw a `Crash`, and returns steps for an asynchronous
+   * Plays the visible schedule, and checks no rule. It may throw a `Crash`, and returns steps for an asynchronous
    * program. `started` takes a stage's id. Returns null if there is nothing to show until a stage is started.
    */
   visible(

@@ -5,11 +5,9 @@
 import { createInterface } from 'node:readline';
 import { Worker } from 'node:worker_threads';
 import { asLine, type ChildReply, type ChildRequest } from '../child-protocol.ts';
-import { closeNativeCode } from './close-native-code.ts';
 import { findEndless } from './find-endless.ts';
 import { judgeInIsolate, loadScript, type LoadedScript } from './isolate.ts';
-import { probeRealm } from './probe-realm.ts';
-import { tryPermissions } from '../trials/try-permissions.ts';
+import { probeWalls } from './probe-walls.ts';
 import { createWarmJudge, type WarmJudge } from './warm-judge.ts';
 
 type Script = LoadedScript & { judgeWarm: WarmJudge };
@@ -31,14 +29,7 @@ async function handle(request: ChildRequest): Promise<ChildReply> {
     case 'find-endless':
       return { kind: 'found', endless: await findEndless(scriptOf(request.hash), { ...request, kind: 'judge' }) };
     case 'probe':
-      return {
-        kind: 'probed',
-        facts: {
-          environment: Object.keys(process.env),
-          ...tryPermissions(request.folder),
-          realmHoles: await probeRealm(scriptOf(request.hash)),
-        },
-      };
+      return { kind: 'probed', facts: await probeWalls(scriptOf(request.hash), request.folder) };
   }
 }
 
@@ -48,7 +39,13 @@ function scriptOf(hash: string): Script {
   return script;
 }
 
-closeNativeCode();
+function refuse(): never {
+  throw Object.assign(new Error('The sandbox process loads no more native code'), { code: 'ERR_DLOPEN_DISABLED' });
+}
+// Node's permission model allows all native libraries or none. The imports have loaded isolated-vm, and no other is
+// needed. Its own loader cannot be removed; the defence against that is that the process cannot write a library.
+Object.defineProperty(process, 'dlopen', { value: refuse, writable: false, configurable: false });
+
 // Threads are allowed only if the kernel will not end this process with its parent.
 if (process.permission?.has('worker') ?? true) new Worker(new URL('./watch-parent.ts', import.meta.url));
 

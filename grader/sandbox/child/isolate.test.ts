@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { admit } from '../javascript/admit.ts';
+import { admit } from '../javascript/engine.ts';
 import { bundleJudge } from '../bundle.ts';
 import type { ChildReply, JudgeRequest } from '../child-protocol.ts';
 import { judgeInIsolate, loadScript } from './isolate.ts';

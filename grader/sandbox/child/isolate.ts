@@ -1,6 +1,6 @@
 /**
- * Judges a submission in a fresh isolate. Its outcome is authoritative: a warm isolate (warm/) may only reach the same
- * one sooner.
+ * Judges a submission in a fresh isolate. Its outcome is authoritative: a warm isolate (warm-judge.ts) may only reach
+ * the same one sooner.
  */
 import ivm from 'isolated-vm';
 import type { ChildReply, JudgeRequest } from '../child-protocol.ts';

@@ -12,7 +12,7 @@ import { type Ask, converse } from './conversation.ts';
 import { compileProgram, enter, type Entry, type LoadedScript } from './isolate.ts';
 import type { Outcome } from '../outcome.ts';
 import type { RealmReply } from '../realm-protocol.ts';
-import { protectorsHold, roomyIsolate } from '../warm/engine.ts';
+import { protectorsHold, roomyIsolate } from '../warm/v8-flags.ts';
 import { warmModuleOf } from '../warm/warm-module.ts';
 
 type Report = (progress: ChildReply) => void;

@@ -3,10 +3,9 @@ import { spawn, type ChildProcessWithoutNullStreams, type StdioOptions } from 'n
 import { existsSync, statSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { constants, getPriority } from 'node:os';
-import { delimiter, isAbsolute, join } from 'node:path';
+import { delimiter, isAbsolute, join, normalize } from 'node:path';
 import { confinedCommand, pidDescriptor, type FindTool } from './command.ts';
 import type { Visible } from './empty-root.ts';
-import { nodeLibraries } from './node-libraries.ts';
 import { childNiceness, lowerSession } from './priority.ts';
 import { hasKeeper, type Step } from './steps.ts';
 
@@ -117,4 +116,19 @@ function visibleTo({ command: [executable], reads, writes }: Launch): Visible[] 
     return [{ path, kind: statSync(path).isDirectory() ? 'folder' : 'file' }];
   });
   return writes ? [...readable, { path: writes.folder, kind: 'writable folder' }] : readable;
+}
+
+let loaded: string[] | undefined;
+
+/**
+ * The shared libraries that this Node.js has loaded, by the loader's paths. The official build needs only the system's,
+ * but conda-forge's keeps its own beside it. A child gets these files and not their folder, which may hold anything.
+ */
+export function nodeLibraries(): string[] {
+  if (loaded !== undefined) return loaded;
+  // Otherwise the report asks the name server about every open socket.
+  Object.assign(process.report, { excludeNetwork: true });
+  const { sharedObjects } = process.report.getReport() as { sharedObjects: string[] };
+  loaded = sharedObjects.filter((path) => isAbsolute(path) && /\.so(\.|$)/.test(path)).map(normalize);
+  return loaded;
 }

@@ -4,8 +4,9 @@ import { sample } from '#contract/testing/depth.ts';
 import { createJudge } from '#grader/judge.ts';
 import { defaultLimits } from '../limits.ts';
 import { judge } from '../testing/shared-judge.ts';
-import { createGoEngine } from './engine.ts';
+import { createGoEngine, positionsIn } from './engine.ts';
 import { rightNode, withRightNode } from './testing/right-node.ts';
+import { expect, test } from 'vitest';
 
 const raft = { kata: 'raft-election', language: 'go', seed: 1 } as const;
 const kata = suiteFiles().find(({ slug }) => slug === raft.kata)!;
@@ -139,4 +140,20 @@ var FailureModes []payments.FailureMode`;
       });
     },
   );
+});
+
+const names = ['Process', 'NewProcess', 'receive', 'Receive', 'Send', 'Send', 'NewVerify', 'Verify'];
+const declared = names.map((text, index) => ({ kind: 'name', text, line: index + 1, column: 1 }));
+const positions = positionsIn(names.join('\n'), declared);
+
+test.each([
+  ['Process', 'NewProcess', 2],
+  ['receive', 'Receive', 4],
+  ['verify', 'Verify', 8],
+  ['send', 'Send', undefined],
+  ['simulate', undefined, undefined],
+  ['solution.(*node).receive', 'receive', 3],
+  ['solution.Start.func1', undefined, 3],
+])('a verdict calls %s %s, and says that it starts on line %s', (given, name, start) => {
+  expect([positions.nameOf(given, 3, 1), positions.startOf!(given, 3)]).toEqual([name, start]);
 });

@@ -2,19 +2,18 @@
 import { createHash } from 'node:crypto';
 import type { GoKata, JudgedKata } from '#contract/judge/judged-kata.ts';
 import { bundleExpression } from '../bundle.ts';
-import type { Engine, Submitted } from '../engine.ts';
+import type { Engine, Submitted, SourcePositions } from '../engine.ts';
 import type { Limits } from '../limits.ts';
 import { createLanes } from '../processes/lanes.ts';
 import { exportsOf, mainOf } from './binding.ts';
 import { capModule } from './cap-module.ts';
-import { explainObjection } from './explain-objection.ts';
+import { explainObjection, asProblem, objectionsTo, tooLarge, type Objection } from './objections.ts';
 import { importable } from './toolchain/importable.ts';
-import { asProblem, type Objection, objectionsTo, tooLarge } from './objections.ts';
-import { positionsIn } from './positions.ts';
-import { runBuilder } from './run-builder.ts';
+import { runBuilder, type Finding } from './run-builder.ts';
 import { findToolchain, type Toolchain } from './toolchain/find-toolchain.ts';
 import { goVersion } from './toolchain/hooks.ts';
 import { commonHash, contractPathOf, kataHash } from './toolchain/sources.ts';
+import { ownName } from './own-name.ts';
 
 /** `lanes` is how many sources it builds at once, and how many it checks. */
 export function createGoEngine(limits: Limits, lanes: number): Engine {
@@ -83,3 +82,28 @@ const tableOf = ({ folder, archives }: Toolchain, paths: readonly string[]): str
 
 const tooManyVariables = ({ lifeMib }: Limits): Objection =>
   tooLarge(`Your package’s variables do not fit into the ${lifeMib} MiB that a process has. Make them smaller.`);
+
+/** A timer names its function by Go's symbol, and knows its first line. */
+const isSymbol = (name: string): boolean => name.startsWith('solution.');
+
+/** Finds places in a Go source. The module's lines are the learner's own, but hostile. */
+export function positionsIn(source: string, declared: readonly Finding[]): SourcePositions {
+  const lines = source.split('\n').length;
+  /** A facade names the contract's functions as JavaScript does. */
+  const declarationsOf = (name: string): Finding[] => {
+    const exported = name.charAt(0).toUpperCase() + name.slice(1);
+    const wanted = name === exported ? `New${name}` : exported;
+    return declared.filter(({ text }) => text === wanted);
+  };
+  return {
+    original: (line, column) => ({ line: Math.min(line, lines), column }),
+    rewrite: (text) => text,
+    nameOf: (name) => (isSymbol(name) ? ownName(name) || undefined : declarationsOf(name)[0]?.text),
+    startOf(name, line) {
+      if (isSymbol(name)) return Math.min(line, lines);
+      // Two types may each have a method of that name.
+      const [only, other] = declarationsOf(name);
+      return other ? undefined : only?.line;
+    },
+  };
+}

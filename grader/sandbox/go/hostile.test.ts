@@ -37,16 +37,16 @@ const nameOf = (file: string): string => basename(file, '.go');
 const files = except(globSync(join(import.meta.dirname, '../hostile/*/*.go')).sort(), repeats, nameOf);
 
 // These run until they reach the limit.
-const impatient = createJudge({
+const strict = createJudge({
   children: 1,
   katas: suiteFiles(),
   limits: { cpuMs: 2_000 },
   log: (line) => complaints.push(line),
 });
-afterAll(() => impatient.close());
+afterAll(() => strict.close());
 
 describe.each([...Map.groupBy(files, (file) => basename(dirname(file)))])('Go that ends as %s @go', (folder, filed) => {
-  const judge = ['exhausted-time', 'rejected-too-large'].includes(folder) ? impatient : usual;
+  const judge = ['exhausted-time', 'rejected-too-large'].includes(folder) ? strict : usual;
 
   test.each(filed.map((file) => [nameOf(file), file] as const))(
     '%s gets the verdict that its folder names',

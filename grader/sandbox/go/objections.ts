@@ -6,6 +6,7 @@ import type { Limits } from '../limits.ts';
 import { type Export, exportOnLine } from './binding.ts';
 import { instead } from './toolchain/importable.ts';
 import { type Answer, fileMib, type Finding } from './run-builder.ts';
+import { characterAdvice, pasteMistake, wrongLanguage } from '../paste-mistakes.ts';
 
 export type Objection = Omit<Rejection, 'kind'>;
 
@@ -106,4 +107,25 @@ function misdeclared({ name, declaration }: Export, error: string, declared: rea
     .replaceAll('solution.', '');
   const message = lack ? `${name} returns the wrong type: ${lack}` : `${name} must be declared as: ${declaration}`;
   return { reason, message, line: found.line, column: found.column };
+}
+
+/**
+ * Adds what to do, if the cause lies in how the code was copied or saved. Only a source that does not parse gets here,
+ * so a wrong guess can never fail a correct solution.
+ */
+export function explainObjection(objection: Objection, source: string): Objection {
+  const mistake = pasteMistake(source);
+  if (mistake) return { reason: objection.reason, ...mistake };
+  const mismatch = wrongLanguage(source, 'go');
+  if (mismatch) return { ...objection, message: mismatch };
+  const { message, line = 0, column = 1 } = objection;
+  const advice = adviceFor(source.split('\n')[line - 1]?.[column - 1] ?? '', message);
+  return advice ? { ...objection, message: `${message}. ${advice}` } : objection;
+}
+
+function adviceFor(character: string, message: string): string | undefined {
+  if (/(?![ \t\r])\s/.test(character))
+    return 'This is a special space, as web pages use. Replace each one with a plain space.';
+  if (message.includes('package statement must be first')) return 'Begin your file with “package solution”.';
+  return characterAdvice(character);
 }

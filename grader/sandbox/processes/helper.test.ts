@@ -34,13 +34,13 @@ function scripted(...lives: Life[]) {
 
 describe('blame for a missing answer', () => {
   test.each<[string, Life[], string]>([
-    ['a text that uses it up twice is to blame', [[exhausted], [exhausted], []], 'exhausted'],
-    ['one that only a process used before could not bear is answered', [[exhausted], [answered]], 'answered'],
+    ['a text that exhausts two processes is to blame', [[exhausted], [exhausted], []], 'exhausted'],
+    ['a text that exhausts only a used process gets its answer', [[exhausted], [answered]], 'answered'],
     ['a process that was killed is replaced, and the text answered', [[lost], [answered]], 'answered'],
-    ['two that were killed are our failure', [[lost], [lost]], 'broken'],
-    ['a text is not to blame by halves', [[lost], [exhausted], []], 'broken'],
-    ['nor in the other order', [[exhausted], [lost], []], 'broken'],
-    ['nor where no helper works at all any more', [[exhausted], [exhausted], 'does not start'], 'broken'],
+    ['two killed processes are our failure', [[lost], [lost]], 'broken'],
+    ['a text is not to blame if its first process was killed', [[lost], [exhausted], []], 'broken'],
+    ['a text is not to blame if its second process was killed', [[exhausted], [lost], []], 'broken'],
+    ['a text is not to blame if no further helper starts', [[exhausted], [exhausted], 'does not start'], 'broken'],
     ['a start that fails counts as one try', ['does not start', [answered]], 'answered'],
   ])('%s', async (_, lives, kind) => {
     expect((await scripted(...lives).helper.ask('a')).kind).toBe(kind);

@@ -138,13 +138,8 @@ export function createPool(
       return undefined;
     if (request.program.kind !== 'module') return undefined;
     const limits = warmLimits(request.limits);
-    const tried = await send(
-      slot,
-      script,
-      { ...request, kind: 'judge-warm', hash: script.hash, limits, submissionsMax },
-      limits,
-      onProgress,
-    );
+    const warmRequest = { ...request, kind: 'judge-warm', hash: script.hash, limits, submissionsMax } as const;
+    const tried = await send(slot, script, warmRequest, limits, onProgress);
     return tried.kind === 'replied' && !tried.swollen && tried.reply.kind === 'judged-warm'
       ? tried.reply.outcome
       : undefined;
@@ -180,16 +175,11 @@ export function createPool(
         const onProgress = risingOnly(report);
         const warm = await judgeWarm(slot, script, request, onProgress);
         if (warm) return warm;
+        const fresh = { kind: 'judge', hash: script.hash, ...request } as const;
         const notes: string[] = [];
         // A job that ends for an unknown reason gets one more try, in a fresh process.
         while (notes.length < 2) {
-          const exchanged = await send(
-            slot,
-            script,
-            { kind: 'judge', hash: script.hash, ...request },
-            request.limits,
-            onProgress,
-          );
+          const exchanged = await send(slot, script, fresh, request.limits, onProgress);
           if (exchanged.kind === 'exhausted')
             // Look for an endless loop only if a single execution ran out of time, not the job as a whole.
             return exchanged.resource === 'time' && exchanged.limit <= request.limits.cpuMs

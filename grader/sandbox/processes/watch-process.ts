@@ -7,7 +7,7 @@ import { readUsage, usageSource, type Usage } from './process-usage.ts';
 export interface Allowance {
   /** Milliseconds of CPU time, over all its threads, since it last reported progress. */
   cpuMs: number;
-  /** Default: `cpuFactor`. */
+  /** Replaces the usual `cpuFactor` below. */
   cpuFactor?: number | undefined;
   /** Wall-clock milliseconds with almost no CPU time used, which indicates a stopped or starved process. */
   idleMs: number;

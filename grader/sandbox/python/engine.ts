@@ -2,11 +2,10 @@
 import { createHash } from 'node:crypto';
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
 import { bundleExpression } from '../bundle.ts';
-import type { Engine } from '../engine.ts';
+import type { Engine, SourcePositions } from '../engine.ts';
 import { memoise } from '../memoise.ts';
 import { explainRefusal } from './explain-refusal.ts';
 import { ensureImages, imageFilesOf } from './image/images.ts';
-import { ownPositions } from './own-positions.ts';
 
 /** `katas` are all that the judge knows, because building their images together takes no longer than building one. */
 export function createPythonEngine(katas: readonly JudgedKata[]): Engine {
@@ -29,5 +28,18 @@ export function createPythonEngine(katas: readonly JudgedKata[]): Engine {
       const program = { kind: 'hosted', transport, module, image, source } as const;
       return { kind: 'admitted', program, positions: ownPositions(source) };
     },
+  };
+}
+
+/** Python runs the learner's own text, so its positions need no map. They are hostile, though. */
+function ownPositions(source: string): SourcePositions {
+  const lines = source.split(/\r\n|[\n\r]/).length;
+  const defined = new Set(Array.from(source.matchAll(/\b(?:def|class)\s+(\p{ID_Continue}+)/gu), ([, name]) => name));
+  return {
+    original: (line, column) => ({ line: Math.min(line, lines), column }),
+    rewrite: (text) => text,
+    // A facade names the contract's functions as JavaScript does.
+    nameOf: (name) =>
+      [name, name.replace(/[A-Z]/g, (capital) => `_${capital.toLowerCase()}`)].find((one) => defined.has(one)),
   };
 }

@@ -1,6 +1,5 @@
 /** Adds what to do to a refusal of the interpreter's, if the cause lies in how the code was copied or saved. */
-import { characterAdvice, pasteMistake } from '../paste-mistakes.ts';
-import { wrongLanguage } from '../wrong-language.ts';
+import { characterAdvice, pasteMistake, wrongLanguage } from '../paste-mistakes.ts';
 import type { Rejection } from '../engine.ts';
 
 const docstrings = /("""|''')[^]*?(?:\1|$)/g;

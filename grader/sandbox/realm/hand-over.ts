@@ -22,12 +22,12 @@ export function createHandOver(alarm: { threw: boolean }): HandOver {
       }
       return list;
     }
-    const record: Record<string, unknown> = {};
+    const fields: Record<string, unknown> = {};
     for (const key in value) {
       const part = (value as Record<string, unknown>)[key];
-      record[key] = typeof part === 'object' || typeof part === 'function' ? copy(part) : part;
+      fields[key] = typeof part === 'object' || typeof part === 'function' ? copy(part) : part;
     }
-    return record;
+    return fields;
   };
   const wrap = (call: Call): Call => {
     if (call.length > 2) throw new RangeError(`${call.name} takes more than two arguments and cannot be handed over`);

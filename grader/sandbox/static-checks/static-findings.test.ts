@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { SessionStage } from '#contract/judge/judge-session.ts';
-import { violationWithoutExecution } from '#contract/verdict/without-execution.ts';
+import { violationWithoutExecution } from '#contract/verdict/violations.ts';
 import type { Ending } from '../endings.ts';
 import { withStaticFindings, withStaticRules } from './static-findings.ts';
 

@@ -2,7 +2,7 @@
 import type { SessionStage } from '#contract/judge/judge-session.ts';
 import type { StaticFinding, StaticRule } from '#contract/judge/static-checks.ts';
 import type { RuleResult } from '#contract/verdict/verdict.ts';
-import { violationWithoutExecution } from '#contract/verdict/without-execution.ts';
+import { violationWithoutExecution } from '#contract/verdict/violations.ts';
 import type { Ending } from '../endings.ts';
 import type { Broken } from '../outcome.ts';
 import type { StaticOutcome } from './static-checker.ts';

@@ -1,4 +1,4 @@
-/** What a world's processes and lines stand on: its clock, its record, and the code that it runs. */
+/** What a world's processes and lines stand on: its clock, its history, and the code that it runs. */
 import type { Sights } from '#contract/judge/judge-session.ts';
 import type { History } from './history.ts';
 import type { Types } from './service.ts';

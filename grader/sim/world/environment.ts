@@ -1,6 +1,6 @@
 /**
  * A node's interface to the world. It is frozen, and answers only while one of that node's handlers runs. Its arguments
- * are hostile: the protocol reads each once into the judge's own record, and passes on fresh copies.
+ * are hostile: the protocol reads each once into the judge's own object, and passes on fresh copies.
  *
  * Schedules are short and many, so each place in a cluster reuses its environments. They are frozen, so they carry
  * nothing from one node or schedule to the next.

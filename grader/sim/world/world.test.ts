@@ -124,7 +124,7 @@ test('a node that crashes between two saves keeps the first, and sends nothing a
 });
 
 describe('a node', () => {
-  const patient: Make = (environment, log) => ({
+  const waiting: Make = (environment, log) => ({
     start() {
       log(`starts with ${environment.disk.load()} at its ${environment.now()}`);
       environment.disk.save((environment.disk.load() ?? 0) + 1);
@@ -135,7 +135,7 @@ describe('a node', () => {
 
   test('a node that crashes keeps its disk, but not its timers or its clock', () => {
     const faults = lasting({ kind: 'crash', at: 10, node: 1 }, 15);
-    expect(play(patient, { faults, endAt: 60 }).lines.filter((line) => line.includes('node 1'))).toEqual([
+    expect(play(waiting, { faults, endAt: 60 }).lines.filter((line) => line.includes('node 1'))).toEqual([
       '0 node 1 starts with null at its 0',
       '10 node 1 crash',
       '15 node 1 starts with 1 at its 0',
@@ -146,7 +146,7 @@ describe('a node', () => {
   test('a paused node gets everything late and in order, while its clock goes on', () => {
     const faults = lasting({ kind: 'pause', at: 10, node: 1 }, 40);
     const make: Make = (environment, log) => ({
-      ...patient(environment, log),
+      ...waiting(environment, log),
       ...(environment.id === 0 ? counting(environment, log) : {}),
     });
     expect(play(make, { faults, endAt: 45 }).lines).toEqual([
@@ -212,7 +212,7 @@ describe('misuse of the environment', () => {
 
   /** Each node does `act` when it starts. */
   function refuses(what: string, act: (environment: Environment) => unknown, message: string): void {
-    test(what, () => {
+    test(`the world ends an execution after ${what}, and says why`, () => {
       const { ending } = play((environment) => ({ start: () => act(environment) }));
       expect(ending).toMatchObject({ kind: 'misused', message });
     });

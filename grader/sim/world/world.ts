@@ -51,7 +51,7 @@ export class World<M, D> implements Host<M, D> {
   /** The messages that the running handler has sent. This is `step.sent` once it has sent one. */
   #outbox: Flight<M, D>[] = [];
   /** Whether to wait for a handler's promises before the observer inspects its node. */
-  #patient = false;
+  #awaitsPromises = false;
   /** A handler has returned, and the observer has not yet inspected its node. */
   #returned = false;
   /** Set if the node has crashed in the running handler: its disk at that moment. */
@@ -86,7 +86,7 @@ export class World<M, D> implements Host<M, D> {
    */
   *executing(schedule: WorldSchedule<D>, scripted: readonly boolean[]): Generator<void, Ending> {
     this.#reset(schedule, scripted);
-    this.#patient = true;
+    this.#awaitsPromises = true;
     for (;;) {
       let ending = this.#next();
       if (this.#returned) {
@@ -183,7 +183,7 @@ export class World<M, D> implements Host<M, D> {
   }
 
   #reset(schedule: WorldSchedule<D>, scripted: readonly boolean[]): void {
-    this.#patient = false;
+    this.#awaitsPromises = false;
     this.#returned = false;
     this.#cutShort = null;
     this.schedule = schedule;
@@ -323,7 +323,7 @@ export class World<M, D> implements Host<M, D> {
 
   /** Called when a handler has returned. */
   #finish(): Ending | null {
-    if (!this.#patient) return this.#settle();
+    if (!this.#awaitsPromises) return this.#settle();
     this.#returned = true;
     return null;
   }

@@ -1,7 +1,7 @@
 /** One live run: admit the source as the judge does, start the server, play a trial, and remove everything. */
 import type { ExportKind } from '#contract/judge/judge-session.ts';
 import type { SourcePositions } from '#grader/sandbox/engine.ts';
-import { admit } from '#grader/sandbox/javascript/admit.ts';
+import { admit } from '#grader/sandbox/javascript/engine.ts';
 import { createParser } from '#grader/sandbox/javascript/parser.ts';
 import type { Judged, Mishap, Outcome, Result } from './outcome.ts';
 import type { LiveRequest } from './read-command.ts';

@@ -2,7 +2,7 @@
 import { findKata } from '#content/catalogue.ts';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { languageTraits } from '#contract/language/languages.ts';
-import { hasToolchain } from '#grader/has-toolchain.ts';
+import { hasToolchain } from '#grader/engines.ts';
 import type { Judge } from '#grader/judge.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { judgeAgain, suiteOfToday } from './judge-again.ts';

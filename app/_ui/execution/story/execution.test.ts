@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { executionOf } from '#contract/verdict/execution.ts';
 import type { Counterexample, Verdict, Violation } from '#contract/verdict/verdict.ts';
-import { violationWithoutExecution } from '#contract/verdict/without-execution.ts';
+import { violationWithoutExecution } from '#contract/verdict/violations.ts';
 import { executionFound, executionPath, firstExecution, shownOf, steerableIn } from './execution.ts';
 
 const provenance = {

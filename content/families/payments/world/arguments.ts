@@ -1,5 +1,5 @@
 /** Reads a call's arguments once they have been through JSON, and says which part does not fit the contract. */
-import { descriptionInJson } from '#contract/judge/foreign-in-json.ts';
+import { descriptionInJson } from '#contract/judge/program-protocol.ts';
 import { described } from '#grader/kit/world/reading.ts';
 import type { ChargeRequest } from './processor.ts';
 

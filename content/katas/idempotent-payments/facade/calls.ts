@@ -6,8 +6,7 @@
  * null. A record lists hash, status, creation time and response or null. Changes list the contract's names and their
  * values in turn. A response lists its status and its body's JSON, and a charge its id, amount and currency.
  */
-import { descriptionOf, type Frame, type Value } from '#contract/judge/program-protocol.ts';
-import { foreignInJson } from '#contract/judge/foreign-in-json.ts';
+import { descriptionOf, foreignInJson, type Frame, type Value } from '#contract/judge/program-protocol.ts';
 import { unknownCall } from '#grader/facade/life.ts';
 import type { Environment, IdempotencyRecord } from '../api.d.ts';
 

@@ -46,7 +46,7 @@ func main() {
 	a.CPUMs = stepsTime.Milliseconds()
 	must(json.NewEncoder(os.Stdout).Encode(a))
 	if o.Link && len(a.Offences) == 0 && a.Unparsed == nil && a.Stopped == nil {
-		module, err := os.ReadFile("guest.wasm")
+		module, err := os.ReadFile("program.wasm")
 		must(err)
 		_, err = os.Stdout.Write(module)
 		must(err)
@@ -66,7 +66,7 @@ func build(o order, parsed bool) *stop {
 		// Without inlining, a verdict can name the function that never returns.
 		{"compile", slices.Concat(compile, []string{"-l", "-p", "solution", "-importcfg", "own.cfg", "-o", "solution.a", "solution.go"})},
 		{"bind", slices.Concat(compile, []string{"-p", "main", "-importcfg", "whole.cfg", "-o", "main.a", "main.go"})},
-		{"link", slices.Concat(link, []string{"-importcfg", "whole.cfg", "-o", "guest.wasm", "main.a"})},
+		{"link", slices.Concat(link, []string{"-importcfg", "whole.cfg", "-o", "program.wasm", "main.a"})},
 	}
 	if !parsed {
 		steps = steps[:1]

@@ -1,4 +1,4 @@
-// Package wire is Go's side of the guest protocol, for every kata. A kata's driver sets Handle, and perhaps more.
+// Package wire is Go's side of the program protocol, for every kata. A kata's driver sets Handle, and perhaps more.
 package wire
 
 import (

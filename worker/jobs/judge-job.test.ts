@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createProgressNotes } from './progress-notes.ts';
+import { createProgressNotes } from './judge-job.ts';
 
 it('a worker writes progress at intervals, however often the judge reports it', async () => {
   let now = 0;

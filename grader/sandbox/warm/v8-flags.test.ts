@@ -1,6 +1,6 @@
 import ivm from 'isolated-vm';
 import { expect, test } from 'vitest';
-import { protectorsHold, roomyIsolate } from './engine.ts';
+import { protectorsHold, roomyIsolate } from './v8-flags.ts';
 
 /**
  * MiB that an isolate of 64 may hold in addition. V8 counts the nursery three times: two halves, and young large

@@ -1,7 +1,33 @@
-/** Inspects a hardened realm from a program's point of view, to tell the operator whether that wall holds. */
+/** Inspects a real sandbox process and its realm from inside, to tell the operator whether those walls hold. */
 import ivm from 'isolated-vm';
 import { programFile } from '../module-wrapper.ts';
 import { enter, type LoadedScript } from './isolate.ts';
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ProbeFacts } from '../child-protocol.ts';
+
+/** Whether Node passed the call on to the system, regardless of the system's answer. */
+function letThrough(attempt: () => unknown): boolean {
+  try {
+    attempt();
+    return true;
+  } catch (error) {
+    return !['ERR_ACCESS_DENIED', 'ERR_DLOPEN_DISABLED'].includes((error as NodeJS.ErrnoException).code ?? '');
+  }
+}
+
+/** Tries what JavaScript could do after escaping its isolate. The parent creates `folder` for this trial. */
+export const probeWalls = async (script: LoadedScript, folder: string): Promise<ProbeFacts> => ({
+  environment: Object.keys(process.env),
+  mayWrite: letThrough(() => writeFileSync(join(folder, 'written'), '')),
+  mayStartProcesses: letThrough(() => spawnSync(process.execPath, ['--version'])),
+  // A new thread has a loader of its own.
+  mayLoadNativeCode:
+    letThrough(() => process.dlopen({ exports: {} }, join(folder, 'absent.node'))) ||
+    (process.permission?.has('worker') ?? true),
+  realmHoles: await probeRealm(script),
+});
 
 /** Lists what the realm should not have. Empty if it is sound. */
 export async function probeRealm(script: LoadedScript): Promise<string[]> {

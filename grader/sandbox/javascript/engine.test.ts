@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { afterAll, describe, expect, test } from 'vitest';
-import { admit, type Admission } from './admit.ts';
+import { admit, type Admission } from './engine.ts';
 import { sharedParser } from './parser.ts';
 import { toySolution } from '../testing/toy.ts';
 
