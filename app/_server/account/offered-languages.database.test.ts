@@ -3,7 +3,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { fieldsOf } from '#app/(teach)/cohorts/[id]/dates/_dates/fields.ts';
-import { languageChoice } from '#app/(learn)/katas/[slug]/_workbench/language-choice.ts';
+import { languageChoice } from '#app/(learn)/katas/[slug]/_workbench/workbench.tsx';
 import { planFormSchema } from '../assignment/plan-form.ts';
 import { selectOptionalPlan } from '../assignment/select-plan.ts';
 import { setPlan } from '../assignment/set-plan.ts';

@@ -1,45 +1,30 @@
-import { expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { saveAtDeadline } from './deadline-saves.ts';
-import { createDraftKeeper } from '../draft/draft-keeper.ts';
+import { createDraftStore } from '../draft/draft-store.ts';
+import { FakeStorage } from '../draft/testing/fake-storage.ts';
 import type { SaveAnswer } from '../draft/save-draft.ts';
 
 const deadline = Date.UTC(2026, 10, 25, 19, 0);
 
-/** A simulated machine that the test drives: its timers, a network with a fixed latency, and a learner typing. */
-function machine(nowMs: number, wayMs = 100) {
-  let at = nowMs;
-  const timers = new Set<{ at: number; work: () => void }>();
+afterEach(() => void vi.useRealTimers());
+
+/** A machine whose clock and timers the test drives. */
+function machine(nowMs: number) {
+  vi.useRealTimers().useFakeTimers({ now: nowMs });
   const listeners = new Set<() => void>();
-  const after = (ms: number, work: () => void) => {
-    const timer = { at: at + ms, work };
-    timers.add(timer);
-    return () => void timers.delete(timer);
-  };
   return {
-    after,
-    now: () => at,
-    wayMs,
     clock: {
-      now: () => at,
+      now: () => Date.now(),
       subscribe(listener: () => void) {
         listeners.add(listener);
         return () => listeners.delete(listener);
       },
     },
-    async pass(ms: number) {
-      for (const until = at + ms; ;) {
-        const due = [...timers].filter((timer) => timer.at <= until).sort((a, b) => a.at - b.at)[0];
-        if (due === undefined) return void (at = until);
-        timers.delete(due);
-        at = Math.max(at, due.at);
-        due.work();
-        await new Promise((resolve) => setImmediate(resolve));
-      }
-    },
+    pass: (ms: number) => vi.advanceTimersByTimeAsync(ms),
     /** Simulates sleep: the clock jumps without firing any timer, and subscribers are notified. */
     sleep(ms: number) {
-      at += ms;
+      vi.setSystemTime(Date.now() + ms);
       for (const listener of [...listeners]) listener();
     },
   };
@@ -48,7 +33,7 @@ function machine(nowMs: number, wayMs = 100) {
 function savesFrom(nowMs: number) {
   const on = machine(nowMs);
   const saves: number[] = [];
-  const stop = saveAtDeadline(deadline, { ...on, save: () => saves.push(on.now() - deadline) });
+  const stop = saveAtDeadline(deadline, on.clock, () => saves.push(Date.now() - deadline));
   return { ...on, saves, stop };
 }
 
@@ -93,29 +78,25 @@ async function typeThrough(answerOf: (sent: number) => SaveAnswer): Promise<stri
   let revision = 0;
   let arrivedLast = '';
   const sends: string[] = [];
-  const keeper = createDraftKeeper(
-    { kind: 'clean', known: { revision: 0, savedAt: null } },
-    {
-      tabs: ['mine'],
-      read: () => ({ language: 'typescript', source: text, prose: null }),
-      saved: () => false,
-      send: ({ source }) =>
-        new Promise((resolve) => {
-          const answer = answerOf(sends.push(source));
-          on.after(on.wayMs, () => {
-            if (answer.kind === 'saved' && arrivedInTime(new Date(deadline), new Date(on.now()))) arrivedLast = source;
-            resolve(answer.kind === 'saved' ? { ...answer, revision: (revision += 1) } : answer);
-          });
-        }),
-      keep: () => true,
-      now: on.now,
-      after: on.after,
+  const page = { server: null, work: { language: 'typescript', sources: {}, prose: null } } as const;
+  const store = createDraftStore({ account: 'ada', attempt: 'one' }, page, {
+    copyStorage: () => new FakeStorage(),
+    restoreCopies: () => Promise.resolve(),
+    livingTabs: { canTell: () => false, join: () => () => {}, list: () => Promise.resolve(new Set()) },
+    askNewest: () => Promise.resolve({ kind: 'nothing', attempt: null }),
+    async saveDraft(_, { content: { source } }) {
+      const answer = answerOf(sends.push(source));
+      await new Promise((arrive) => setTimeout(arrive, 100));
+      if (answer.kind !== 'saved') return answer;
+      if (arrivedInTime(new Date(deadline), new Date())) arrivedLast = source;
+      return { ...answer, revision: (revision += 1) };
     },
-  );
-  saveAtDeadline(deadline, { ...on, save: () => void keeper.flush() });
+  });
+  await store.open();
+  saveAtDeadline(deadline, on.clock, () => void store.flush());
   for (let typed = 0; typed * 90 < 15_000; typed += 1) {
-    text += on.now() <= deadline ? '.' : '!';
-    keeper.changed();
+    text += Date.now() <= deadline ? '.' : '!';
+    store.writeSource('typescript', text);
     await on.pass(90);
   }
   return arrivedLast;

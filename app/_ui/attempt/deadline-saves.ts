@@ -1,7 +1,6 @@
 /**
  * Saves a draft around its deadline even if the learner is still typing: just before it, at it, and once more within
- * the grace. The server then has everything typed until 0:00 when it submits the attempt. The clock and timers are
- * passed in.
+ * the grace. The server then has everything typed until 0:00 when it submits the attempt.
  */
 import { graceMs } from '#contract/attempt/attempt.ts';
 import type { PageClock } from './server-clock.ts';
@@ -12,35 +11,32 @@ import type { PageClock } from './server-clock.ts';
  */
 export const momentsMs = [-700, 0, graceMs / 2] as const;
 
-export interface DeadlinePorts {
-  clock: Pick<PageClock, 'now' | 'subscribe'>;
-  /** Calls `work` after `ms`. The returned function cancels that. */
-  after(ms: number, work: () => void): () => void;
-  save(): void;
-}
-
 /**
  * Saves once at each moment. After sleeping through several, it saves once, if that can still be in time. Returns a
  * function that stops it.
  */
-export function saveAtDeadline(deadlineMs: number, { clock, after, save }: DeadlinePorts): () => void {
+export function saveAtDeadline(
+  deadlineMs: number,
+  clock: Pick<PageClock, 'now' | 'subscribe'>,
+  save: () => void,
+): () => void {
   // Skip the moments that passed before the page opened: nobody was typing then.
   let next = momentsMs.findIndex((ms) => deadlineMs + ms > clock.now());
-  let cancel = () => {};
+  let timer: ReturnType<typeof setTimeout> | undefined;
   function plan(): void {
-    cancel();
+    clearTimeout(timer);
     if (next < 0) return;
     const lateMs = clock.now() - deadlineMs;
     const following = momentsMs.findIndex((ms) => ms > lateMs);
     const isDue = following < 0 || following > next;
-    next = following < 0 || following > next ? following : next;
-    if (next >= 0) cancel = after(momentsMs[next]! - lateMs, plan);
+    if (isDue) next = following;
+    if (next >= 0) timer = setTimeout(plan, momentsMs[next]! - lateMs);
     if (isDue && lateMs <= graceMs) save();
   }
   plan();
   const unsubscribe = clock.subscribe(plan);
   return () => {
-    cancel();
+    clearTimeout(timer);
     unsubscribe();
   };
 }

@@ -6,8 +6,10 @@ import type { SubmissionState } from '#contract/job/progress.ts';
 import type { Followed } from '../job/job.ts';
 import type { PageClock } from './server-clock.ts';
 import { timingOf, type PageAttempt, type Timing } from './page-attempt.ts';
-import { tabClock, tabVerdict } from './tab-words.ts';
 import { useCountdown } from './use-countdown.ts';
+import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { outcomes } from '../signs/status.tsx';
+import { minutesLeft, type Countdown } from './countdown.ts';
 
 interface TabTitleProps {
   attempt: PageAttempt;
@@ -54,3 +56,16 @@ const Prefix = memo(function Prefix({ text, renderedAt }: { text: string; render
 });
 
 const changes = { childList: true, characterData: true, subtree: true };
+
+/** Whole minutes only, because a screen reader may read out every change of title. */
+export const tabClock = (countdown: Countdown): string =>
+  countdown.kind === 'left' ? `${minutesLeft(countdown)} min left` : 'Overtime';
+
+/**
+ * Null for an earlier attempt's submission, and until the verdict is in: a hidden tab gets no news, so "Judging" would
+ * go stale.
+ */
+export function tabVerdict(followed: Followed<SubmissionState> | null, startedAt: number): string | null {
+  if (followed?.state.kind !== 'done' || followed.subject.createdAt < startedAt) return null;
+  return outcomes[shownOutcome(followed.state.verdict)].word;
+}

@@ -52,7 +52,7 @@ export function useAttempt(kata: string, given: PageAttempt | null, draft: Edito
   const deadlineMs = attempt && timingOf(attempt)?.deadlineMs;
   const { flush } = draft;
   useEffect(() => {
-    if (clock && deadlineMs) return saveAtDeadline(deadlineMs, { clock, after, save: () => void flush() });
+    if (clock && deadlineMs) return saveAtDeadline(deadlineMs, clock, () => void flush());
   }, [clock, deadlineMs, flush]);
 
   /** Resolves to whether it started; if not, `refusal` says why. Calls `onBegun` before the page shows the attempt. */
@@ -108,11 +108,6 @@ export function useAttempt(kata: string, given: PageAttempt | null, draft: Edito
     refuse: (message: string) => setRefusal(message),
     clearRefusal: () => setRefusal(null),
   };
-}
-
-function after(ms: number, work: () => void): () => void {
-  const timer = setTimeout(work, ms);
-  return () => clearTimeout(timer);
 }
 
 export type AttemptControls = ReturnType<typeof useAttempt>;

@@ -1,14 +1,6 @@
 /** Durations as history shows them: exact while they are short, readable when practice went on for days. */
 import { clockText } from '../attempt/countdown.ts';
 
-/** Describes how much of its time limit an attempt used. */
-
-/** "58:47 of 60:00", "in practice mode" */
-export const usedText = ({ ms, limitMs, mode }: { ms: number; limitMs: number | null; mode: string }): string =>
-  limitMs === null || mode === 'practice'
-    ? 'in practice mode'
-    : `${clockText(Math.min(ms, limitMs))} of ${clockText(limitMs)}`;
-
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;
 
@@ -29,3 +21,9 @@ export const pauseText = (ms: number): string =>
     : ms < 100 * 60_000
       ? `1 h ${String(Math.floor((ms - hourMs) / 60_000)).padStart(2, '0')} min`
       : spanText(ms);
+
+/** How much of its limit an attempt used: "58:47 of 60:00", "in practice mode" */
+export const usedText = ({ ms, limitMs, mode }: { ms: number; limitMs: number | null; mode: string }): string =>
+  limitMs === null || mode === 'practice'
+    ? 'in practice mode'
+    : `${clockText(Math.min(ms, limitMs))} of ${clockText(limitMs)}`;

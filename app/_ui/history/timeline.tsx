@@ -6,11 +6,10 @@ import { Link } from '../controls/link.tsx';
 import { isWriting, shortcutOf } from '../keyboard/shortcut.ts';
 import { outcomes, toneClass } from '../signs/status.tsx';
 import { CompareForm } from './compare-form.tsx';
-import { suggestedPair } from './suggested-pair.ts';
+import { suggestedPair, gapsBetween, inTimeOrder, mark, type Gap } from './timeline-layout.ts';
 import { spanText, pauseText } from './time-words.ts';
 import { TimelineSign } from './timeline-sign.tsx';
 import type { TimelineItem } from './timeline-item.ts';
-import { type Gap, gapsBetween, inTimeOrder, mark } from './timeline-layout.ts';
 import './timeline.css';
 
 interface TimelineProps {

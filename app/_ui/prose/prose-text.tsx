@@ -7,10 +7,10 @@ import type { ReactNode } from 'react';
 import ReactMarkdown, { type Components } from 'react-markdown';
 import remarkGfm from 'remark-gfm';
 import { piecesOf } from '#content/katas/outage-postmortem/citations.ts';
-import { isConceptId } from '#content/concepts/concept.ts';
+import { isConceptId, type ConceptId } from '#content/concepts/concept.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { Cite } from './cite.tsx';
 import { untranslated } from '../text/untranslated.tsx';
+import { conceptOf } from '#content/concepts/concepts.ts';
 
 /** The parts of a Markdown tree node that are used here. */
 interface Node {
@@ -67,5 +67,15 @@ export function ProseText({ text }: { text: string }) {
     >
       {visibleText(text)}
     </ReactMarkdown>
+  );
+}
+
+/** A citation, shown as the concept's name. */
+export function Cite({ concept }: { concept: ConceptId }) {
+  return (
+    <span className="cite" data-concept={concept}>
+      <span className="sr-only">cites </span>
+      {conceptOf(concept).name}
+    </span>
   );
 }

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { Verbatim } from '#content/katas/outage-postmortem/findings.ts';
 import { smallIcon } from '../signs/icon.ts';
 import { Status } from '../signs/status.tsx';
-import { quotationLink } from './quotation-link.ts';
+import { bareQuotation } from '#content/katas/outage-postmortem/quotation.ts';
 
 export function QuotationState({ state }: { state: Verbatim }) {
   switch (state) {
@@ -69,4 +69,15 @@ export function ReportLink({
       {children ?? `Read it ${placeOf(report)}`} <ExternalLink {...smallIcon} className="inline" />
     </a>
   );
+}
+
+/**
+ * Links to a quotation in a report with a text fragment (WICG, Scroll to Text Fragment), so that the browser scrolls to
+ * it and highlights it if it is there. Browsers without support open the page at the top.
+ */
+export function quotationLink(report: string, quotation: string): string {
+  const line = bareQuotation(quotation).replaceAll('`', '').replaceAll(/\s+/g, ' ');
+  // A hyphen has a meaning in text fragments, and encodeURIComponent leaves it.
+  const text = encodeURIComponent(line).replaceAll('-', '%2D');
+  return `${report}${report.includes('#') ? '' : '#'}:~:text=${text}`;
 }

@@ -2,8 +2,15 @@ import { describe, expect, it } from 'vitest';
 import { conceptIds } from '#content/concepts/concept.ts';
 import { citationOf } from '#content/katas/outage-postmortem/citations.ts';
 import { analysisOf, emptyAnalysis, proseOf, withAnswer } from './analysis-draft.ts';
-import { findConcepts } from './find-concepts.ts';
-import { askedAt, chipBefore, insertedChip, keptText, shownPieces, shownText } from './shown-citations.ts';
+import {
+  findConcepts,
+  askedAt,
+  chipBefore,
+  insertedChip,
+  keptText,
+  shownPieces,
+  shownText,
+} from './shown-citations.ts';
 
 describe('citations in a field', () => {
   it('a field shows every citation by name and stores it by id', () => {

@@ -4,6 +4,7 @@
  */
 import { conceptOf, concepts } from '#content/concepts/concepts.ts';
 import { citationOf, piecesOf } from '#content/katas/outage-postmortem/citations.ts';
+import type { Concept } from '#content/concepts/concept.ts';
 
 const chip = /⟦([^⟦⟧]{1,60})⟧/g;
 const idsByName = new Map(concepts.map(({ id, name }) => [name, id]));
@@ -60,4 +61,17 @@ export interface Asked {
 export function askedAt(shown: string, caret: number): Asked | null {
   const found = /(?:^|[\s(“"‘'—–⟧])@([\p{L}\p{N}-]{0,24})$/u.exec(shown.slice(0, caret));
   return found && { at: caret - found[1]!.length - 1, query: found[1]! };
+}
+
+/** Matches the number or the start of any word in the name. An empty query returns all concepts in glossary order. */
+export function findConcepts(query: string): readonly Concept[] {
+  const wanted = query.toLowerCase();
+  return concepts.filter(
+    ({ name }, index) =>
+      `${index + 1}`.startsWith(wanted) ||
+      name
+        .toLowerCase()
+        .split(/[^\p{L}\p{N}]+/u)
+        .some((word) => word.startsWith(wanted)),
+  );
 }

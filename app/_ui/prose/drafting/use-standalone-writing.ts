@@ -4,14 +4,14 @@ import { useRouter } from 'next/navigation';
 import type { Prose } from '#contract/attempt/draft.ts';
 import { useStandaloneDraft, type StandaloneDraftSettings } from './use-standalone-draft.ts';
 
-export type SubmitAnswer =
+type WritingAnswer =
   | { kind: 'accepted'; id: string }
   | { kind: 'incomplete'; lacks: readonly string[] }
   | { kind: 'refused'; message: string };
 
 export interface StandaloneWritingSettings extends StandaloneDraftSettings {
   /** `revision` is that of the submitted draft; 0 if nothing was ever saved. */
-  submit(prose: Prose, revision: number): Promise<SubmitAnswer>;
+  submit(prose: Prose, revision: number): Promise<WritingAnswer>;
 }
 
 export function useStandaloneWriting({ submit, ...settings }: StandaloneWritingSettings) {

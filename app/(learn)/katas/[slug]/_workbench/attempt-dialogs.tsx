@@ -2,24 +2,24 @@
 /** The workbench's dialogs: ending an attempt, starting the next, and choosing between two drafts. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { checkArgument } from '#content/prose/argument.ts';
-import { DivergedDialog } from '#ui/draft/diverged-dialog.tsx';
+import { DivergedDialog } from './editor/diverged-dialog.tsx';
 import { EndDialog, endings } from '#ui/attempt/end-dialog.tsx';
 import { StartDialog } from '#ui/attempt/start/start-dialog.tsx';
-import type { BenchState } from './use-workbench.ts';
+import type { WorkbenchState } from './use-workbench.ts';
 import type { Ending } from './use-ending.ts';
 import { argumentOf } from './editor/use-solution.ts';
 
 interface DialogProps {
   kata: Kata;
-  bench: BenchState;
+  workbench: WorkbenchState;
   ending: Ending;
   /** Shows the argument's editor. */
   onArgue(): void;
 }
 
 export function AttemptDialogs({ extraMinutes, ...props }: DialogProps & { extraMinutes: number }) {
-  const { kata, bench, ending } = props;
-  const { controls, solution, passed } = bench;
+  const { kata, workbench, ending } = props;
+  const { controls, solution, passed } = workbench;
   const { draft } = solution;
   if (draft.sync.kind === 'diverged')
     return <DivergedDialog theirs={draft.sync.theirs} draft={draft} pasteOff={solution.pasteOff} />;
@@ -50,16 +50,16 @@ export function AttemptDialogs({ extraMinutes, ...props }: DialogProps & { extra
   }
 }
 
-const stateOf = ({ bench, ending }: DialogProps) => ({
+const stateOf = ({ workbench, ending }: DialogProps) => ({
   busy: ending.busy,
-  refusal: bench.controls.refusal,
+  refusal: workbench.controls.refusal,
   onClose: ending.close,
 });
 
-const isPractice = ({ controls }: BenchState): boolean => controls.attempt?.mode === 'practice';
+const isPractice = ({ controls }: WorkbenchState): boolean => controls.attempt?.mode === 'practice';
 
 function SubmitDialog(props: DialogProps) {
-  const { kata, bench, ending } = props;
+  const { kata, workbench, ending } = props;
   return (
     <EndDialog
       question="End this attempt?"
@@ -68,9 +68,9 @@ function SubmitDialog(props: DialogProps) {
       onConfirm={() => void ending.end('handed-in')}
       {...stateOf(props)}
     >
-      <p>This attempt has no passing submission yet. {kata.prose === 'argument' && argumentWords(bench)}</p>
+      <p>This attempt has no passing submission yet. {kata.prose === 'argument' && argumentWords(workbench)}</p>
       <p className="text-ink-2">
-        Ending it {!isPractice(bench) && 'stops the clock and '}sends your current code to the judge, unless it’s
+        Ending it {!isPractice(workbench) && 'stops the clock and '}sends your current code to the judge, unless it’s
         already been judged. This can’t be undone.
       </p>
     </EndDialog>
@@ -78,7 +78,7 @@ function SubmitDialog(props: DialogProps) {
 }
 
 function GiveUpDialog(props: DialogProps) {
-  const { bench, ending } = props;
+  const { workbench, ending } = props;
   return (
     <EndDialog
       question="Give up this attempt?"
@@ -88,7 +88,7 @@ function GiveUpDialog(props: DialogProps) {
       {...stateOf(props)}
     >
       <p>
-        {isPractice(bench)
+        {isPractice(workbench)
           ? 'The attempt ends, and nothing more is submitted.'
           : 'The attempt ends and doesn’t count, and nothing more is submitted. Another timed attempt starts from scratch.'}
       </p>
@@ -99,15 +99,15 @@ function GiveUpDialog(props: DialogProps) {
 
 /** Says why Finish did not finish: the argument isn't ready, or the request failed. */
 function FinishDialog(props: DialogProps) {
-  const { bench, ending, onArgue } = props;
+  const { workbench, ending, onArgue } = props;
   const shared = { ...stateOf(props), expected: true };
-  if (bench.finished)
+  if (workbench.finished)
     return (
       <EndDialog question="Couldn’t finish" labels={endings.finish} onConfirm={() => void ending.finish()} {...shared}>
         <p>Your pass is safe.</p>
       </EndDialog>
     );
-  if (isPractice(bench))
+  if (isPractice(workbench))
     return (
       <EndDialog
         question="Finish without an argument?"
@@ -115,7 +115,7 @@ function FinishDialog(props: DialogProps) {
         onConfirm={() => void ending.end('abandoned')}
         {...shared}
       >
-        <p>{argumentWords(bench)} It won’t be submitted, but your pass and your drafts are kept.</p>
+        <p>{argumentWords(workbench)} It won’t be submitted, but your pass and your drafts are kept.</p>
       </EndDialog>
     );
   return (
@@ -125,15 +125,15 @@ function FinishDialog(props: DialogProps) {
       onConfirm={onArgue}
       {...shared}
     >
-      <p>{argumentWords(bench)}</p>
+      <p>{argumentWords(workbench)}</p>
     </EndDialog>
   );
 }
 
-function argumentWords(bench: BenchState): string {
-  const { kind, message } = checkArgument({ argument: argumentOf(bench.solution.prose) });
+function argumentWords(workbench: WorkbenchState): string {
+  const { kind, message } = checkArgument({ argument: argumentOf(workbench.solution.prose) });
   if (kind === 'ready') return 'Your argument will be submitted too.';
   if (kind === 'too-long') return message;
-  const cost = isPractice(bench) ? '' : ' Without it, a pass doesn’t count and you’ll have to repeat the kata.';
+  const cost = isPractice(workbench) ? '' : ' Without it, a pass doesn’t count and you’ll have to repeat the kata.';
   return `Your argument has ${message}.${cost}`;
 }

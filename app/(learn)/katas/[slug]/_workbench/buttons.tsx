@@ -4,17 +4,17 @@ import { Play } from 'lucide-react';
 import { endings } from '#ui/attempt/end-dialog.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
-import type { BenchCommands } from './use-commands.ts';
-import type { BenchState } from './use-workbench.ts';
+import type { Commands } from './use-commands.ts';
+import type { WorkbenchState } from './use-workbench.ts';
 import type { Ending } from './use-ending.ts';
 
 interface ButtonsProps {
-  bench: BenchState;
-  commands: BenchCommands;
+  workbench: WorkbenchState;
+  commands: Commands;
   ending: Ending;
 }
 
-export function BarButtons({ bench, commands, ending }: ButtonsProps) {
+export function BarButtons({ workbench, commands, ending }: ButtonsProps) {
   return (
     <>
       <Button disabled={!commands.canRun} onClick={commands.run} aria-keyshortcuts="Control+'">
@@ -22,50 +22,50 @@ export function BarButtons({ bench, commands, ending }: ButtonsProps) {
         Run <kbd translate="no">Ctrl &#39;</kbd>
       </Button>
       <Button
-        look={bench.finished ? 'plain' : 'primary'}
+        look={workbench.finished ? 'plain' : 'primary'}
         disabled={!commands.canSubmit}
         onClick={commands.submit}
         aria-keyshortcuts="Control+Enter"
       >
         Submit <kbd translate="no">Ctrl ↵</kbd>
       </Button>
-      {bench.controls.attempt?.mode === 'practice' && (
+      {workbench.controls.attempt?.mode === 'practice' && (
         <Button look="ghost" onClick={() => ending.ask('start')}>
           Start the clock
         </Button>
       )}
-      <EndButtons bench={bench} ending={ending} endLabel="End attempt" />
+      <EndButtons workbench={workbench} ending={ending} endLabel="End attempt" />
     </>
   );
 }
 
-export function ActionBar({ bench, commands, ending }: ButtonsProps) {
+export function ActionBar({ workbench, commands, ending }: ButtonsProps) {
   return (
     <footer className="actionbar wide:hidden">
       <Button disabled={!commands.canRun} onClick={commands.run}>
         <Play {...smallIcon} />
         Run
       </Button>
-      <Button look={bench.finished ? 'plain' : 'primary'} disabled={!commands.canSubmit} onClick={commands.submit}>
+      <Button look={workbench.finished ? 'plain' : 'primary'} disabled={!commands.canSubmit} onClick={commands.submit}>
         Submit
       </Button>
-      <EndButtons bench={bench} ending={ending} endLabel="End" />
+      <EndButtons workbench={workbench} ending={ending} endLabel="End" />
     </footer>
   );
 }
 
-function EndButtons({ bench, ending, endLabel }: Omit<ButtonsProps, 'commands'> & { endLabel: string }) {
-  if (bench.passed)
+function EndButtons({ workbench, ending, endLabel }: Omit<ButtonsProps, 'commands'> & { endLabel: string }) {
+  if (workbench.passed)
     return (
       <Button
-        look={bench.finished ? 'primary' : 'plain'}
+        look={workbench.finished ? 'primary' : 'plain'}
         aria-disabled={ending.busy}
         onClick={() => void ending.finish()}
       >
         {ending.busy ? endings.finish.underWay : endings.finish.act}
       </Button>
     );
-  if (bench.controls.phase !== 'open')
+  if (workbench.controls.phase !== 'open')
     return (
       <Button look="ghost" onClick={() => ending.ask('start')}>
         Start again

@@ -14,7 +14,7 @@ import { blamedLine, sourceLines } from '#app/(learn)/submissions/_conversation/
 import { StepThreads } from '#app/(learn)/submissions/_conversation/step-threads.tsx';
 import { useDiscussion } from '#app/(learn)/submissions/_conversation/use-discussion.ts';
 
-interface BenchHelpProps {
+interface HelpDialogProps {
   followed: Followed<SubmissionState>;
   /** Null for the line that the verdict blames. */
   place: Place | null;
@@ -23,7 +23,7 @@ interface BenchHelpProps {
   onClose(): void;
 }
 
-export function BenchHelp({ followed: { subject, state }, place, onView, onClose }: BenchHelpProps) {
+export function HelpDialog({ followed: { subject, state }, place, onView, onClose }: HelpDialogProps) {
   const id = useId();
   const talk = useDiscussion(subject.id, 'load');
   const verdict = state.kind === 'done' ? state.verdict : null;

@@ -17,12 +17,12 @@ import { NextStepNote } from '#ui/standing/next-step-note.tsx';
 import { LockedStart } from '#app/(learn)/_course/locked-start.tsx';
 import { endSentence, passedSentence } from './props/result.ts';
 import { StartPanel } from './start-panel.tsx';
-import type { BenchState } from './use-workbench.ts';
+import type { WorkbenchState } from './use-workbench.ts';
 import type { RenderedTexts, WorkbenchProps } from './props/workbench-props.ts';
 
 interface StartPageProps {
   page: WorkbenchProps;
-  bench: BenchState;
+  workbench: WorkbenchState;
   /** Null while they are hidden. */
   texts: RenderedTexts | null;
   /** The verdict pane. */
@@ -30,9 +30,9 @@ interface StartPageProps {
   onLanguage(language: Language): void;
 }
 
-export function StartPage({ page, bench, texts, verdict, onLanguage }: StartPageProps) {
+export function StartPage({ page, workbench, texts, verdict, onLanguage }: StartPageProps) {
   const { kata, attempts, onward, asked } = page;
-  const start = useStart(page.account, attempts, bench.controls, page.actions);
+  const start = useStart(page.account, attempts, workbench.controls, page.actions);
   // A link that asks for a mode has already chosen the next step.
   const step = asked.mode === null ? onward?.step : null;
   const leadsOn = Boolean(step && attempts[0]?.passed && onward?.solutions);
@@ -49,7 +49,7 @@ export function StartPage({ page, bench, texts, verdict, onLanguage }: StartPage
               pass.
             </p>
           )}
-          <LastAttempt page={page} onOvertime={bench.continueInOvertime} />
+          <LastAttempt page={page} onOvertime={workbench.continueInOvertime} />
           {step && <NextStepNote step={step} primary={leadsOn} className="mt-4" />}
           <LeftList behind={start.behind} attempts={attempts} />
         </>
@@ -59,11 +59,11 @@ export function StartPage({ page, bench, texts, verdict, onLanguage }: StartPage
         page.terms.lock ? (
           <LockedStart lock={page.terms.lock} />
         ) : (
-          <StartPanel {...{ page, start, onLanguage }} starting={bench.controls.starting} plain={leadsOn} />
+          <StartPanel {...{ page, start, onLanguage }} starting={workbench.controls.starting} plain={leadsOn} />
         )
       }
     >
-      {bench.jobs.submission.followed && (
+      {workbench.jobs.submission.followed && (
         <Fold title="Verdict" inside="and your other submissions" className="start-verdict" open={page.verdictFirst}>
           {verdict}
         </Fold>

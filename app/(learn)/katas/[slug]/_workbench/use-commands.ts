@@ -13,12 +13,12 @@ import type { ExecutionCommands } from '#ui/verdict/step-through.tsx';
 import type { EditorTabs } from './editor/editor-pane.tsx';
 import type { LinksOf } from './jobs/job-view.tsx';
 import type { PaneName } from './layout/panes.tsx';
-import type { BenchState } from './use-workbench.ts';
+import type { WorkbenchState } from './use-workbench.ts';
 import { useViewing } from './use-viewing.ts';
 import type { VerdictTab } from './jobs/verdict-pane.tsx';
 
-export function useBenchCommands(kata: string, bench: BenchState, front: Front<PaneName>) {
-  const { solution, jobs, active } = bench;
+export function useCommands(kata: string, workbench: WorkbenchState, front: Front<PaneName>) {
+  const { solution, jobs, active } = workbench;
   const { language, draft, editor } = solution;
   const [tab, setTab] = useState<VerdictTab>('verdict');
   const [editorTab, setEditorTab] = useState<EditorTabs['shown']>('code');
@@ -109,20 +109,20 @@ export function useBenchCommands(kata: string, bench: BenchState, front: Front<P
     showArgument,
     promptBody,
     verdictBody,
-    linksOf: linksInto(bench, front),
+    linksOf: linksInto(workbench, front),
   };
 }
 
-export type BenchCommands = ReturnType<typeof useBenchCommands>;
+export type Commands = ReturnType<typeof useCommands>;
 
 /** The verdict that the workbench shows, with its submission's id and code. */
-function judgedIn({ submission: { followed } }: BenchState['jobs']) {
+function judgedIn({ submission: { followed } }: WorkbenchState['jobs']) {
   if (followed?.state.kind !== 'done') return null;
   return { submission: followed.subject.id, verdict: followed.state.verdict, code: followed.subject };
 }
 
 /** Maps the lines of a job's source to the editor's current text. */
-function linksInto({ solution, active }: BenchState, front: Front<PaneName>): LinksOf {
+function linksInto({ solution, active }: WorkbenchState, front: Front<PaneName>): LinksOf {
   return (subject) => {
     const difference = compareLines(subject.source, solution.sources[subject.language] ?? '');
     return {

@@ -6,12 +6,15 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { EndAs } from '#ui/attempt/end-dialog.tsx';
 import { unsavedWords } from '#ui/draft/unsaved-words.ts';
-import type { BenchState } from './use-workbench.ts';
+import type { WorkbenchState } from './use-workbench.ts';
 
 /** The open dialog. `finish` opens only if something stands in the way of finishing. */
 type Asking = 'end' | 'give-up' | 'finish' | 'start' | null;
 
-export function useEnding(kata: Kata, { controls, jobs, solution: { draft, language }, passed, finished }: BenchState) {
+export function useEnding(
+  kata: Kata,
+  { controls, jobs, solution: { draft, language }, passed, finished }: WorkbenchState,
+) {
   const router = useRouter();
   const [asking, ask] = useState<Asking>(null);
   /** The step that is waiting for the last save. The page shows it at once, because saving can be slow. */

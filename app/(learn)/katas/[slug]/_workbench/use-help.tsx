@@ -4,9 +4,9 @@ import { type MouseEvent, type ReactNode, useState } from 'react';
 import type { Place } from '#contract/teaching/conversation.ts';
 import { UnreadBar } from '#ui/conversation/unread-note.tsx';
 import { AskButton } from '#app/(learn)/submissions/_conversation/ask-button.tsx';
-import { BenchHelp } from './help-dialog.tsx';
-import type { BenchCommands } from './use-commands.ts';
-import type { BenchState } from './use-workbench.ts';
+import { HelpDialog } from './help-dialog.tsx';
+import type { Commands } from './use-commands.ts';
+import type { WorkbenchState } from './use-workbench.ts';
 import type { WorkbenchProps } from './props/workbench-props.ts';
 
 /** It opens once the workbench shows that submission. Without a place, it opens at the line that the verdict blames. */
@@ -17,8 +17,8 @@ interface Wanted {
 
 export function useHelp(
   { kata, canAsk }: WorkbenchProps,
-  { jobs, controls }: BenchState,
-  { executions }: BenchCommands,
+  { jobs, controls }: WorkbenchState,
+  { executions }: Commands,
 ): Record<'button' | 'unread' | 'dialog', ReactNode> {
   const [wanted, want] = useState<Wanted | null>(null);
   const { followed } = jobs.submission;
@@ -45,7 +45,7 @@ export function useHelp(
     ),
     unread: <UnreadBar unread={controls.unread} link={link || undefined} />,
     dialog: wanted && followed?.subject.id === wanted.submission && (
-      <BenchHelp followed={followed} place={wanted.place} onView={executions ? view : undefined} onClose={close} />
+      <HelpDialog followed={followed} place={wanted.place} onView={executions ? view : undefined} onClose={close} />
     ),
   };
 }

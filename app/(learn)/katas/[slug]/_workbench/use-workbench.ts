@@ -5,16 +5,18 @@ import { isFromMemory, type PageAttempt } from '#ui/attempt/page-attempt.ts';
 import { focusMain, useArrivalFocus, useEndFocus } from '#ui/browser/use-arrival-focus.ts';
 import { useAttempt } from '#ui/attempt/use-attempt.ts';
 import { useHintNotes } from '#ui/attempt/hints/use-hint-notes.ts';
-import { lacksArgument } from './lacks-argument.ts';
 import { useDraft, type EditorDraft } from '#ui/draft/use-draft.ts';
 import { useRemarks } from './jobs/use-followed-submission.ts';
 import { useJobs } from './jobs/use-jobs.ts';
 import { useRunHere } from './jobs/use-run-here.ts';
-import { useSolution } from './editor/use-solution.ts';
+import { useSolution, argumentOf } from './editor/use-solution.ts';
 import { useKeptTexts } from './texts/use-texts.tsx';
 import type { WorkbenchProps } from './props/workbench-props.ts';
+import { checkArgument } from '#content/prose/argument.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
 
-export function useBench(props: WorkbenchProps, arrivals: RefObject<number>) {
+export function useWorkbench(props: WorkbenchProps, arrivals: RefObject<number>) {
   const { account, kata, actions, asked, attempt: given } = props;
   const texts = useKeptTexts(props.texts);
   const rendered = { server: given?.draft ?? null, work: props.work };
@@ -71,4 +73,8 @@ function useCameLate(given: PageAttempt | null, { told }: EditorDraft): boolean 
   return cameLate;
 }
 
-export type BenchState = ReturnType<typeof useBench>;
+export type WorkbenchState = ReturnType<typeof useWorkbench>;
+
+/** Whether the kata requires an argument that isn't ready. Ending the attempt then would waste a pass. */
+export const lacksArgument = (kata: Kata, prose: Prose | null): boolean =>
+  kata.prose === 'argument' && checkArgument({ argument: argumentOf(prose) }).kind !== 'ready';

@@ -12,7 +12,7 @@ import { useDiscussion } from '#app/(learn)/submissions/_conversation/use-discus
 import { useStepComments } from '#app/(learn)/submissions/_conversation/use-step-comments.tsx';
 import type { Viewed } from './use-viewing.ts';
 
-interface BenchViewerProps {
+interface WorkbenchViewerProps {
   viewed: Viewed;
   active: ActiveAttempt;
   /** Whether the learner can ask for help. */
@@ -23,7 +23,7 @@ interface BenchViewerProps {
 }
 
 /** Render it before the workbench, so that the link to the main content finds the viewer's. */
-export function BenchViewer({ viewed, active, asks, foot, onBack }: BenchViewerProps) {
+export function WorkbenchViewer({ viewed, active, asks, foot, onBack }: WorkbenchViewerProps) {
   useEffect(focusMain, []);
   const timer = <Timer attempt={active.attempt} clock={active.clock} drafted={active.draft.sync.known.revision > 0} />;
   const frame = { crumbs: [], attempt: { timer, onBack }, ownCode: viewed.code };

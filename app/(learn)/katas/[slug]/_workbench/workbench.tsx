@@ -2,7 +2,7 @@
 /** The desk for coding katas: prompt, editor and verdict. Without an active attempt, the start page replaces it. */
 import { useRef, useState, type ReactNode, type RefObject } from 'react';
 import { flushSync } from 'react-dom';
-import type { Language } from '#contract/language/languages.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { InstructorNotes } from '#ui/announcement/notes-on.tsx';
 import { NoticeBar } from '#ui/announcement/notice-bar.tsx';
@@ -17,16 +17,15 @@ import { OutcomeStatus } from '#ui/signs/status.tsx';
 import { InAttempt } from '#ui/verdict/step-through.tsx';
 import { AttemptDialogs } from './attempt-dialogs.tsx';
 import { ActionBar, BarButtons } from './buttons.tsx';
-import { BenchViewer } from './workbench-viewer.tsx';
+import { WorkbenchViewer } from './workbench-viewer.tsx';
 import { EditorPane } from './editor/editor-pane.tsx';
-import { languageChoice } from './language-choice.ts';
 import { Panes, useSidePane, type PaneName } from './layout/panes.tsx';
 import { PromptPane } from './texts/prompt-pane.tsx';
 import { ResultLine } from './jobs/result-line.tsx';
 import { StartPage } from './start-page.tsx';
 import { firstLanguage } from './start-panel.tsx';
-import { useBenchCommands, type BenchCommands } from './use-commands.ts';
-import { useBench, type BenchState } from './use-workbench.ts';
+import { useCommands, type Commands } from './use-commands.ts';
+import { useWorkbench, type WorkbenchState } from './use-workbench.ts';
 import { useEnding } from './use-ending.ts';
 import { useHelp } from './use-help.tsx';
 import { argumentOf } from './editor/use-solution.ts';
@@ -39,42 +38,55 @@ import './workbench.css';
 export function Workbench(props: WorkbenchProps) {
   const arrivals = useRef(0);
   useFreshPage();
-  return <Bench key={props.attempt?.id ?? 'none'} page={props} arrivals={arrivals} />;
+  return <AttemptDesk key={props.attempt?.id ?? 'none'} page={props} arrivals={arrivals} />;
 }
 
-function Bench({ page, arrivals }: { page: WorkbenchProps; arrivals: RefObject<number> }) {
+function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefObject<number> }) {
   const { kata, extraMinutes } = page;
   const front = useFront<PaneName>('code');
   const side = useSidePane(front.pane);
-  const bench = useBench(page, arrivals);
-  const commands = useBenchCommands(kata.slug, bench, front);
-  const { active } = bench;
-  const ending = useEnding(kata, bench);
-  const buttons = { bench, commands, ending };
+  const workbench = useWorkbench(page, arrivals);
+  const commands = useCommands(kata.slug, workbench, front);
+  const { active } = workbench;
+  const ending = useEnding(kata, workbench);
+  const buttons = { workbench, commands, ending };
   const argue = () => {
     // While a dialog is open, nothing behind it can take the focus.
     flushSync(ending.close);
     commands.showArgument();
   };
   const { viewed } = commands;
-  const help = useHelp(page, bench, commands);
-  const notes = useInstructorNotes(bench.jobs.submission.followed, bench.controls.cohorts);
-  const notices = <NoticeBar notices={bench.controls.notices} />;
+  const help = useHelp(page, workbench, commands);
+  const notes = useInstructorNotes(workbench.jobs.submission.followed, workbench.controls.cohorts);
+  const notices = <NoticeBar notices={workbench.controls.notices} />;
   const panes = (
     <InstructorNotes value={notes}>
-      <BenchPanes page={page} bench={bench} commands={commands} front={front} side={side} ask={help.button} />
+      <WorkbenchPanes
+        page={page}
+        workbench={workbench}
+        commands={commands}
+        front={front}
+        side={side}
+        ask={help.button}
+      />
     </InstructorNotes>
   );
   return (
     <InAttempt value={commands.executions}>
       {active && viewed && (
-        <BenchViewer viewed={viewed} active={active} asks={page.canAsk} foot={notices} onBack={commands.backToCode} />
+        <WorkbenchViewer
+          viewed={viewed}
+          active={active}
+          asks={page.canAsk}
+          foot={notices}
+          onBack={commands.backToCode}
+        />
       )}
       {active ? (
         <div className="app" inert={viewed !== null}>
           <Desk
             head={<AttemptBar title={kata.title} active={active} buttons={<BarButtons {...buttons} />} />}
-            tabs={tabsOf(bench)}
+            tabs={tabsOf(workbench)}
             front={front}
             side={{ panes: ['prompt', 'verdict'], current: side }}
             className="flex flex-col"
@@ -92,14 +104,16 @@ function Bench({ page, arrivals }: { page: WorkbenchProps; arrivals: RefObject<n
       ) : (
         panes
       )}
-      {active && <TabTitle attempt={active.attempt} clock={active.clock} followed={bench.jobs.submission.followed} />}
+      {active && (
+        <TabTitle attempt={active.attempt} clock={active.clock} followed={workbench.jobs.submission.followed} />
+      )}
       {help.dialog}
-      <AttemptDialogs kata={kata} extraMinutes={extraMinutes} bench={bench} ending={ending} onArgue={argue} />
+      <AttemptDialogs kata={kata} extraMinutes={extraMinutes} workbench={workbench} ending={ending} onArgue={argue} />
     </InAttempt>
   );
 }
 
-function tabsOf({ jobs }: BenchState): PaneTab<PaneName>[] {
+function tabsOf({ jobs }: WorkbenchState): PaneTab<PaneName>[] {
   const state = jobs.submission.followed?.state;
   const outcome = state?.kind === 'done' ? shownOutcome(state.verdict) : state?.kind;
   return [
@@ -109,29 +123,29 @@ function tabsOf({ jobs }: BenchState): PaneTab<PaneName>[] {
   ];
 }
 
-interface BenchPanesProps {
+interface WorkbenchPanesProps {
   page: WorkbenchProps;
-  bench: BenchState;
-  commands: BenchCommands;
+  workbench: WorkbenchState;
+  commands: Commands;
   front: Front<PaneName>;
   side: PaneName;
   ask: ReactNode;
 }
 
-function BenchPanes({ page, bench, commands, front, side, ask }: BenchPanesProps) {
+function WorkbenchPanes({ page, workbench, commands, front, side, ask }: WorkbenchPanesProps) {
   const { kata, attempts, onward } = page;
-  const { solution, controls, jobs, row } = bench;
+  const { solution, controls, jobs, row } = workbench;
   const [dock, setDock] = useState(page.layout.dock);
   const [chosen, choose] = useState<Language | null>(null);
   const { texts, unreachable } = useTexts(
-    bench.texts,
-    bench.active ? solution.language : (chosen ?? firstLanguage(page)),
+    workbench.texts,
+    workbench.active ? solution.language : (chosen ?? firstLanguage(page)),
   );
   const prompt = (
     <PromptPane
       shown={texts}
       contentChanged={controls.attempt?.contentChanged ?? false}
-      note={bench.hintNotes}
+      note={workbench.hintNotes}
       kata={kata}
       solutions={page.teaches && controls.attempt?.mode === 'practice'}
       onShow={() => front.showNow('prompt')}
@@ -172,6 +186,20 @@ function BenchPanes({ page, bench, commands, front, side, ask }: BenchPanesProps
       bodyRef={commands.verdictBody}
     />
   );
-  if (!bench.active) return <StartPage {...{ page, bench, texts, verdict }} onLanguage={choose} />;
+  if (!workbench.active) return <StartPage {...{ page, workbench, texts, verdict }} onLanguage={choose} />;
   return <Panes layout={page.layout} front={front.pane} {...{ dock, side, prompt, code, verdict }} />;
+}
+
+/** A language that is no longer on offer stays in the menu for a learner who has code in it. */
+export function languageChoice(
+  { kata, terms, work }: Pick<WorkbenchProps, 'kata' | 'terms' | 'work'>,
+  chosen: Language,
+): { languages: Language[]; warning: string | undefined } {
+  const { offered, warnings } = terms;
+  return {
+    languages: kata.languages.filter((one) => offered.includes(one) || one === chosen || one in work.sources),
+    warning: offered.includes(chosen)
+      ? warnings[chosen]
+      : `${languageTraits[chosen].name} isn’t available on this site right now. Your code is kept, but can’t be judged until it’s back.`,
+  };
 }

@@ -5,15 +5,12 @@ import { findKata } from '#content/catalogue.ts';
 import { requireActor } from '#server/session/session.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
-import { BreakItOffer } from './_passed/break-it-offer.tsx';
+import { BreakItOffer, NextSteps, MoreVariants } from './_passed/next-steps.tsx';
 import { InTheWild } from './_passed/in-the-wild.tsx';
 import { loadPassed } from './_passed/load-passed.ts';
-import { MoreVariants } from './_passed/more-variants.tsx';
-import { NextSteps } from './_passed/next-steps.tsx';
 import { OtherSolutions } from './_passed/other-solutions.tsx';
-import { PassedHead } from './_passed/passed-head.tsx';
+import { PassedHead, SolutionsHead } from './_passed/passed-head.tsx';
 import { Refused } from './_passed/refused.tsx';
-import { SolutionsHead } from './_passed/solutions-head.tsx';
 import './_passed/passed.css';
 
 interface PassedPageProps {

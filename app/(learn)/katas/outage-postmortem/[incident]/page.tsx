@@ -25,8 +25,7 @@ import { pageAttemptOf, workOf } from '../../[slug]/_workbench/props/page-attemp
 import { promptParts } from '../../_prompt/prompt.tsx';
 import { countsAlready, howFar } from '../_choose/how-far.ts';
 import { AnalysisDesk } from './_write/analysis-desk.tsx';
-import { IncidentFacts, IncidentSources } from './_write/incident-facts.tsx';
-import { OwnIncidentReport } from './_write/own-report.tsx';
+import { IncidentFacts, IncidentSources, OwnIncidentReport } from './_write/incident-facts.tsx';
 
 const slug = 'outage-postmortem';
 /** Across all incidents. No learner makes this many. */
@@ -82,7 +81,7 @@ export default async function AnalysisPage({ params }: AnalysisPageProps) {
       latest={attempts[0]}
       extraMinutes={extraMinutes}
       lock={lock}
-      handedIn={writings.find(({ attemptId }) => attemptId === (here ?? last)?.id) ?? null}
+      submitted={writings.find(({ attemptId }) => attemptId === (here ?? last)?.id) ?? null}
       step={step?.kind === 'begin' && step.kata === slug ? null : step}
       countsAlready={countsAlready(howFar(incident, writings, null))}
       stored={stored}

@@ -1,16 +1,21 @@
 'use client';
 /** Connects the editor menu and its two shortcuts to the editor. */
-import { useEffect } from 'react';
+import { useEffect, useRef } from 'react';
 import { useEditorSettings } from '#ui/editor/use-editor-settings.ts';
-import { useVim } from '#ui/editor/use-vim.ts';
 import { useCaughtKeys } from '#ui/keyboard/use-shortcuts.ts';
 import type { Solution } from './use-solution.ts';
 
 /** `inCode` is false while the pane shows the argument instead, or the viewer covers it. */
-export function useEditorMenu({ editor, ready, draft }: Solution, inCode: boolean) {
+export function useEditorMenu({ editor, ready, draft: { flush } }: Solution, inCode: boolean) {
   const [settings, changeSettings] = useEditorSettings();
   useEffect(() => editor?.configure(settings), [editor, settings]);
-  const vimRef = useVim(editor, settings.vim, () => void draft.flush());
+  /** The element that shows Vim's mode. */
+  const vimRef = useRef<HTMLSpanElement>(null);
+  useEffect(() => {
+    if (!settings.vim || !editor || !vimRef.current) return;
+    editor.startVim({ status: vimRef.current, onWrite: () => void flush() });
+    return () => editor.stopVim();
+  }, [editor, settings.vim, flush]);
   const format = () => {
     editor?.focus();
     editor?.format();

@@ -5,16 +5,16 @@ import { submissionListSchema, submissionsAddress, type SubmissionRow } from '#c
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 import type { Followed } from '#ui/job/job.ts';
-import { outdatesPage } from './after-verdict.ts';
 import type { WorkbenchProps } from '../props/workbench-props.ts';
+import type { AttemptRow } from '#server/history/attempts.ts';
 
 type Rows = readonly SubmissionRow[];
 
-const patienceMs = 10_000;
+const timeoutMs = 10_000;
 
 /** Null if the server gave no list. */
 const fetchList = (kata: string): Promise<Rows | null> =>
-  fetch(submissionsAddress(kata), { cache: 'no-store', signal: AbortSignal.timeout(patienceMs) })
+  fetch(submissionsAddress(kata), { cache: 'no-store', signal: AbortSignal.timeout(timeoutMs) })
     .then(async (response) => submissionListSchema.parse(await response.json()).submissions)
     .catch(() => null);
 
@@ -48,4 +48,23 @@ export function useSubmissionList(page: WorkbenchProps, followed: Followed<Submi
     return () => void (wanted = false);
   }, [kata, missing, given]);
   return fetched?.replaces === given ? fetched.rows : given;
+}
+
+interface Rendered {
+  /** Newest first. */
+  attempts: readonly Pick<AttemptRow, 'id' | 'state' | 'passed'>[];
+  /** Whether the URL named a submission. */
+  named: boolean;
+}
+
+/** Whether the page needs more than the new list of `submissions`, which is newest first. */
+export function outdatesPage(
+  { attempts: [attempt], named }: Rendered,
+  submissions: readonly Pick<SubmissionRow, 'attempt' | 'outcome'>[],
+): boolean {
+  // Submitting takes the name out of the URL, and Next would go on answering for the old one.
+  if (named) return true;
+  // The start panel sums up an attempt that has ended, and the work may have opened another.
+  if (attempt?.state.kind !== 'open' || submissions[0]?.attempt !== attempt.id) return true;
+  return attempt.passed === null && submissions.some((one) => one.attempt === attempt.id && one.outcome === 'passed');
 }

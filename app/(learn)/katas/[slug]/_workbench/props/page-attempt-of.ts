@@ -1,10 +1,10 @@
-/** Converts the server's record of an attempt to the props of its page. */
+/** Converts an attempt from the server to the props of its page. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { AttemptDetail } from '#server/attempt/queries.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
-import { languageFor } from '#ui/draft/prose-language.ts';
+import { draftFor, languageFor } from '#ui/draft/prose-language.ts';
 
 const firstLanguage = (kata: Kata): Language | null => kata.languages[0] ?? null;
 
@@ -22,12 +22,7 @@ export function pageAttemptOf(kata: Kata, attempt: AttemptDetail): PageAttempt {
     minutesGranted: attempt.minutesGranted.map(({ minutes, by }) => ({ minutes, by })),
     state: state.kind === 'ended' ? { ...state, endedAt: state.endedAt.getTime() } : state,
     serverNow: attempt.serverNow.getTime(),
-    draft: draft && {
-      revision: draft.revision,
-      tab: draft.tab,
-      savedAt: draft.savedAt.getTime(),
-      content: { language: languageFor(firstLanguage(kata), draft.language), source: draft.source, prose: draft.prose },
-    },
+    draft: draft && draftFor(firstLanguage(kata), { ...draft, savedAt: draft.savedAt.getTime() }),
   };
 }
 

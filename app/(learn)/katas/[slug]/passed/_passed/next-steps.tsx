@@ -1,4 +1,4 @@
-/** The steps that the course and the standard still require, best first. The first button is the page's only filled one. */
+/** Where a learner can go after a pass. */
 import { nextBestStep } from '#content/standing/next-best-step.ts';
 import type { Progress } from '#server/standing/progress.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
@@ -6,7 +6,12 @@ import { Link } from '#ui/controls/link.tsx';
 import { NextStepNote } from '#ui/standing/next-step-note.tsx';
 import { RequirementGlyph, requirementWord } from '#ui/standing/requirement-state.tsx';
 import { stepsAfterPass } from './after-pass.ts';
+import { levelCounts } from '#content/levels/counts.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { isVariant, kataFamily } from '#content/kata-definition/variants.ts';
+import { passesOf } from '#server/solution/policy.ts';
 
+/** The steps that the course and the standard still require, best first. The first button is the page's only filled one. */
 export function NextSteps({ progress: { agenda, course }, kata }: { progress: Progress; kata: string }) {
   const { requirements, katas } = agenda;
   const steps = stepsAfterPass(requirements, katas, kata);
@@ -41,5 +46,45 @@ export function NextSteps({ progress: { agenda, course }, kata }: { progress: Pr
         </ol>
       )}
     </section>
+  );
+}
+
+/** Leads to the kata's levels of Break it, which open with its solutions. */
+export function BreakItOffer({ kata }: { kata: string }) {
+  const count = levelCounts[kata];
+  if (count === undefined) return null;
+  return (
+    <section aria-labelledby="break-it" className="mt-6">
+      <div className="side-head">
+        <h2 id="break-it">Break it</h2>
+        <span className="text-12 text-ink-3">optional</span>
+      </div>
+      <div className="flex flex-wrap items-center justify-between gap-x-6 gap-y-2 border-b border-line py-3">
+        <p className="text-ink-2">
+          Play the network against {count} programs for this kata, each with one bug. Break them all for a distinction.
+        </p>
+        <Link href={`/break-it#${kata}`} className={buttonClass()}>
+          Choose a level
+        </Link>
+      </div>
+    </section>
+  );
+}
+
+/** The variants in the kata's family that the learner has yet to pass. */
+export function MoreVariants({ kata, progress: { katas, read } }: { kata: Kata; progress: Progress }) {
+  const left = kataFamily(kata, katas).filter(
+    (one) => isVariant(one) && one.status === 'open' && passesOf(one.slug, read.work).length === 0,
+  );
+  if (left.length === 0) return null;
+  return (
+    <p className="mt-3 flex flex-wrap gap-x-4 text-13 text-ink-2 max-wide:leading-8">
+      Optional: solve the same problem on {isVariant(kata) ? 'another' : 'a real'} service.
+      {left.map(({ slug, title }) => (
+        <Link key={slug} href={`/katas/${slug}`}>
+          {title}
+        </Link>
+      ))}
+    </p>
   );
 }

@@ -61,3 +61,16 @@ async function Bonus({ pass, rule, word }: { pass: Passed['pass']; rule: string;
     </>
   );
 }
+
+/** Heads the solutions for an instructor who has no pass to set beside them. */
+export function SolutionsHead({ kata }: { kata: Kata }) {
+  return (
+    <header>
+      <h1>{kata.title}</h1>
+      <p className="mt-1 text-ink-2">
+        You see the solutions because you’re an instructor. Learners see them after a pass.{' '}
+        <Link href={`/katas/${kata.slug}`}>Open the kata</Link>
+      </p>
+    </header>
+  );
+}

@@ -2,19 +2,19 @@
 /** Submit and Give up: in the top bar of a wide window, and in the footer of a small one. */
 import type { Finding } from '#content/katas/outage-postmortem/findings.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { count } from '#ui/verdict/words.ts';
+import { grouped } from '#contract/text/counted.ts';
 
 interface ButtonsProps {
   /** Nothing blocks submitting. */
   ready: boolean;
-  onHandIn(): void;
+  onSubmit(): void;
   onGiveUp(): void;
 }
 
 export function BarButtons(props: ButtonsProps) {
   return (
     <>
-      <HandInButton {...props} withKey />
+      <SubmitButton {...props} withKey />
       <Button look="ghost" onClick={props.onGiveUp}>
         Give up
       </Button>
@@ -28,9 +28,9 @@ export function ActionBar({ findings, ...props }: ButtonsProps & { findings: rea
   return (
     <footer className="actionbar wide:hidden">
       <span className="text-13">
-        <b>{count(words)}</b> words, {answered} of 6 answered
+        <b>{grouped(words)}</b> words, {answered} of 6 answered
       </span>
-      <HandInButton {...props} />
+      <SubmitButton {...props} />
       <Button look="ghost" className="flex-none" onClick={props.onGiveUp}>
         Give up
       </Button>
@@ -39,14 +39,14 @@ export function ActionBar({ findings, ...props }: ButtonsProps & { findings: rea
 }
 
 /** Stays clickable before the analysis is ready, and then leads to the checklist. */
-function HandInButton({ ready, onHandIn, withKey }: ButtonsProps & { withKey?: boolean }) {
+function SubmitButton({ ready, onSubmit, withKey }: ButtonsProps & { withKey?: boolean }) {
   return (
     <Button
       look="primary"
       aria-disabled={!ready}
       aria-keyshortcuts="Control+Enter"
       title={ready ? undefined : 'See “Before you submit” for what’s missing.'}
-      onClick={onHandIn}
+      onClick={onSubmit}
     >
       Submit {withKey && <kbd translate="no">Ctrl ↵</kbd>}
     </Button>

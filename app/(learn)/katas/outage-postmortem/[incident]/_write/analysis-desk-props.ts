@@ -36,7 +36,7 @@ export interface AnalysisDeskProps {
   /** Null unless the learner's cohorts have locked the kata. */
   lock: Lock | null;
   /** The analysis that the expired attempt submitted, or else the last attempt. */
-  handedIn: Pick<WritingRow, 'id' | 'state' | 'words'> | null;
+  submitted: Pick<WritingRow, 'id' | 'state' | 'words'> | null;
   /** The standard's next step after an attempt, unless that is another analysis. */
   step: NextBestStep | null;
   /** Another analysis of this incident would not count. */

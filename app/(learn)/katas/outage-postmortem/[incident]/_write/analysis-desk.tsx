@@ -40,7 +40,7 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
   const isOpen = controls.phase === 'open';
   const buttons = {
     ready: state.isWriting && holds(findings),
-    onHandIn: commands.submit,
+    onSubmit: commands.submit,
     onGiveUp: () => setAsking('abandoned'),
   };
   const bar = { title: page.kata.title, href: '/katas/outage-postmortem', active };
@@ -97,11 +97,11 @@ interface AnalysisPanesProps {
 }
 
 function AnalysisPanes({ page, state, commands }: AnalysisPanesProps) {
-  const { attempt, handedIn } = page;
+  const { attempt, submitted } = page;
   const { work, controls, isWriting } = state;
   // The deadline ends an attempt and submits its draft together, so an end without a writing means nothing was
   // submitted.
-  const drafts = attempt?.state.kind === 'ended' && handedIn === null ? `/attempts/${attempt.id}` : null;
+  const drafts = attempt?.state.kind === 'ended' && submitted === null ? `/attempts/${attempt.id}` : null;
   return (
     <>
       <IncidentPane
@@ -116,7 +116,7 @@ function AnalysisPanes({ page, state, commands }: AnalysisPanesProps) {
         work={work}
         writing={isWriting}
         quotation={state.quotation}
-        over={controls.phase === 'open' ? null : { expired: controls.phase === 'overtime', handedIn, drafts }}
+        over={controls.phase === 'open' ? null : { expired: controls.phase === 'overtime', submitted, drafts }}
       />
       <ChecksPane
         bodyRef={commands.bodies.checks}

@@ -6,9 +6,9 @@ import type { WritingRow } from '#server/writing/queries.ts';
 /** `see` is the path of the submitted analysis or, if there is none, of the attempt with its drafts. */
 export function howItEnded(
   { id, state }: Pick<AttemptRow, 'id' | 'state'>,
-  handedIn: Pick<WritingRow, 'id' | 'state' | 'words'> | null,
+  submitted: Pick<WritingRow, 'id' | 'state' | 'words'> | null,
 ): { sentence: string; see: string } {
-  if (handedIn !== null) return { sentence: handedInSentence(handedIn), see: `/writings/${handedIn.id}` };
+  if (submitted !== null) return { sentence: submittedSentence(submitted), see: `/writings/${submitted.id}` };
   const sentence =
     state.kind === 'ended' && state.end === 'abandoned'
       ? 'You gave up. Your drafts are in your history.'
@@ -20,7 +20,7 @@ export function howItEnded(
 export const notReviewedSentence = (words: number): string =>
   `Your analysis ${words < leastWordsForReview ? `has fewer than ${leastWordsForReview} words` : 'was unfinished'}, so it’s saved but won’t be reviewed.`;
 
-function handedInSentence({ state, words }: Pick<WritingRow, 'state' | 'words'>): string {
+function submittedSentence({ state, words }: Pick<WritingRow, 'state' | 'words'>): string {
   switch (state.kind) {
     case 'incomplete':
       return `Time ran out. ${notReviewedSentence(words)}`;

@@ -5,6 +5,8 @@ import { buttonClass } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { dayOf } from '#ui/prose/incident-name.ts';
 import { Markdown } from '#app/(learn)/katas/_prompt/markdown.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { OwnReport } from '#server/incident/select-own.ts';
 
 const extents: Record<Incident['sources'][number]['read'], string> = {
   whole: 'in full',
@@ -76,6 +78,26 @@ export function IncidentSources({ incident: { sources, published } }: { incident
         ))}
       </ul>
       <p className="mt-3 text-12 text-ink-3">Report published {published}.</p>
+    </>
+  );
+}
+
+/** The report of an instructor's own incident. Its link and text are hostile, so the text is never read as markup.
+ * `report` is null if the learner is no longer in its cohort. */
+export function OwnIncidentReport({ report }: { report: OwnReport | null }) {
+  if (report === null)
+    return (
+      <p className="note mt-2">
+        Only the cohort that set this incident can read it, and you’ve left that cohort or it has been archived. Your
+        own work is safe, and you can finish an open attempt.
+      </p>
+    );
+  const { url, text } = report;
+  return (
+    <>
+      <p className="mt-1 text-13 text-ink-2">Set by your instructor. Only your cohort can read it.</p>
+      {url !== null && <ReportLink url={url} />}
+      {text !== null && <p className="prose prose-close as-typed mt-3">{visibleText(text)}</p>}
     </>
   );
 }

@@ -117,7 +117,7 @@ function Notes({ page }: { page: AnalysisDeskProps }) {
   const [last] = page.attempts;
   return (
     <>
-      {last && <LastAttempt last={last} handedIn={page.handedIn} />}
+      {last && <LastAttempt last={last} submitted={page.submitted} />}
       {step && <NextStepNote step={step} primary={countsAlready} className="mt-4" />}
       {elsewhere?.incident && (
         <p className="note mt-4 flex-wrap items-center">
@@ -150,8 +150,8 @@ function Notes({ page }: { page: AnalysisDeskProps }) {
   );
 }
 
-function LastAttempt({ last, handedIn }: { last: AttemptRow } & Pick<AnalysisDeskProps, 'handedIn'>) {
-  const { sentence, see } = howItEnded(last, handedIn);
+function LastAttempt({ last, submitted }: { last: AttemptRow } & Pick<AnalysisDeskProps, 'submitted'>) {
+  const { sentence, see } = howItEnded(last, submitted);
   return (
     <p className="note mt-4 flex-wrap items-center" data-last={last.state.kind === 'ended' ? last.state.end : 'open'}>
       <span className="grow basis-64">

@@ -20,10 +20,10 @@ export function useAnalysisAttempt(props: AnalysisDeskProps) {
   const router = useRouter();
   // An attempt that expired before the page opened is over. One that expires while the learner writes stays in view.
   const [wasOpen] = useState(given?.state.kind === 'open' || given?.state.kind === 'expiring');
-  const handedIn = useRef<string | null>(null);
+  const submitted = useRef<string | null>(null);
   const work = useAnalysis(props, !wasOpen);
   const { analysis, draft } = work;
-  const actions = actionsFor(props, (writing) => (handedIn.current = writing));
+  const actions = actionsFor(props, (writing) => (submitted.current = writing));
   const controls = useAttempt(kata.slug, given, draft, actions);
   const { attempt, phase, clock } = controls;
   const hintNotes = useHintNotes(account, attempt, openHint);
@@ -35,7 +35,7 @@ export function useAnalysisAttempt(props: AnalysisDeskProps) {
     if (as === 'handed-in' && !(await work.save())) return controls.refuse(notSaved);
     if (!(await controls.end(as))) return;
     onEnded();
-    if (as === 'handed-in' && handedIn.current !== null) router.push(`/writings/${handedIn.current}`);
+    if (as === 'handed-in' && submitted.current !== null) router.push(`/writings/${submitted.current}`);
   };
   return {
     work,

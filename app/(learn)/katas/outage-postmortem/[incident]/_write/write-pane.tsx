@@ -18,10 +18,14 @@ interface WritePaneProps {
   writing: boolean;
   quotation: QuotationKnown;
   /**
-   * Set if the attempt ended while the page was open. Once the page knows the outcome, `handedIn` is the submitted
+   * Set if the attempt ended while the page was open. Once the page knows the outcome, `submitted` is the submitted
    * analysis, or `drafts` is the path of the drafts if nothing could be submitted.
    */
-  over: { expired: boolean; handedIn: Pick<WritingRow, 'id' | 'state' | 'words'> | null; drafts: string | null } | null;
+  over: {
+    expired: boolean;
+    submitted: Pick<WritingRow, 'id' | 'state' | 'words'> | null;
+    drafts: string | null;
+  } | null;
 }
 
 export function WritePane({ bodyRef, sheetRef, work, writing, quotation, over }: WritePaneProps) {
@@ -48,15 +52,15 @@ export function WritePane({ bodyRef, sheetRef, work, writing, quotation, over }:
   );
 }
 
-function Over({ expired, handedIn, drafts, unsaved }: NonNullable<WritePaneProps['over']> & { unsaved: boolean }) {
+function Over({ expired, submitted, drafts, unsaved }: NonNullable<WritePaneProps['over']> & { unsaved: boolean }) {
   return (
     <p className="note note-ochre mt-4 flex-wrap items-center" data-over={expired ? 'expired' : 'ended'}>
       <span className="grow">
-        <b>{expired ? 'Time is up.' : 'This attempt has ended.'}</b> {whatBecame(expired, handedIn, drafts !== null)}{' '}
+        <b>{expired ? 'Time is up.' : 'This attempt has ended.'}</b> {whatBecame(expired, submitted, drafts !== null)}{' '}
         {unsaved && 'Changes since the last save weren’t included. They’re kept in this browser and shown below.'}
       </span>
-      {handedIn && (
-        <Link className={buttonClass({ look: 'primary' })} href={`/writings/${handedIn.id}`}>
+      {submitted && (
+        <Link className={buttonClass({ look: 'primary' })} href={`/writings/${submitted.id}`}>
           View analysis
         </Link>
       )}
@@ -69,10 +73,10 @@ function Over({ expired, handedIn, drafts, unsaved }: NonNullable<WritePaneProps
   );
 }
 
-function whatBecame(expired: boolean, handedIn: Pick<WritingRow, 'state' | 'words'> | null, lost: boolean): string {
+function whatBecame(expired: boolean, submitted: Pick<WritingRow, 'state' | 'words'> | null, lost: boolean): string {
   if (lost) return 'Your last draft was empty or couldn’t be submitted. Any saved drafts are in your history.';
-  if (handedIn === null) return expired ? 'Submitting your last saved draft.' : '';
-  if (handedIn.state.kind === 'incomplete') return notReviewedSentence(handedIn.words);
+  if (submitted === null) return expired ? 'Submitting your last saved draft.' : '';
+  if (submitted.state.kind === 'incomplete') return notReviewedSentence(submitted.words);
   return expired
     ? 'Your analysis was submitted in time, as last saved. It goes to review with a note of anything that’s missing.'
     : 'Your analysis was submitted as last saved.';

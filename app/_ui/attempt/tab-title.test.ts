@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { countdownAt } from './countdown.ts';
-import { tabClock, tabVerdict } from './tab-words.ts';
+import { tabClock, tabVerdict } from './tab-title.tsx';
 
 const minute = 60_000;
 const at = (leftMs: number) => tabClock(countdownAt(0, 20 * minute, -leftMs));

@@ -4,10 +4,10 @@
  * on a narrow screen.
  */
 import { useRef, useState } from 'react';
-import type { Prose } from '#contract/attempt/draft.ts';
-import { Button } from '../controls/button.tsx';
-import { DiffEditor } from '../editor/diff-editor.tsx';
-import type { DraftContent } from './draft-sync.ts';
+import { argumentOf } from './use-solution.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { DiffEditor } from '#ui/editor/diff-editor.tsx';
+import type { DraftContent } from '#ui/draft/draft-sync.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 
 interface MergeViewProps {
@@ -22,22 +22,17 @@ interface MergeViewProps {
 type Part = 'code' | 'argument';
 const partNames: Record<Part, string> = { code: 'Code', argument: 'Argument' };
 
-const argumentIn = (prose: Prose | null): string => {
-  const argument = prose?.['argument'];
-  return typeof argument === 'string' ? argument : '';
-};
-
 export function MergeView({ theirs, mine, pasteOff, taking, onKeep, onTakeTheirs }: MergeViewProps) {
   const texts = {
     code: { left: theirs.source, right: mine.source },
-    argument: { left: argumentIn(theirs.prose), right: argumentIn(mine.prose) },
+    argument: { left: argumentOf(theirs.prose), right: argumentOf(mine.prose) },
   };
   const parts = (['code', 'argument'] as const).filter((part) => texts[part].left !== texts[part].right);
   const [shown, setShown] = useState<Part>(parts[0] ?? 'code');
-  const merged = useRef({ code: mine.source, argument: argumentIn(mine.prose) });
+  const merged = useRef({ code: mine.source, argument: argumentOf(mine.prose) });
   const keep = () => {
     const { code, argument } = merged.current;
-    const prose = argument === argumentIn(mine.prose) ? mine.prose : { ...mine.prose, argument };
+    const prose = argument === argumentOf(mine.prose) ? mine.prose : { ...mine.prose, argument };
     onKeep({ language: mine.language, source: code, prose });
   };
   return (

@@ -5,15 +5,15 @@
  */
 import { useId, useState } from 'react';
 import { counted } from '#contract/text/counted.ts';
-import { Button } from '../controls/button.tsx';
-import { compareLines } from '../text/line-difference.ts';
-import { Modal } from '../controls/modal.tsx';
-import { LocalTime } from '../time/local-time.tsx';
-import type { ServerDraft } from './draft-sync.ts';
-import { contentIn } from './unsaved-languages.ts';
-import type { EditorDraft } from './use-draft.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { compareLines } from '#ui/text/line-difference.ts';
+import { Modal } from '#ui/controls/modal.tsx';
+import { LocalTime } from '#ui/time/local-time.tsx';
+import type { ServerDraft } from '#ui/draft/draft-sync.ts';
+import { contentIn } from '#ui/draft/unsaved-languages.ts';
+import type { EditorDraft } from '#ui/draft/use-draft.ts';
 import { MergeView } from './merge-view.tsx';
-import { RefusalNote } from '../controls/refusal-text.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 
 interface DivergedDialogProps {
   theirs: ServerDraft;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { quotationLink } from './quotation-link.ts';
+import { quotationLink } from './quotation-state.tsx';
 
 const report = 'https://example.org/report';
 

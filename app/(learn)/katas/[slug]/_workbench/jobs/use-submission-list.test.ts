@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { outdatesPage } from './after-verdict.ts';
+import { outdatesPage } from './use-submission-list.ts';
 
 const open = { id: 'second', state: { kind: 'open' }, passed: null } as const;
 const passed = { submission: 'one', at: new Date(0), usedMs: 1, inTime: true, part: null };
