@@ -1,6 +1,6 @@
 'use client';
 /** Creates an account and signs in. The first account needs the token from the printed link. */
-import { useActionState, useRef, useState } from 'react';
+import { useActionState, useState } from 'react';
 import { idle, type FormState } from '#contract/site/form-state.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';

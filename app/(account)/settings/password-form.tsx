@@ -1,6 +1,6 @@
 'use client';
 /** A new password, given the current one or the provider's word. */
-import { useActionState, useEffect, useRef } from 'react';
+import { useActionState, useEffect } from 'react';
 import { changePassword } from '#server/account/actions.ts';
 import { idle } from '#contract/site/form-state.ts';
 import { Button } from '#ui/controls/button.tsx';

@@ -1,7 +1,7 @@
 'use client';
 /** Asks for a new token's name, scope and lifetime. */
 import { ChevronDown } from 'lucide-react';
-import { useActionState, useEffect, useRef } from 'react';
+import { useActionState, useEffect } from 'react';
 import { lifetimesDays, type Scope, scopes } from '#contract/api/token.ts';
 import { type FormState, idle } from '#contract/site/form-state.ts';
 import { createTokenByForm } from '#server/token/actions.ts';

@@ -22,18 +22,6 @@ import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { UnreadNote } from '#ui/conversation/unread-note.tsx';
 import { fillingWords, type Disk } from '#ui/text/disk-words.ts';
 
-/** Tells an operator that the disk is filling up, while there is time to do something about it. */
-
-export function DiskNotice({ disk }: { disk: Disk | null }) {
-  if (!disk?.filling) return null;
-  return (
-    <p className="mt-1 text-ochre">
-      <b>{fillingWords(disk)}</b> Free up space or move to a larger disk. No one can save their work when the disk is
-      full.
-    </p>
-  );
-}
-
 export async function Home() {
   const actor = await requireActor();
   const [home, unanswered, { steps, disk }] = await Promise.all([
@@ -103,5 +91,16 @@ async function Unread({ account }: { account: string }) {
         {unread.length > shownMax && <p className="text-12 text-ink-3">More follow once you have read these.</p>}
       </section>
     )
+  );
+}
+
+/** Tells an operator that the disk is filling up, while there is time to do something about it. */
+function DiskNotice({ disk }: { disk: Disk | null }) {
+  if (!disk?.filling) return null;
+  return (
+    <p className="mt-1 text-ochre">
+      <b>{fillingWords(disk)}</b> Free up space or move to a larger disk. No one can save their work when the disk is
+      full.
+    </p>
   );
 }
