@@ -73,17 +73,17 @@ test('a learner who keeps breaking one rule appears as stuck on the instructor�
   const row = page.getByRole('row', { name: /Ada Learner/ });
   await expect(row).toContainText('not met');
 
-  const { source, invariant } = mutant('live-vector-in-stamps.ts');
-  await failedAnHourAgo(database, other, invariant, 3);
+  const { source, killedBy } = mutant('live-vector-in-stamps.ts');
+  await failedAnHourAgo(database, other, killedBy, 3);
   const workbench = new Workbench(learner);
   await workbench.open('/katas/logical-clocks', 'timed');
   await workbench.judge(source, 'failed');
   const reason = row.getByRole('button', { name: '4 tries, same rule' });
   await expect(reason).toBeVisible();
   await reason.focus();
-  const title = (await findRule('logical-clocks', invariant))!.title.replaceAll('`', '');
+  const title = (await findRule('logical-clocks', killedBy))!.title.replaceAll('`', '');
   await expect(page.getByRole('tooltip', { name: `broke “${title}”` })).toBeVisible();
-  await expect(page.getByRole('link', { name: title })).toHaveAttribute('href', new RegExp(`/${invariant}$`));
+  await expect(page.getByRole('link', { name: title })).toHaveAttribute('href', new RegExp(`/${killedBy}$`));
   await takeScreenshots(page, 'cohort', expectAccessible, { bothLooks: true });
 
   await page.getByRole('button', { name: 'Stuck 1' }).click();

@@ -3,7 +3,7 @@ import { correct, mutant } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
 
 test('a learner exports a counterexample as a picture, a story, data and a log', async ({ workbench }) => {
-  const { source, invariant } = mutant('receive-does-not-tick.ts');
+  const { source, killedBy } = mutant('receive-does-not-tick.ts');
   const { page } = workbench;
   const verdict = await workbench.judge(source, 'failed');
   await verdict.getByRole('link', { name: 'Step through' }).first().click();
@@ -19,12 +19,12 @@ test('a learner exports a counterexample as a picture, a story, data and a log',
       page.waitForEvent('download'),
       page.getByRole('listitem').getByRole('button', { name: type }).first().click(),
     ]);
-    expect(download.suggestedFilename()).toBe(`${invariant}.${ending}`);
+    expect(download.suggestedFilename()).toBe(`${killedBy}.${ending}`);
     return readFile(await download.path());
   };
 
   const svg = String(await save('SVG', 'svg'));
-  expect(svg).toContain(`<title>${invariant}</title>`);
+  expect(svg).toContain(`<title>${killedBy}</title>`);
   expect(svg).not.toMatch(/var\(|light-dark|class=|<script/);
   expect((await save('PNG', 'png')).subarray(1, 4).toString()).toBe('PNG');
 
@@ -32,7 +32,7 @@ test('a learner exports a counterexample as a picture, a story, data and a log',
   expect(json).toBe(copied);
   const { format, version, trace } = JSON.parse(json);
   expect([format, version]).toEqual(['quorum-dojo-execution', 1]);
-  expect(String(await save('Story', 'txt'))).toContain(`logical-clocks: ${invariant}\n`);
+  expect(String(await save('Story', 'txt'))).toContain(`logical-clocks: ${killedBy}\n`);
   const log = String(await save('ShiViz', 'log'));
   expect(log.match(/^Process-\d \{"Process-.*\}$/gm)).toHaveLength(trace.events.length);
 });

@@ -87,7 +87,7 @@ test('a new operator creates the first account, passes and fails a kata, and fin
     await takeScreenshots(page, 'workbench-passed', expectAccessible);
   });
 
-  const { source, invariant } = mutant('live-vector-in-stamps.ts');
+  const { source, killedBy } = mutant('live-vector-in-stamps.ts');
   await test.step('a mutant fails by the rule that it breaks', async () => {
     const verdict = await workbench.judge(source, 'failed');
     await expect(verdict.getByRole('heading', { name: 'Failed' })).toBeVisible();
@@ -98,7 +98,7 @@ test('a new operator creates the first account, passes and fails a kata, and fin
 
   await test.step('a reload keeps the verdict and the source', async () => {
     await page.reload();
-    await expect(await workbench.expectVerdict('failed')).toContainText(invariant);
+    await expect(await workbench.expectVerdict('failed')).toContainText(killedBy);
     await workbench.untilReady();
     await expect(workbench.text).toContainText('Stamps share the live vector');
   });

@@ -5,7 +5,7 @@ import { signIn } from './harness/data/account.ts';
 import { expect, test } from './harness/test.ts';
 import { moveToZone, zoneAtNoon } from './harness/data/time.ts';
 
-const { source: broken, invariant } = mutant('live-vector-in-stamps.ts');
+const { source: broken, killedBy } = mutant('live-vector-in-stamps.ts');
 
 test('a learner finds an attempt again, with its drafts and submissions, and compares any two of them', async ({
   workbench,
@@ -63,7 +63,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     await expect(page).toHaveURL(new RegExp(`left=${first!.id}&right=${second!.id}`));
     await page.locator('[data-diff=ready]').waitFor();
     await expect(page.getByRole('status').filter({ hasText: 'differences' })).toContainText('removed');
-    await expect(page.locator('.original')).toContainText(`@invariant ${invariant}`);
+    await expect(page.locator('.original')).toContainText(`@invariant ${killedBy}`);
     await takeScreenshots(page, 'compare', expectAccessible, { thorough: true });
     await page.keyboard.press('F7');
     await expect(page.locator('.modified .cursor, .modified .focused').first()).toBeAttached();
@@ -112,7 +112,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
   await test.step('a submission keeps its verdict, its mode and the hints that were open', async () => {
     await page.goto(`/submissions/${first!.id}`);
     await expect(page.getByRole('region', { name: 'Source' })).toContainText('class Process');
-    await expect(page.locator('[data-verdict=failed]')).toContainText(invariant);
+    await expect(page.locator('[data-verdict=failed]')).toContainText(killedBy);
     await expect(page.locator('.facts')).toContainText('Hints used0');
     await takeScreenshots(page, 'submission', expectAccessible);
     await page.goto(`/submissions/${second!.id}`);

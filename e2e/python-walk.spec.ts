@@ -139,7 +139,7 @@ test('an instructor reads a learner’s Python in Python’s words, and beside t
   const kata = 'raft-election';
   const workbench = new Workbench(page);
   const cohort = `/cohorts/${await makeCohort(database, other, account)}`;
-  const { source, invariant } = await mutantOf(kata, 'saved-vote-or-none');
+  const { source, killedBy } = await mutantOf(kata, 'saved-vote-or-none');
   await workbench.open(`/katas/${kata}`);
   await workbench.judge(`${correctElection}\nthrow new Error('not yet');\n`, 'crashed');
   await workbench.choose('python');
@@ -162,9 +162,9 @@ test('an instructor reads a learner’s Python in Python’s words, and beside t
   };
   await look('board', cohort, '4 tries, same rule');
   await look('learner', `${cohort}/learners/${account.id}`, 'runtime error');
-  await look('rule', `${cohort}/rules/${kata}/${invariant}`, 'A vote is forgotten');
+  await look('rule', `${cohort}/rules/${kata}/${killedBy}`, 'A vote is forgotten');
   await look('unbroken-rule', `${cohort}/rules/${kata}/saved-vote-is-of-saved-term`, 'voted_for');
-  await look('class', `${cohort}/rules/${kata}/${invariant}/class`, 'Raft');
+  await look('class', `${cohort}/rules/${kata}/${killedBy}/class`, 'Raft');
 
   const [before, after] = await database.submission.findMany(judged);
   await teacher.goto(`/submissions/${before!.id}/compare/${after!.id}`);

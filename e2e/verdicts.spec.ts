@@ -85,8 +85,8 @@ test('a learner sees why code was rejected or hit a limit, and the next solution
 test('a mutant breaks its rule, the same source gets the same seed, and the repair passes @full', async ({
   workbench,
 }) => {
-  const { source, invariant } = mutant('receive-does-not-tick.ts');
-  const { title, explanation } = (await findRule('logical-clocks', invariant))!;
+  const { source, killedBy } = mutant('receive-does-not-tick.ts');
+  const { title, explanation } = (await findRule('logical-clocks', killedBy))!;
   const seedOfVerdict = async () => {
     const verdict = await workbench.judge(source, 'failed');
     await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(title);

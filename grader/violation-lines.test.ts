@@ -6,11 +6,11 @@ import { judge } from './sandbox/testing/shared-judge.ts';
 
 /** The text of the line that the verdict blames for the mutant's rule, and the function. */
 async function placeOf(kata: string, name: string) {
-  const { file, invariant, source } = await mutantOf(kata, name);
+  const { file, killedBy, source } = await mutantOf(kata, name);
   const language = file.endsWith('.ts') ? 'typescript' : 'javascript';
   const verdict = await judge.grade({ kata, language, source, schedules: byDepth(100, undefined) });
-  const violation = verdict.kind === 'failed' && verdict.violations.find((one) => one.invariant === invariant);
-  if (!violation) throw new Error(`${name} was not killed for ${invariant}`);
+  const violation = verdict.kind === 'failed' && verdict.violations.find((one) => one.invariant === killedBy);
+  if (!violation) throw new Error(`${name} was not killed for ${killedBy}`);
   const { line, within } = violation;
   return { line: line === undefined ? undefined : source.split('\n')[line - 1]!.trim(), within };
 }

@@ -129,7 +129,7 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
   }
 
   async function isKilledLegibly(mutant: Mutant, compared: boolean): Promise<void> {
-    const { file, language, invariant: named } = mutant;
+    const { file, language, killedBy: named } = mutant;
     // A kata has so many mutants in JavaScript that a third seed would take too long.
     const isVariant = kata.variantOf !== undefined;
     const seeds = isFurtherLanguage(language) || isVariant ? [2, otherSeed] : [otherSeed];
@@ -145,9 +145,9 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
   }
 
   /** A static rule reads the source, so one schedule is enough. */
-  async function killsStatically({ language, source, invariant }: Mutant): Promise<boolean> {
+  async function killsStatically({ language, source, killedBy }: Mutant): Promise<boolean> {
     if (!judged.staticFile) return false;
-    return idsOf(await judge.grade({ kata: slug, language, source, schedules: 1 }), 'broken').includes(invariant);
+    return idsOf(await judge.grade({ kata: slug, language, source, schedules: 1 }), 'broken').includes(killedBy);
   }
 
   async function isKilled(mutant: Mutant): Promise<void> {

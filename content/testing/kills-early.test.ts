@@ -10,8 +10,8 @@ const mutant = await mutantOf(kata.slug, 'vote-forgotten-at-restart');
 
 test('a mutant dies early only by the rule that it names', async () => {
   expect(await killsEarly(kata, mutant, 1)).toBe(true);
-  const { invariant } = await mutantOf(kata.slug, 'heartbeats-100-ms-apart');
-  expect(await killsEarly(kata, { ...mutant, invariant }, 1)).toBe(false);
+  const { killedBy } = await mutantOf(kata.slug, 'heartbeats-100-ms-apart');
+  expect(await killsEarly(kata, { ...mutant, killedBy }, 1)).toBe(false);
 });
 
 test('a correct solution does not die', async () => {

@@ -12,10 +12,10 @@ import { inTime } from '#grader/kit/testing/in-time.ts';
  * Whether the mutant breaks its rule in the first schedules that the judge would play with this seed. If not, only the
  * judge can tell whether it survives.
  */
-export async function killsEarly(kata: JudgedKata, { source, invariant }: Mutant, seed: number): Promise<boolean> {
+export async function killsEarly(kata: JudgedKata, { source, killedBy }: Mutant, seed: number): Promise<boolean> {
   const { default: suite } = (await import(kata.suiteFile)) as { default: Suite };
   // Only the judge runs static checks, and only its sandbox has a virtual clock.
-  if (!suite.rules.includes(invariant) || /\bDate\b/.test(source)) return false;
+  if (!suite.rules.includes(killedBy) || /\bDate\b/.test(source)) return false;
   // Without effort, a session shrinks nothing. Without a number of schedules it has no budget of events, and so plays
   // the remaining directed schedules even if another rule breaks first.
   const session = suite.open(inProcessProgram(source, { inSteps: true }), { seed, schedules: Infinity, effort: 0 });
@@ -25,7 +25,7 @@ export async function killsEarly(kata: JudgedKata, { source, invariant }: Mutant
       : session.explore(1);
     if (broken > brokenBefore) {
       const { rules } = session.concluding ? await inTime(session.concluding(), suite) : session.conclude();
-      if (rules?.some(({ id, outcome }) => id === invariant && outcome === 'broken')) return true;
+      if (rules?.some(({ id, outcome }) => id === killedBy && outcome === 'broken')) return true;
     }
     if (finished || schedules >= kata.schedules) return false;
     brokenBefore = broken;

@@ -57,9 +57,9 @@ const mutants = [
 ] as const;
 
 test.runIf(isFull).each(mutants)('%s’s mutant %s gets JavaScript’s counterexample', async (kata, name) => {
-  const { source, invariant } = await mutantOf(kata, name);
+  const { source, killedBy } = await mutantOf(kata, name);
   const { verdict, javascript } = await both(kata, source);
-  expect(examplesOf(verdict).map((one) => one.invariant)).toContain(invariant);
+  expect(examplesOf(verdict).map((one) => one.invariant)).toContain(killedBy);
   // Behind the protocol, a modified trace has only a hole to show.
   if (name !== 'sorts-the-trace') expect(examplesOf(verdict)).toEqual(examplesOf(javascript));
 });

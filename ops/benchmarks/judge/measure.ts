@@ -48,7 +48,7 @@ export async function measureMutants(judge: Judge, kata: MeasuredKata, each: boo
           'events',
           atMost((2 * length) / times),
         ]);
-        if (violation.invariant !== mutant.invariant) continue;
+        if (violation.invariant !== mutant.killedBy) continue;
         killed++;
         lengths.push(length);
         ratios.push(times);
@@ -92,7 +92,7 @@ export async function measureFurtherMutants(
   for (const mutant of mutants) {
     const verdict = await grade(judge, kata, mutant, { seed: 1 });
     verdictMs.push(verdict.elapsedMs);
-    if (violationsOf(verdict).some(({ invariant }) => invariant === mutant.invariant)) killed++;
+    if (violationsOf(verdict).some(({ invariant }) => invariant === mutant.killedBy)) killed++;
   }
   return figuresOf(kata.slug, [
     [`${name} mutants killed by the expected rule, one seed`, killed, `of ${mutants.length}`, atLeast(mutants.length)],

@@ -37,8 +37,8 @@ export async function findFault(judge: Pick<Judge, 'grade'>, log: (line: string)
 
   const mutant = (await mutantsOf(kata, 'go')).find(({ leads }) => leads)!;
   const wrong = await grade(mutant.source);
-  if (wrong.kind !== 'failed' || !wrong.violations.some(({ invariant }) => invariant === mutant.invariant))
-    return `the mutant ${mutant.file} got the verdict ${wrong.kind} without breaking ${mutant.invariant}`;
-  log(`  ${mutant.file} breaks ${mutant.invariant}, as it should.`);
+  if (wrong.kind !== 'failed' || !wrong.violations.some(({ invariant }) => invariant === mutant.killedBy))
+    return `the mutant ${mutant.file} got the verdict ${wrong.kind} without breaking ${mutant.killedBy}`;
+  log(`  ${mutant.file} breaks ${mutant.killedBy}, as it should.`);
   return undefined;
 }

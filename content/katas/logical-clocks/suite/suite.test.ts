@@ -341,7 +341,7 @@ describe('mutants', async () => {
   const mutants = sampleOf(await mutantsOf('logical-clocks'));
 
   test.each(mutants)('$file gets a short counterexample whose sentence cites its causes', (mutant) => {
-    const { file, source, invariant: named } = mutant;
+    const { file, source, killedBy: named } = mutant;
     const result = judge(source, { schedules: byDepth(150, 400) });
     if (result.kind !== 'explored') throw new Error(result.error);
     expect(result.violations[0]?.invariant).toBe(named);

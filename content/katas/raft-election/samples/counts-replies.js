@@ -1,5 +1,5 @@
 // A Raft node with one wrong line, in onVoteGranted. The README and the front door show that method, and
-// ops/front-door/judge-example.ts fixes it with `voters`.
+// ops/build/judge-example.ts fixes it with `voters`.
 export class Node {
   constructor(env) {
     this.env = env;

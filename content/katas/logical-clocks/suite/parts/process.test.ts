@@ -83,7 +83,7 @@ test.each(['verify', 'constructor'])('the judge refuses the unknown part %s', as
 
 test('the part kills every mutant of a clock rule whose bug shows outside `simulate`', async () => {
   const judged = { slug: kata, schedules: 1000, suiteFile: join(import.meta.dirname, 'process.ts') };
-  const mutants = (await mutantsOf(kata)).filter(({ invariant }) => processRules.some(({ id }) => id === invariant));
+  const mutants = (await mutantsOf(kata)).filter(({ killedBy }) => processRules.some(({ id }) => id === killedBy));
   const survivors = [];
   for (const mutant of mutants) if (!(await killsEarly(judged, mutant, 1))) survivors.push(mutant.file);
   expect(mutants.length).toBeGreaterThan(30);

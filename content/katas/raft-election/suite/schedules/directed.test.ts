@@ -79,11 +79,11 @@ test.each([
   'lonely-leader-stands-at-once',
   'silent-peer-given-up',
 ])('%s breaks its rule', async (name) => {
-  const { source, invariant } = await mutantOf('raft-election', name);
+  const { source, killedBy } = await mutantOf('raft-election', name);
   const rules = [electionNotLate, timeoutDrawnAnew, leaderLeadsOn, heartbeatInterval];
   expect(
     played(source, rules, [...directedNodes, ...directedTimers]).flatMap(({ findings }) => [...findings.keys()]),
-  ).toContain(invariant);
+  ).toContain(killedBy);
 });
 
 test.each([
