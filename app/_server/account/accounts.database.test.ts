@@ -12,6 +12,7 @@ import { installationIsNew, selectOptionalSetUpLink } from './queries.ts';
 import { restoreAccount } from '#domain/account/restore-account.ts';
 import { setPassword } from '#domain/account/set-password.ts';
 import { hashToken } from '#domain/hash-token.ts';
+import { actorOf } from '../session/actor.ts';
 
 withServerDatabase();
 
@@ -25,7 +26,7 @@ async function printedLink(expiresAt = inMs(60_000)): Promise<string> {
   return token;
 }
 
-const actorOf = (accountId: string, version: number) =>
+const ownerOf = (accountId: string, version: number) =>
   actorOf({ id: randomUUID(), accountId, version, endsAt: inMs(60_000) });
 
 async function signedUp(): Promise<{ id: string; email: string }> {
@@ -84,12 +85,12 @@ describe('an account', () => {
 
   it('raising an account’s session version ends its sessions', async () => {
     const { id } = await signedUp();
-    expect(await actorOf(id, 1)).toMatchObject({ id, operator: false });
+    expect(await ownerOf(id, 1)).toMatchObject({ id, operator: false });
     await endSessions(database(), id);
-    expect(await actorOf(id, 1)).toBeNull();
+    expect(await ownerOf(id, 1)).toBeNull();
     expect(await setPassword(database(), id, 'another password')).toBe(3);
-    expect(await actorOf(id, 2)).toBeNull();
-    expect(await actorOf(id, 3)).not.toBeNull();
+    expect(await ownerOf(id, 2)).toBeNull();
+    expect(await ownerOf(id, 3)).not.toBeNull();
   });
 
   it('a removed account loses its access and standalone drafts, but keeps its work', async () => {
@@ -103,7 +104,7 @@ describe('an account', () => {
     expect(await save()).toMatchObject({ kind: 'saved' });
     expect(await removeAndEndSessions(database(), id, null)).toBe(true);
     expect(await removeAndEndSessions(database(), id, null)).toBe(false);
-    for (const version of [1, 2]) expect(await actorOf(id, version)).toBeNull();
+    for (const version of [1, 2]) expect(await ownerOf(id, version)).toBeNull();
     expect(await authenticate({ email, password }, 'b')).toMatchObject({ kind: 'refused' });
     expect(await createAccount(database(), { name: 'Lin', email, password })).toEqual({ kind: 'removed' });
     const operator = { id: randomUUID(), name: 'Olga', email: '', operator: true };
@@ -123,7 +124,7 @@ describe('an account', () => {
     expect(await restoreAccount(database(), id, null)).toBe(true);
     expect(await restoreAccount(database(), id, null)).toBe(false);
     expect(await authenticate({ email, password }, 'h')).toMatchObject({ accountId: id, sessionVersion: 3 });
-    for (const version of [1, 2]) expect(await actorOf(id, version)).toBeNull();
+    for (const version of [1, 2]) expect(await ownerOf(id, version)).toBeNull();
     expect(await database().completionRecord.count({ where: { accountId: id, withdrawnAt: null } })).toBe(0);
     const kept = await database().change.findMany({ where: { aboutId: id }, orderBy: { id: 'asc' } });
     expect(kept.map(({ kind }) => kind)).toEqual(['account-removed', 'account-restored']);

@@ -48,7 +48,7 @@ it('instructors see a learner’s new name and email', async () => {
   asking.actor = lin;
   const data = new FormData();
   data.set('name', 'Lin Newly-Wed');
-  await changeNameByForm(idle, data);
+  await changeNameByForm({ kind: 'idle' }, data);
   await changeEmail(database(), lin.id, `new.${lin.email}`);
   const cohort = await selectOptionalCohort(ines, cohortId);
   expect(cohort!.members.find(({ id }) => id === lin.id)).toMatchObject({

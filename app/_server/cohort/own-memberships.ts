@@ -1,7 +1,7 @@
 /** The cohorts that a user is in. A page asks several questions about them, which one statement answers. */
 import { cache } from 'react';
 import type { StoredCourse } from '#content/course/course.ts';
-import { Prisma, type CohortRole } from '#prisma/generated/client.ts';
+import type { Prisma, CohortRole } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 
 export interface StoredNotice {

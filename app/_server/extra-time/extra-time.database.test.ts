@@ -34,7 +34,7 @@ const clockOf = async (learner: Actor) => {
 };
 
 describe('extra time in advance', () => {
-  it('is granted to each timed attempt as it starts, and live minutes come on top', async () => {
+  it('extra time is granted to each timed attempt as it starts, and live minutes come on top', async () => {
     const learner = await someActor();
     const { instructor, give } = await someCohort(learner);
     expect(await give(25, 3)).toEqual({
@@ -47,7 +47,7 @@ describe('extra time in advance', () => {
     expect(await clockOf(learner)).toMatchObject({ deadlineAt: after(deadlineAt, 13 * minuteMs) });
   });
 
-  it('leaves an attempt that is open as it is', async () => {
+  it('new extra time does not change an open attempt', async () => {
     const learner = await someActor();
     const { give } = await someCohort(learner);
     await started(learner, 'timed');
@@ -55,7 +55,7 @@ describe('extra time in advance', () => {
     expect(await clockOf(learner)).toEqual({ deadlineAt, granted: [] });
   });
 
-  it('is the larger of two cohorts’ and never their sum; a cohort that is archived or left gives none', async () => {
+  it('a learner gets the largest extra time of their open cohorts, never the sum', async () => {
     const learner = await someActor();
     const [one, other] = [await someCohort(learner), await someCohort(learner)];
     const [archived, left] = [await someCohort(learner), await someCohort(learner)];
@@ -69,7 +69,7 @@ describe('extra time in advance', () => {
     expect(await clockOf(learner)).toMatchObject({ granted: [10] });
   });
 
-  it('stays after the account that set it is deleted', async () => {
+  it('extra time stays after the account that set it is deleted', async () => {
     const learner = await someActor();
     const { id, give } = await someCohort(learner);
     await give(50, 0);
@@ -78,7 +78,7 @@ describe('extra time in advance', () => {
     expect(await clockOf(learner)).toMatchObject({ granted: [10] });
   });
 
-  it('is set by the cohort’s managers, only for its learners, and is logged', async () => {
+  it('extra time is set by the cohort’s managers, only for its learners, and is logged', async () => {
     const learner = await someActor();
     const { id, instructor, give } = await someCohort(learner);
     expect(await give(25, 0, learner)).toMatchObject({ kind: 'refused' });
@@ -100,7 +100,7 @@ it.each([
   ['a lot', '0'],
   ['0', '241'],
   ['0', 'Infinity'],
-])('refuses %s percent and %s minutes', (percent, minutes) => {
+])('the extra time form refuses %s percent and %s minutes', (percent, minutes) => {
   const ids = { cohort: randomUUID(), account: randomUUID() };
   expect(extraTimeSchema.safeParse({ ...ids, percent, minutes }).error?.issues[0]?.message).toMatch(
     /^(Percent|Minutes) must be a whole number from 0 to/,

@@ -37,7 +37,7 @@ async function someCohort() {
   return { operator, cohortId, joinCode, invite, people, rowOf, joined, idsOf };
 }
 
-it('keeps the id and section, updates them, and does not erase them for a list without them', async () => {
+it('an import stores and updates ids and sections, and a list without them erases none', async () => {
   const { invite, people, operator, cohortId } = await someCohort();
   await invite([{ ...ada, studentId: ' 0041 ', section: 'A' }]);
   expect(await invite([{ ...ada, studentId: '', section: '=B' }])).toMatchObject({ updated: 1 });
@@ -53,7 +53,7 @@ it.each([
   [{ studentId: '0041' }, 'Same student ID as row 1.'],
   [{ section: 'A'.repeat(201) }, 'The section must be 200 characters or fewer.'],
   [{ section: 'A\u0000\ud800' }, 'The section has an unreadable character.'],
-])('refuses a row with %j', async (details, message) => {
+])('an import refuses a row with %j', async (details, message) => {
   const { invite } = await someCohort();
   const answer = await invite([
     { ...ada, studentId: '0041' },
@@ -62,7 +62,7 @@ it.each([
   expect(answer).toEqual({ kind: 'refused', message: `No one was invited. Row 2: ${message}` });
 });
 
-it('gives a learner their row, whether they join before or after the import', async () => {
+it('a learner gets their roster row, whether they join before or after the import', async () => {
   const { invite, joined, joinCode, idsOf } = await someCohort();
   const [early, late] = [await joined(), await someActor()];
   await invite([
@@ -73,7 +73,7 @@ it('gives a learner their row, whether they join before or after the import', as
   expect([await idsOf(early), await idsOf(late)]).toEqual([['1'], ['2']]);
 });
 
-it('gives no row to someone who only has the name on it, until an instructor matches them', async () => {
+it('a matching name alone gives nobody a roster row, until an instructor matches them', async () => {
   const { invite, joinCode, idsOf, operator, rowOf, people } = await someCohort();
   const learner = await someActor();
   const { name } = await database().account.findUniqueOrThrow({ where: { id: learner.id } });
@@ -94,7 +94,7 @@ it('gives no row to someone who only has the name on it, until an instructor mat
   expect(await people()).toContainEqual(expect.objectContaining({ email: 'listed@example.test', place: 'learner' }));
 });
 
-it('gives a learner who used a classmate’s link their own row at the next import', async () => {
+it('an import gives a learner who used a classmate’s link their own row at the next import', async () => {
   const { invite, people, operator, rowOf, idsOf } = await someCohort();
   const learner = await someActor();
   await invite([{ ...ada, studentId: '1' }]);
@@ -108,7 +108,7 @@ it('gives a learner who used a classmate’s link their own row at the next impo
   expect(await idsOf(learner)).toEqual(['2']);
 });
 
-it('knows a learner by their id if the registrar changes their email, and tells namesakes apart by it', async () => {
+it('an import follows a student id across a changed email, and tells namesakes apart by it', async () => {
   const { invite, joined, idsOf, people } = await someCohort();
   const learner = await joined();
   await invite([
@@ -124,7 +124,7 @@ it('knows a learner by their id if the registrar changes their email, and tells 
   expect(await people()).toHaveLength(3);
 });
 
-it('marks people as no longer listed if a list says that they dropped, and keeps their place', async () => {
+it('an import marks people as no longer listed if a list says that they dropped, and keeps their place', async () => {
   const { invite, joined, people, operator } = await someCohort();
   const [member, grace] = [await joined(), { name: 'Grace', email: 'grace@example.test' }];
   await invite([ada, grace]);
@@ -136,7 +136,7 @@ it('marks people as no longer listed if a list says that they dropped, and keeps
   expect(await invite([grace], dropped)).toMatchObject({ unlisted: 0 });
 });
 
-it('lets an instructor correct or erase the details of a learner who has joined, but not their email', async () => {
+it('an instructor can correct or erase a joined learner’s details, but not their email', async () => {
   const { invite, joined, people, operator, rowOf } = await someCohort();
   const grace = { name: 'Grace', email: (await joined()).email };
   await invite([

@@ -95,7 +95,7 @@ function resultOf(
     earlier,
     right,
     picked: given.filter(isConcept),
-    shown: [...vignette.concepts],
+    shown: [...story.concepts],
     why: story.why,
     wrong: wrong.flatMap(({ id, why }) => (isConcept(id) ? [{ id, why }] : [])),
     tempting: story.tempting.filter(({ id }) => !given.includes(id)).map(({ id, why }) => ({ id, why })),
