@@ -36,7 +36,7 @@ export function rebuilt(session: Session, { seed, schedule, invariant }: Replay)
   const entries = atMost(entriesMax, 'entries', schedule).map((data, index) => new Entry(data, index));
 
   const origin = originOf(session, seed);
-  const read = (scenario: Scenario) => scenario.fromData(entries, { invariant, origin });
+  const read = (scenario: Scenario) => scenario.fromData(entries, { ruleId: invariant, origin });
   const home = scenarios.find((scenario) => scenario.plan === origin?.plan);
   const play =
     (home && read(home)) ??

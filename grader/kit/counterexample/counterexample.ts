@@ -53,7 +53,7 @@ export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken,
   }
   const shown = (finding: Finding, observed: unknown): Shown<unknown> => ({
     kind: 'broken',
-    invariant: rule,
+    ruleId: rule,
     finding,
     observed,
   });

@@ -10,13 +10,13 @@ import { type Entry, sameData } from '../world/schedule-data.ts';
 
 /** How the schedule that is being shrunk failed. After a crash, `observed` is what `play` left in `Crash.observed`. */
 export type Shown<Observed> =
-  | { kind: 'broken'; invariant: string; finding: Finding; observed: Observed }
+  | { kind: 'broken'; ruleId: string; finding: Finding; observed: Observed }
   | { kind: 'crashed'; observed: Observed | undefined };
 
 /** What a replay knows besides the schedule's data. */
 export interface Hints<Schedule> {
   /** The rule that the counterexample broke. Undefined if it showed a crash. */
-  invariant: string | undefined;
+  ruleId: string | undefined;
   /** The schedule that it was shrunk from. Undefined if the seeds lead to no schedule of this scenario. */
   origin: Schedule | undefined;
 }
@@ -135,10 +135,10 @@ export function scenario<Schedule, Observed>(plan: Plan<Schedule, Observed>): Sc
     directed: plan.directed.map(bind),
     typical: plan.typical?.map(bind) ?? [],
     seeded: (random) => bind(plan.seeded(random)),
-    fromData(entries, { invariant, origin }) {
+    fromData(entries, { ruleId, origin }) {
       const schedule = plan.fromData
         ? plan.fromData(entries, {
-            invariant,
+            ruleId,
             origin: origin?.plan === plan ? (origin.schedule as Schedule) : undefined,
           })
         : (plan.directed.find((directed) => sameData(entries, plan.asData(directed))) ?? null);

@@ -113,7 +113,7 @@ function brokenIn(shown: Shown<Observed>): Broken | null {
   return {
     happened: shown.observed.happened,
     event: shown.finding.causes.at(-1) ?? 0,
-    liveness: liveness.some(({ id }) => id === shown.invariant),
+    liveness: liveness.some(({ id }) => id === shown.ruleId),
     fates: shown.observed.written().world.fates ?? [],
   };
 }

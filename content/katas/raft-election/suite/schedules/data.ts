@@ -53,20 +53,20 @@ export function fromData(entries: readonly Entry[], hints: Hints<RaftSchedule>):
   return unshrunk(entries, hints) ?? withLiveness(withComparison(readSchedule(head, rest), hints), hints);
 }
 
-const withComparison = (schedule: RaftSchedule, { invariant, origin }: Hints<RaftSchedule>): RaftSchedule =>
-  invariant === timeoutDrawnAnew.id || origin?.comparesTimeouts ? { ...schedule, comparesTimeouts: true } : schedule;
+const withComparison = (schedule: RaftSchedule, { ruleId, origin }: Hints<RaftSchedule>): RaftSchedule =>
+  ruleId === timeoutDrawnAnew.id || origin?.comparesTimeouts ? { ...schedule, comparesTimeouts: true } : schedule;
 
-const isLiveness = (invariant: string | undefined): boolean =>
-  [leaderElected, leaderStays, partitionMajorityElects].some(({ id }) => id === invariant);
+const isLiveness = (ruleId: string | undefined): boolean =>
+  [leaderElected, leaderStays, partitionMajorityElects].some(({ id }) => id === ruleId);
 
 /**
  * The origin, if the counterexample is that very schedule. That happens if it fails differently once it is written out,
  * and its data then lacks the origin's triggers and moves.
  */
-function unshrunk(entries: readonly Entry[], { invariant, origin }: Hints<RaftSchedule>): RaftSchedule | undefined {
+function unshrunk(entries: readonly Entry[], { ruleId, origin }: Hints<RaftSchedule>): RaftSchedule | undefined {
   if (origin === undefined || !sameData(entries, asData(origin))) return undefined;
   // Shrinking keeps a cluster's end for a crash or a liveness rule, so there the same data usually means no fates left.
-  const keepsItsEnd = origin.liveness !== null && (invariant === undefined || isLiveness(invariant));
+  const keepsItsEnd = origin.liveness !== null && (ruleId === undefined || isLiveness(ruleId));
   return keepsItsEnd ? undefined : origin;
 }
 
@@ -107,21 +107,21 @@ function readMessage(entry: Entry, ids: readonly number[]): ScriptedMessage {
  * Adds the watch over the calm, if the counterexample broke a liveness rule. When that watch begins depends on the
  * network's longest delays, which only the origin has.
  */
-function withLiveness(schedule: RaftSchedule, { invariant, origin }: Hints<RaftSchedule>): RaftSchedule {
-  if (!isLiveness(invariant)) return schedule;
-  const split = invariant === partitionMajorityElects.id;
+function withLiveness(schedule: RaftSchedule, { ruleId, origin }: Hints<RaftSchedule>): RaftSchedule {
+  if (!isLiveness(ruleId)) return schedule;
+  const split = ruleId === partitionMajorityElects.id;
   const { ids, faults, network, calmAt, endAt } = schedule.world;
-  if (schedule.peers.kind !== 'submission') cannotReplay(`${invariant} needs a cluster without scripted peers`);
+  if (schedule.peers.kind !== 'submission') cannotReplay(`${ruleId} needs a cluster without scripted peers`);
   if (endAt < calmAt + 6_000 || faults.some(({ at }) => at > calmAt + 1))
-    cannotReplay(`${invariant} needs 6,000 ms without faults after calmAt`);
+    cannotReplay(`${ruleId} needs 6,000 ms without faults after calmAt`);
 
   const unhealed = cutsOf(faults.toSorted((a, b) => a.at - b.at)).filter(({ until }) => until === undefined);
   const reachesMajority = (node: number) => 2 * unhealed.filter(({ from }) => from === node).length < ids.length;
   const connected = [...ids.keys()].filter((node) => !split || reachesMajority(node));
   if (unhealed.some(({ from, to }) => connected.includes(from) && connected.includes(to)))
-    cannotReplay(`${invariant} needs nodes that can reach one another, but a link between them is never healed`);
+    cannotReplay(`${ruleId} needs nodes that can reach one another, but a link between them is never healed`);
 
-  if (origin === undefined) cannotReplay(`${invariant} needs the seed of the verdict that has this counterexample`);
+  if (origin === undefined) cannotReplay(`${ruleId} needs the seed of the verdict that has this counterexample`);
   const { delayMaxMs, spikeMs } = origin.world.network;
   return {
     ...withWorld(schedule, { network: { ...network, delayMaxMs, spikeMs } }),
