@@ -16,7 +16,7 @@ import { StepThroughReplay } from './step-through.tsx';
 import { CitedSentence } from '../execution/story/cited-sentence.tsx';
 import { Place, Thrown, type LineLinks } from './ending-view.tsx';
 import { EventTable } from '../execution/inline/event-table.tsx';
-import { Execution, useTelling } from '../execution/inline/counterexample.tsx';
+import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
 import { Fold } from '../controls/fold.tsx';
 import { LocalTime } from '../time/local-time.tsx';
 import { answerOf, type ReplayAnswer } from './replay-words.ts';
@@ -83,25 +83,25 @@ function Broken({
 }: { kata: string; title: string; violation: Violation } & LineLinks) {
   const { invariant: rule, message, counterexample } = violation;
   const [active, setActive] = useState<number | null>(null);
-  const telling = useTelling(kata, counterexample);
+  const trimming = useTrimming(kata, counterexample);
   return (
     <article className="mt-4">
       <h3 className="text-14 text-shu">
         <WithCode>{title}</WithCode>
       </h3>
       <p className="explain mt-2">
-        <CitedSentence message={message} told={telling.told} onActive={setActive} />
+        <CitedSentence message={message} told={trimming.told} onActive={setActive} />
       </p>
       <Pointers violation={violation} {...links} />
-      <Execution fits rule={rule} {...{ name, counterexample, telling, active, setActive }} />
+      <InlineExecution fits rule={rule} {...{ name, counterexample, trimming, active, setActive }} />
     </article>
   );
 }
 
 function UpToTheThrow({ kata, counterexample }: { kata: string; counterexample: Counterexample }) {
   const [active, setActive] = useState<number | null>(null);
-  const telling = useTelling(kata, counterexample);
-  return <Execution {...{ name, counterexample, telling, active, setActive }} />;
+  const trimming = useTrimming(kata, counterexample);
+  return <InlineExecution {...{ name, counterexample, trimming, active, setActive }} />;
 }
 
 function Unbroken({ kata, trace }: { kata: string; trace: Trace }) {

@@ -14,7 +14,7 @@ import { outcomes, Status } from '../signs/status.tsx';
 import { StepThrough } from './step-through.tsx';
 import { Details } from './details.tsx';
 import { EndingView, type LineLinks } from './ending-view.tsx';
-import { Execution, useTelling } from '../execution/inline/counterexample.tsx';
+import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
 import { findingsOf, type Finding } from './findings.ts';
 import { FurtherViolations } from './further-violations.tsx';
 import { LocalTime } from '../time/local-time.tsx';
@@ -159,11 +159,11 @@ interface UpToTheThrowProps {
 
 function UpToTheThrow({ kata, counterexample, submission }: UpToTheThrowProps) {
   const [active, setActive] = useState<number | null>(null);
-  const telling = useTelling(kata, counterexample);
+  const trimming = useTrimming(kata, counterexample);
   return (
-    <Execution name="Execution up to the error" fits {...{ counterexample, telling, active, setActive }}>
+    <InlineExecution name="Execution up to the error" fits {...{ counterexample, trimming, active, setActive }}>
       <StepThrough submission={submission} name={crashName} first />
-    </Execution>
+    </InlineExecution>
   );
 }
 

@@ -8,7 +8,7 @@ import { WithCode } from '../text/with-code.tsx';
 import { StepThrough } from './step-through.tsx';
 import { CitedSentence } from '../execution/story/cited-sentence.tsx';
 import { Place, type LineLinks } from './ending-view.tsx';
-import { Execution, useTelling } from '../execution/inline/counterexample.tsx';
+import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
 
 export interface ViolationLinks extends LineLinks {
   /** The submission's id. */
@@ -41,19 +41,19 @@ export function ViolationView({
 }: ViolationViewProps) {
   const { invariant: rule, message, counterexample } = violation;
   const [active, setActive] = useState<number | null>(null);
-  const telling = useTelling(kata, counterexample);
+  const trimming = useTrimming(kata, counterexample);
   return (
     <>
       <p className="explain mt-1">
-        <CitedSentence message={message} told={telling.told} onActive={setActive} />
+        <CitedSentence message={message} told={trimming.told} onActive={setActive} />
       </p>
       {!cause && <Pointers violation={violation} {...links} />}
       {first && <NotesOn rule={rule} />}
-      <Execution
+      <InlineExecution
         name={`Counterexample for “${title.replaceAll('`', '')}”`}
         rule={rule}
         fits={first}
-        {...{ counterexample, telling, active, setActive }}
+        {...{ counterexample, trimming, active, setActive }}
       >
         <StepThrough submission={submission} name={rule} first={first} />
         {why && (
@@ -64,7 +64,7 @@ export function ViolationView({
         {/* The harm's line is only where it came to light, so the cause alone names a place in the code. */}
         {cause && <RuleLinks rule={rule} />}
         {cause}
-      </Execution>
+      </InlineExecution>
     </>
   );
 }

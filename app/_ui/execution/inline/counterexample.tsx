@@ -10,12 +10,12 @@ import { EventTable } from './event-table.tsx';
 import { Fold } from '#ui/controls/fold.tsx';
 import { upToTheBreak, leftOut, type Told } from '../story/trim.ts';
 
-interface ExecutionProps {
+interface InlineExecutionProps {
   name: string;
   /** The broken rule's id; absent if the code threw. */
   rule?: string;
   counterexample: Counterexample;
-  telling: Telling;
+  trimming: Trimming;
   active: number | null;
   setActive: (index: number | null) => void;
   /** Whether a tall diagram scrolls by itself, so that the violation is on the first screen. */
@@ -24,7 +24,7 @@ interface ExecutionProps {
   children?: ReactNode;
 }
 
-interface Telling {
+interface Trimming {
   told: Told;
   /** Whether nothing is left out. */
   whole: boolean;
@@ -35,7 +35,7 @@ interface Telling {
 }
 
 /** Trims a counterexample to its violation, until the reader asks for every event. `kata` is the slug. */
-export function useTelling(kata: string, stored: Counterexample): Telling {
+export function useTrimming(kata: string, stored: Counterexample): Trimming {
   const counterexample = useMemo(() => ofKata(kata, stored), [kata, stored]);
   const [whole, setWhole] = useState(false);
   const short = useMemo(() => upToTheBreak(counterexample), [counterexample]);
@@ -49,9 +49,9 @@ export function useTelling(kata: string, stored: Counterexample): Telling {
 /** A table of more events scrolls by itself, or it would bury the rules below it. */
 const unscrolledMax = 60;
 
-export function Execution({ fits, children, ...props }: ExecutionProps) {
-  const { name, rule, telling, active, setActive } = props;
-  const { trace, causes, violatedAt, arrivesLater } = telling.told;
+export function InlineExecution({ fits, children, ...props }: InlineExecutionProps) {
+  const { name, rule, trimming, active, setActive } = props;
+  const { trace, causes, violatedAt, arrivesLater } = trimming.told;
   if (trace.events.length === 0) return children;
   return (
     <>
@@ -73,8 +73,8 @@ export function Execution({ fits, children, ...props }: ExecutionProps) {
   );
 }
 
-function Events({ name, rule, counterexample, telling, active, setActive }: ExecutionProps) {
-  const { told, whole, setWhole, after, idle } = telling;
+function Events({ name, rule, counterexample, trimming, active, setActive }: InlineExecutionProps) {
+  const { told, whole, setWhole, after, idle } = trimming;
   const { trace, causes, violatedAt } = told;
   const { shrunkFrom } = counterexample;
   const missing = trace.omitted?.reduce((sum, { events }) => sum + events, 0) ?? 0;

@@ -3,22 +3,22 @@
 import { useState } from 'react';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { CitedSentence } from '#ui/execution/story/cited-sentence.tsx';
-import { Execution, useTelling } from '#ui/execution/inline/counterexample.tsx';
+import { InlineExecution, useTrimming } from '#ui/execution/inline/counterexample.tsx';
 
 /** `title` is the rule's. */
 export function Example({ kata, title, violation }: { kata: string; title: string; violation: Violation }) {
   const { message, counterexample } = violation;
   const [active, setActive] = useState<number | null>(null);
-  const telling = useTelling(kata, counterexample);
+  const trimming = useTrimming(kata, counterexample);
   return (
     <>
       <p className="explain">
-        <CitedSentence message={message} told={telling.told} onActive={setActive} />
+        <CitedSentence message={message} told={trimming.told} onActive={setActive} />
       </p>
-      <Execution
+      <InlineExecution
         name={`Counterexample for “${title.replaceAll('`', '')}”`}
         rule={violation.invariant}
-        {...{ counterexample, telling, active, setActive }}
+        {...{ counterexample, trimming, active, setActive }}
       />
     </>
   );
