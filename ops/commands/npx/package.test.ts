@@ -70,7 +70,7 @@ describe('the package', () => {
   it('the package holds all of the site’s sources', () => {
     const inputs = [prismaClient, ruleWords, site()].flatMap((product) => product.inputs);
     // npm packs a lockfile only if a field such as `browser` names it.
-    const packed = [...manifest.files, manifest.browser, 'node_modules'];
+    const packed = [...manifest.files, manifest.browser, 'package.json', 'node_modules'];
     expect(inputs.filter((input) => !packed.includes(input.split('/')[0]))).toEqual([]);
   });
 
