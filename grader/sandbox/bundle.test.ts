@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';
 import { bundleJudge, bundleExpression, stopBundling } from './bundle.ts';
 import { toyKata } from './testing/toy.ts';
-import { expect, test } from 'vitest';
 
 const suites = catalogue
   .filter(({ status }) => status === 'open')

@@ -6,7 +6,6 @@ import { defaultLimits } from '../limits.ts';
 import { judge } from '../testing/shared-judge.ts';
 import { createGoEngine, positionsIn } from './engine.ts';
 import { rightNode, withRightNode } from './testing/right-node.ts';
-import { expect, test } from 'vitest';
 
 const raft = { kata: 'raft-election', language: 'go', seed: 1 } as const;
 const kata = suiteFiles().find(({ slug }) => slug === raft.kata)!;
