@@ -12,7 +12,7 @@ import { Mark } from '#ui/shell/brand.tsx';
 import { WayIn } from '#app/(account)/_enter/way-in.tsx';
 import { LazyPlayer } from './lazy-player.tsx';
 import { fixedVersion, wrongVersion } from './versions.tsx';
-import '#ui/execution/diagram/diagram.css';
+import '#ui/execution/diagram/svg/diagram.css';
 
 export async function FrontDoor() {
   const isNew = await installationIsNew();

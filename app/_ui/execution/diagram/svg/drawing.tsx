@@ -13,7 +13,7 @@ import { Words } from './words-mark.tsx';
 import { barHalf, type Bar } from '../shapes/bars.ts';
 import type { Stretch } from '../shapes/lanes.ts';
 import type { CutBand } from '../shapes/cuts.ts';
-import '../diagram.css';
+import './diagram.css';
 
 export interface DrawingProps {
   layout: SpaceTimeLayout;
