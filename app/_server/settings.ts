@@ -1,5 +1,6 @@
 /**
- * The settings that the site reads at request time. The launcher validates them (ops/server/settings.ts) and passes them down.
+ * The settings that the site reads at request time. The launcher validates them (ops/server/settings.ts) and passes
+ * them down.
  */
 import { siteStartVariable } from '#contract/site/site-process.ts';
 import { readSignOnSettings, type SignOnSettings } from '#contract/installation/sign-on-settings.ts';

@@ -16,7 +16,9 @@ export async function selectOptionalSetUpLink(token: string): Promise<{ expiresA
   return link !== null && (await installationIsNew()) ? link : null;
 }
 
-/** The demo instructor's email, or null without a demo. If someone has changed it to a real address, it stays private. */
+/**
+ * The demo instructor's email, or null without a demo. If someone has changed it to a real address, it stays private.
+ */
 export const selectOptionalDemo = (): Promise<{ email: string } | null> =>
   database().account.findUnique({
     where: { email: 'instructor@demo.invalid', demo: true, removedAt: null },

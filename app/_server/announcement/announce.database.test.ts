@@ -1,4 +1,4 @@
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { noticeLengthMax, noticeTextSchema, type HeardCohort } from '#contract/teaching/announcements.ts';
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
@@ -6,7 +6,6 @@ import { statementsOf } from '#prisma/testing/count-statements.ts';
 import type { Actor } from '../session/actor.ts';
 import { attemptEvents } from '../attempt/events.ts';
 import { database } from '../database.ts';
-import { siteNews } from '../event-stream/news.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { listening, statesOf } from '../testing/streams.ts';
 import { Prisma } from '#prisma/generated/client.ts';
@@ -14,7 +13,6 @@ import { heardCohorts } from './heard-cohorts.ts';
 import { someClass } from './testing/class.ts';
 
 withServerDatabase();
-afterAll(() => siteNews().close());
 
 const fromMemory = { mode: 'from_memory', limitSeconds: 1200, deadlineAt: new Date(8e12) } as const;
 

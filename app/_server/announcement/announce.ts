@@ -1,4 +1,6 @@
-/** Sets and removes a cohort's notice and its notes on rules. An empty text removes, and an unchanged one does nothing. */
+/**
+ * Sets and removes a cohort's notice and its notes on rules. An empty text removes, and an unchanged one does nothing.
+ */
 import type { Announcement } from '#contract/teaching/announcements.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
@@ -6,7 +8,7 @@ import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { tell } from '#domain/queue.ts';
 import type { Actor } from '../session/actor.ts';
-import { type CohortDone, manage } from '../cohort/cohorts.ts';
+import { manage, type CohortDone } from '../cohort/cohorts.ts';
 import { refused } from '../refusal.ts';
 import { notesMark } from './heard-cohorts.ts';
 

@@ -1,13 +1,12 @@
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
-import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
+import { violationsOf, type Verdict } from '#contract/verdict/verdict.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { jobEvents } from '../submission/events.ts';
-import { siteNews } from '../event-stream/news.ts';
 import { selectOptionalSubmission } from '../submission/queries.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { listening, statesOf } from '../testing/streams.ts';
@@ -15,7 +14,6 @@ import { answerInstructorNotes } from './instructor-notes.ts';
 import { someClass } from './testing/class.ts';
 
 withServerDatabase();
-afterAll(() => siteNews().close());
 
 const ended = { endedAt: new Date(), end: 'handed_in' } as const;
 const fromMemory = { mode: 'from_memory', limitSeconds: 1200, deadlineAt: new Date(8e12) } as const;

@@ -12,7 +12,9 @@ import { answerNothing, json } from '../request/answers.ts';
 import { isUuid } from '../uuid.ts';
 import { isFromMemory, ownCohorts } from './audience.ts';
 
-/** Null unless the submission is this account's and `condition` holds. It unpacks the verdict only if there are notes. */
+/**
+ * Null unless the submission is this account's and `condition` holds. It unpacks the verdict only if there are notes.
+ */
 async function selectNotes(
   accountId: string,
   submission: string,

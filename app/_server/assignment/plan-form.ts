@@ -1,9 +1,9 @@
-/** The form for a cohort's course: its field names and how to parse them. plan-faults.ts checks what they mean. */
+/** The form for a cohort's course: its field names and how to parse them. `faultsOf` checks what they mean. */
 import { z } from 'zod';
 import { catalogue } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { languages, languageSchema } from '#contract/language/languages.ts';
-import { readPoints } from '#content/course/plan-faults.ts';
+import { readPoints } from '#content/course/`faultsOf`';
 import { dateRoles, usualTimes, type KataDates, type KataTerms, type PartialPlan } from '#content/course/plan.ts';
 import { timeZoneSchema } from '../cohort/time-zone.ts';
 

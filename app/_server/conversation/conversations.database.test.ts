@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { afterAll, expect, it } from 'vitest';
-import { commentsMax, conversationsMax, type Discussed, waitingMax } from '#contract/teaching/conversation.ts';
+import { expect, it } from 'vitest';
+import { commentsMax, conversationsMax, waitingMax, type Discussed } from '#contract/teaching/conversation.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import type { Actor } from '../session/actor.ts';
@@ -9,7 +9,6 @@ import { attemptEvents } from '../attempt/events.ts';
 import { selectOptionalPlace } from '../cohort/learner-place.ts';
 import { selectOptionalPulse } from '../board/pulse.ts';
 import { database } from '../database.ts';
-import { siteNews } from '../event-stream/news.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { listening, statesOf } from '../testing/streams.ts';
 import { selectDiscussion, discussionEvents } from './discussion.ts';
@@ -21,7 +20,6 @@ import { someFailure } from './testing/request.ts';
 import { writeComment } from './write-comment.ts';
 
 withServerDatabase();
-afterAll(() => siteNews().close());
 
 const line = (number: number) => ({ kind: 'line', line: number });
 const step = (number: number, execution = 'some-rule') => ({ kind: 'step', execution, step: number });

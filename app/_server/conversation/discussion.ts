@@ -51,7 +51,9 @@ async function listConversations({ submission, side, cohorts }: Standpoint): Pro
 
 export const oldestFirst = [{ createdAt: 'asc' as const }, { id: 'asc' as const }];
 
-/** Answers GET /api/submissions/:id/conversations/events. 401 if signed out; 404 if the actor sees no such submission. */
+/**
+ * Answers GET /api/submissions/:id/conversations/events. 401 if signed out; 404 if the actor sees no such submission.
+ */
 export async function discussionEvents(session: Session | null, id: string, request: Request): Promise<Response> {
   if (session === null) return answerNothing(session);
   return answerWithStream<Discussion>(session, request, {

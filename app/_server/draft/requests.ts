@@ -71,7 +71,7 @@ export async function answerDraftSave(
   }
 }
 
-/** Null if the session has ended. */
+/** Tries the one-statement save first, then the save under a lock. Null if the session has ended. */
 async function save(session: Session, address: DraftAddress, given: unknown): Promise<SaveOutcome | null> {
   // Read the clock before the first statement: a deadline judges a save by its arrival.
   const savedAt = now();
@@ -158,8 +158,8 @@ async function selectNewest(actor: Actor, id: string): Promise<NewestDraft | nul
 }
 
 /**
- * Answers with a standalone draft. 401 if signed out; 410 once the text was submitted; 404 if the actor has none that they
- * may see now.
+ * Answers with a standalone draft. 401 if signed out; 410 once the text was submitted; 404 if the actor has none that
+ * they may see now.
  */
 export async function answerStandaloneDraft(session: Session | null, address: StandaloneAddress): Promise<Response> {
   const actor = await actorOf(session);

@@ -1,4 +1,6 @@
-/** Excuses a learner's lateness in one kata, or takes that back. An excuse may come before the work, or the due date. */
+/**
+ * Excuses a learner's lateness in one kata, or takes that back. An excuse may come before the work, or the due date.
+ */
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
 import { keepChange } from '#domain/change/keep-change.ts';

@@ -3,7 +3,7 @@
  * they import may load Next. They are keyed as contract/access/addresses.ts is.
  */
 import type { Front } from '#contract/site/site-process.ts';
-import type { Session } from '../session/session-token.ts';
+import { isDueForRenewal, sealToken, type Session } from '../session/session-token.ts';
 import { answerInstructorNotes } from '../announcement/instructor-notes.ts';
 import { attemptEvents, attemptNow } from '../attempt/events.ts';
 import { cohortEvents } from '../board/events.ts';
@@ -13,7 +13,11 @@ import { jobEvents } from '../submission/events.ts';
 import { answerInspection } from '../inspection/request.ts';
 import { answerHealth, answerMetrics } from '../installation/monitor-requests.ts';
 import { answerSubmit, answerSubmissionList } from '../submission/requests.ts';
-import { withSession } from './with-session.ts';
+import { now } from '#domain/clock.ts';
+import { actorOf } from '../session/actor.ts';
+import { cookieFor, sessionSecret, tokenIn, sessionIn } from '../session/session-cookie.ts';
+import { keepSeen } from '../session/session-rows.ts';
+import { database } from '../database.ts';
 
 /** A route gets only the parameters that its address names. */
 export type Params = Record<'id' | 'attempt' | 'kind' | 'of' | 'slug', string>;
@@ -53,3 +57,28 @@ export const hotRoutes: Readonly<Record<string, HotRoute>> = {
   'GET /api/health': (_request, _params, front) => answerHealth(front),
   'GET /metrics': (request, _params, front) => answerMetrics(request, front),
 };
+
+/** Gives a route its session. Only the database knows whether that has ended since, so `answer` must ask it. */
+export async function withSession(
+  request: Request,
+  answer: (session: Session | null) => Promise<Response>,
+): Promise<Response> {
+  const token = tokenIn(request.headers.get('cookie'));
+  const session = token === undefined ? null : await sessionIn(token);
+  if (session === null || !isDueForRenewal(session, now())) return answer(session);
+  const [response, cookie] = await Promise.all([answer(session), renew(session, request)]);
+  if (cookie !== null) response.headers.append('Set-Cookie', cookie);
+  return response;
+}
+
+/** The new cookie, or null if the session has ended. A failure must not spoil the answer: the next request retries. */
+async function renew(session: Session, { headers }: Request): Promise<string | null> {
+  try {
+    if ((await actorOf(session)) === null) return null;
+    await keepSeen(database(), session, headers.get('user-agent'));
+    return cookieFor(await sealToken(session, sessionSecret()));
+  } catch (error) {
+    console.error('accounts: a session was not renewed:', error);
+    return null;
+  }
+}

@@ -49,7 +49,9 @@ export type ShownIncident =
   /** The learner has left its cohort, or that is archived. The page remains, because it holds their open attempt. */
   | { kind: 'out-of-reach' };
 
-/** `slug` may be any string. A withdrawn incident is shown only to its managers, and to learners who have started it. */
+/**
+ * `slug` may be any string. A withdrawn incident is shown only to its managers, and to learners who have started it.
+ */
 export async function selectOptionalShown(actor: Actor, slug: string): Promise<ShownIncident | null> {
   if (!isOwnIncident(slug)) {
     const incident = findIncident(slug);

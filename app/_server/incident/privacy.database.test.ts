@@ -1,4 +1,6 @@
-/** Plants a marker in an incident's title, link, text and key, and in the work on it, and searches what outsiders get. */
+/**
+ * Plants a marker in an incident's title, link, text and key, and in the work on it, and searches what outsiders get.
+ */
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';

@@ -22,7 +22,7 @@ export async function selectOptionalOwnReport(actor: Actor, slug: string): Promi
 
 /**
  * For the cohort's managers, and for a learner of it who has `earned` the key. The caller must also have asked
- * `maySeeKey` (review/policy.ts).
+ * `maySeeKey` (writing/policy.ts).
  */
 export async function selectOptionalOwnKey(
   actor: Actor,

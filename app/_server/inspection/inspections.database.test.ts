@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { afterAll, afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Inspection } from '#contract/language/inspection.ts';
 import { inspectionsPerMinute, inspectionWaits } from '#contract/language/inspecting.ts';
 import { jobChannel } from '#contract/job/queue.ts';
@@ -18,7 +18,6 @@ import { listening } from '../testing/streams.ts';
 import { answerInspection } from './request.ts';
 
 withServerDatabase();
-afterAll(() => siteNews().close());
 
 const workerRow = { id: randomUUID(), languages: ['go'] };
 beforeEach(async () => {

@@ -10,6 +10,7 @@ import { limits } from '../limit/limits.ts';
 import { missing, refused, signedOut } from '../refusal.ts';
 import { isSameOrigin } from '../request/same-origin.ts';
 import { inspect, notYet, type Outcome, type Timeouts } from './inspect.ts';
+import { json } from '../request/answers.ts';
 
 const askedSchema = z.object({ kata: z.string().max(100), language: languageSchema, source: z.string() });
 
@@ -28,7 +29,7 @@ function statusOf({ reply, retryInMs }: Outcome): number {
 function respond(outcome: Outcome, status = statusOf(outcome)): Response {
   const { reply, retryInMs } = outcome;
   const retry = retryInMs !== undefined && { 'Retry-After': String(Math.max(1, Math.ceil(retryInMs / 1000))) };
-  return Response.json(reply, { status, headers: { 'Cache-Control': 'no-store', ...retry } });
+  return json(status, reply, { ...retry });
 }
 
 const refusal = (message: string): Outcome => ({ reply: refused(message) });

@@ -27,6 +27,6 @@ export async function databaseBytes(): Promise<number> {
 
 const gigabyte = 1e9;
 
-/** 5 GB gives an operator a day to act, even if eighteen accounts use up their daily quota (attempt/quota.ts). */
+/** 5 GB gives an operator a day to act, even if eighteen accounts use up their daily quota (limit/quota.ts). */
 export const isFilling = (freeBytes: number, totalBytes: number): boolean =>
   freeBytes < Math.min(5 * gigabyte, totalBytes / 10);

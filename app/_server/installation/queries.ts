@@ -2,6 +2,8 @@
 import { z } from 'zod';
 import { database } from '../database.ts';
 import { isDatabaseBuiltIn } from '../settings.ts';
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
 
 const wallSchema = z.object({ name: z.string(), holds: z.boolean(), note: z.string() });
 export type Wall = z.infer<typeof wallSchema>;
@@ -32,5 +34,27 @@ export async function installationStatus(): Promise<InstallationStatus> {
       migrations: migrations[0]?.count ?? 0,
     },
     workers: workers.map((worker) => ({ ...worker, walls: wallSchema.array().catch([]).parse(worker.walls) })),
+  };
+}
+
+export interface MigrationGap {
+  /** Migrations that this site has and the database lacks, for example after an older database was swapped in. */
+  missing: number;
+  /** Migrations that the database has and this site lacks, because another machine was upgraded. */
+  unknown: number;
+}
+
+/** Compares the folders in prisma/migrations with the migrations that the database has applied. */
+export async function readMigrationGap(): Promise<MigrationGap> {
+  // The site always runs from the root of its sources (ops/server/supervise.ts).
+  const folder = join(/* turbopackIgnore: true */ process.cwd(), 'prisma/migrations');
+  const entries = await readdir(folder, { withFileTypes: true });
+  const ours = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+  const rows = await database().$queryRaw<{ name: string }[]>`
+    select migration_name as name from _prisma_migrations where finished_at is not null and rolled_back_at is null`;
+  const applied = rows.map(({ name }) => name);
+  return {
+    missing: ours.filter((name) => !applied.includes(name)).length,
+    unknown: applied.filter((name) => !ours.includes(name)).length,
   };
 }

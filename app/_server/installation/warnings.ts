@@ -97,7 +97,10 @@ function ofJudging(figures: Figures): Warning | null {
   return { kind: seconds < stuckSeconds ? 'queue-slow' : 'queue-stuck', seconds, cause: whySlow(figures) };
 }
 
-/** A language whose toolchain is damaged is withdrawn, so no job need be waiting. Without workers, `no-worker` says enough. */
+/**
+ * A language whose toolchain is damaged is withdrawn, so no job need be waiting. Without workers, `no-worker` says
+ * enough.
+ */
 function ofLanguages({ workers, chosenLanguages, queue }: Figures): Warning | null {
   const lost = chosenLanguages.find((language) => !workers.some(({ languages }) => languages.includes(language)));
   const lacking = queue.lacking[0] ?? (lost && { language: lost, jobs: 0 });

@@ -80,7 +80,8 @@ export const verbatimOf = async (actor: Actor, incident: string, quotation: stri
 
 /**
  * Compares the quotation in a submitted text with the report as currently stored. Returns undefined if the text quotes
- * nothing. `report` says where to read it, and is null if the incident has left the catalogue or is hidden from the actor.
+ * nothing. `report` says where to read it, and is null if the incident has left the catalogue or is hidden from the
+ * actor.
  */
 export async function quotedIn(
   actor: Actor,

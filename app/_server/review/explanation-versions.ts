@@ -3,8 +3,7 @@ import { standaloneName } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../session/actor.ts';
 import { reviewAfter } from '../writing/judgement.ts';
-import { detailsOf, withReviews } from '../writing/queries.ts';
-import { writingState } from '../writing/state.ts';
+import { detailsOf, withReviews, writingState } from '../writing/state.ts';
 
 export type Explanation = Awaited<ReturnType<typeof readExplanations>>[number];
 

@@ -11,9 +11,8 @@ import { database } from '../database.ts';
 import { refused, changedElsewhere, missing, type Refused } from '../refusal.ts';
 import { dropStandaloneDraft, standaloneRevision } from '../writing/standalone-drafts.ts';
 import type { Standpoint } from '../writing/policy.ts';
-import type { remarksSchema } from '../writing/queries.ts';
+import { writingState, withReviews, type remarksSchema } from '../writing/state.ts';
 import { standpointOf } from '../writing/standpoint.ts';
-import { writingState } from '../writing/state.ts';
 
 type Transaction = Prisma.TransactionClient;
 
@@ -69,7 +68,7 @@ async function readWriting(transaction: Transaction, id: string) {
   const row = await transaction.writing.findUniqueOrThrow({
     where: { id },
     omit: { text: true },
-    include: { reviews: { include: { reviewer: { select: { name: true } } }, orderBy: { id: 'asc' } } },
+    include: withReviews,
   });
   const { accountId, kind, kata, incident, attemptId, createdAt } = row;
   const reviews = row.reviews.map((review) => ({ ...review, by: nameOrErased(review.reviewer), at: review.createdAt }));

@@ -13,10 +13,9 @@ import { refused, missing } from '../refusal.ts';
 import { nextReview } from '../writing/judgement.ts';
 import { revisionField } from '../writing/standalone-drafts.ts';
 import { mayReview, maySelfAssess } from '../writing/policy.ts';
-import { remarksSchema } from '../writing/queries.ts';
+import { remarksSchema, changeSince } from '../writing/state.ts';
 import { recordJudgement, type Reviewed, type Conclusion, type JudgedWriting } from './record-judgement.ts';
 import { cohortBetween } from '../cohort/roles.ts';
-import { changeSince } from '../writing/state.ts';
 
 export const reviewSchema = z.object({
   writing: z.uuid(missing.writing),

@@ -12,7 +12,7 @@ export type Actor = {
   name: string;
   email: string;
   operator: boolean;
-  /** The optional languages on offer (offered-languages.ts). They come with the actor, to spare each page a query. */
+  /** The optional languages on offer (`isOffered`). They come with the actor, to spare each page a query. */
   addedLanguages?: readonly string[];
 };
 

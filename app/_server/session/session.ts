@@ -1,6 +1,6 @@
 /**
  * The session of a page, an action or one of Next's routes. It identifies the user on every request, from the
- * database's current state. Hot routes have hot/with-session.ts.
+ * database's current state. Hot routes have `withSession`.
  */
 import { cookies, headers } from 'next/headers';
 import { notFound, redirect } from 'next/navigation';

@@ -25,7 +25,9 @@ export async function signOnStatus(): Promise<SignOnStatus> {
   return latest;
 }
 
-/** A provider checks the client before the code, so its complaint about a made-up code shows that the secret is right. */
+/**
+ * A provider checks the client before the code, so its complaint about a made-up code shows that the secret is right.
+ */
 async function check(settings: SignOnSettings): Promise<SignOnStatus> {
   try {
     const provider = await discover(settings);

@@ -21,7 +21,9 @@ const attemptColumns = Prisma.sql`a.id as "attemptId", a."end"::text, a.mode::te
 export type PassRow = AttemptColumns &
   Pick<SubmissionItem, 'id' | 'language' | 'pastedPercent' | 'part'> & { accountId: string; atMs: number };
 
-/** Reads the first pass per language of each attempt that has a clock, because a course may count only some languages. */
+/**
+ * Reads the first pass per language of each attempt that has a clock, because a course may count only some languages.
+ */
 export const readPasses = rowsByLearner<PassRow>(
   (ids) => Prisma.sql`
     select distinct on (a.id, s.language) a."accountId", s.id, s.kata, ${ms('s."createdAt"')} as "atMs", s.language,

@@ -39,8 +39,8 @@ interface Held<Row> {
 const learnersMax = 4000;
 
 /**
- * `query` selects an "accountId" among its columns, for the account ids in a `uuid[]`, and may read only the tables that
- * `readVersions` covers. Each list is in no particular order.
+ * `query` selects an "accountId" among its columns, for the account ids in a `uuid[]`, and may read only the tables
+ * that `readVersions` covers. Each list is in no particular order.
  */
 export function rowsByLearner<Row>(query: (ids: Prisma.Sql) => Prisma.Sql) {
   const held = new Map<string, Held<Row>>();

@@ -18,8 +18,8 @@ interface Row {
 }
 
 /**
- * Thousands of submissions have only a few hundred distinct results, so each is read once and shared. An entry cannot go
- * stale, because its key is a hash of its content.
+ * Thousands of submissions have only a few hundred distinct results, so each is read once and shared. An entry cannot
+ * go stale, because its key is a hash of its content.
  */
 let known = new Map<string, TryInLanguage>();
 const knownMax = 50_000;
@@ -37,7 +37,9 @@ const readRows = rowsByLearner<Row>(
 
 const resolved = new WeakMap<readonly Row[], readonly Tried[]>();
 
-/** By account id, and then in the order of the katas' slugs. Omits internal errors, which are not learners' failures. */
+/**
+ * By account id, and then in the order of the katas' slugs. Omits internal errors, which are not learners' failures.
+ */
 export async function readTries(versions: Versions): Promise<Map<string, readonly Tried[]>> {
   const rows = await readRows(versions);
   if (known.size > knownMax) known = new Map();

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { afterAll, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Job } from '#contract/job/queue.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
@@ -12,10 +12,8 @@ import { after, kata, started, startedAt, submitted } from '../testing/attempt.t
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { listening, statesOf } from '../testing/streams.ts';
 import { jobEvents } from './events.ts';
-import { siteNews } from '../event-stream/news.ts';
 
 withServerDatabase();
-afterAll(() => siteNews().close());
 beforeEach(async () => void (await database().$executeRaw`delete from pgboss.job where name = 'judging'`));
 
 const workerId = randomUUID();

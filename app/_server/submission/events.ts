@@ -1,4 +1,4 @@
-/** The event stream of a job: a submission or a run. */
+/** A job's event stream, which brings its place in the queue, its progress and its result back to the page. */
 import type { Session } from '../session/session-token.ts';
 import { placeOf } from './line.ts';
 import { isUuid } from '../uuid.ts';

@@ -17,8 +17,8 @@ function statusOf(answer: SubmitAnswer): number {
 }
 
 /**
- * Answers POST /api/submissions and /api/runs. Never rejects: every answer is a `SubmitAnswer`, and our own failures are
- * 503.
+ * Answers POST /api/submissions and /api/runs. Never rejects: every answer is a `SubmitAnswer`, and our own failures
+ * are 503.
  */
 export async function answerSubmit(session: Session | null, kind: Job['kind'], request: Request): Promise<Response> {
   // Read before the first await: the deadline applies to the moment the request arrived.

@@ -1,4 +1,4 @@
-/** Decides whether a submission or a run is accepted, and into which attempt. */
+/** Decides whether a submission or a run is accepted, and into which attempt. write-job.ts then queues it. */
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';

@@ -32,8 +32,8 @@ export const openAttemptFor = (work: Work, believed: string | undefined, also = 
     for update of own`;
 
 /**
- * `attempt` is a query for the id of the attempt that receives the work, and `counting` a statement that may read it. If
- * either returns no row, the job is not written.
+ * `attempt` is a query for the id of the attempt that receives the work, and `counting` a statement that may read it.
+ * If either returns no row, the job is not written.
  */
 export async function writeJob(
   database: Prisma.TransactionClient,

@@ -5,6 +5,7 @@ import type { Actor } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
 import { database } from '../database.ts';
 import { closeQueue } from '../attempt/deadline-queue.ts';
+import { siteNews } from '../event-stream/news.ts';
 
 /** Call it once, at the top of a `*.database.test.ts`. */
 export function withServerDatabase(): void {
@@ -13,6 +14,7 @@ export function withServerDatabase(): void {
       process.env['DATABASE_URL'] = databaseUrl;
     },
     async ending() {
+      await siteNews().close();
       await closeQueue();
       await database().$disconnect();
     },

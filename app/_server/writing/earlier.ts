@@ -4,7 +4,8 @@ import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { readsWork } from '../visibility/own-incident.ts';
 import { maySeeWriting } from './policy.ts';
-import { detailsOf, withReviews, type ReviewDetail, type WritingDetail } from './queries.ts';
+import { detailsOf, withReviews, type ReviewDetail } from './state.ts';
+import type { WritingDetail } from './queries.ts';
 import { standpointOf } from './standpoint.ts';
 
 export type EarlierVersion = { id: string; createdAt: Date; text: WritingText; reviews: ReviewDetail[] };

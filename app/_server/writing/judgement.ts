@@ -4,9 +4,8 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../session/actor.ts';
 import { selectLatest, type StandaloneState, type ProseText } from './next-version.ts';
 import { mayReview, maySelfAssess } from './policy.ts';
-import { detailsOf, withReviews } from './queries.ts';
+import { detailsOf, withReviews, writingState } from './state.ts';
 import { standpointOf } from './standpoint.ts';
-import { writingState } from './state.ts';
 
 type Transaction = Prisma.TransactionClient;
 

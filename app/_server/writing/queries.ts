@@ -1,11 +1,7 @@
 /** Queries about writings and their reviews, for pages. They treat forbidden work as if it did not exist. */
-import { z } from 'zod';
 import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
-import { marksSchema, type Marks, type Rubric } from '#content/prose/rubric.ts';
+import type { Rubric } from '#content/prose/rubric.ts';
 import { needsInstructor } from '#content/standing/cohort-count.ts';
-import { remarkLengthMax } from '#contract/teaching/review-limits.ts';
-import { grouped } from '#contract/text/counted.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
 import { decodeWriting, type WritingKind, type WritingText } from '#domain/writing/texts.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings } from '../visibility/hiding.ts';
@@ -17,20 +13,8 @@ import { readsWork } from '../visibility/own-incident.ts';
 import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import { standpointOf } from './standpoint.ts';
-import { selfAcceptance, writingState, type ReviewSummary, type WritingState } from './state.ts';
-import { nameOrErased } from '#domain/erasure/erased-name.ts';
+import { selfAcceptance, writingState, withReviews, detailsOf, type WritingState, type ReviewDetail } from './state.ts';
 import { isUuid } from '../uuid.ts';
-
-/** Keyed by rubric line. The key `''` holds a remark on the whole text. */
-export const remarksSchema = z
-  .array(
-    z.object({
-      line: z.string().max(100),
-      text: z.string().max(remarkLengthMax, `A remark must be ${grouped(remarkLengthMax)} characters or fewer.`),
-    }),
-  )
-  .max(50);
-export type Remarks = z.infer<typeof remarksSchema>;
 
 export type WritingRow = {
   id: string;
@@ -42,8 +26,6 @@ export type WritingRow = {
   createdAt: Date;
   state: WritingState;
 };
-
-export type ReviewDetail = ReviewSummary & { marks: Marks; remarks: Remarks };
 
 export type WritingDetail = WritingRow & {
   own: boolean;
@@ -62,36 +44,6 @@ export type WritingDetail = WritingRow & {
   /** The later version that answers this one's return. */
   followedBy: string | null;
 };
-
-export const withReviews = {
-  reviews: { include: { reviewer: { select: { name: true } } }, orderBy: { id: 'asc' } },
-} satisfies Prisma.WritingInclude;
-
-type Reviewed = {
-  reviews: {
-    id: string;
-    outcome: 'accepted' | 'returned';
-    selfAssessed: boolean;
-    reasons: string;
-    createdAt: Date;
-    marks: unknown;
-    remarks: unknown;
-    reviewer: { name: string } | null;
-  }[];
-};
-
-/** A row's reviews, oldest first, in the shape that pages use. */
-export const detailsOf = ({ reviews }: Reviewed): ReviewDetail[] =>
-  reviews.map(({ id, outcome, selfAssessed, reasons, createdAt, marks, remarks, reviewer }) => ({
-    id,
-    outcome,
-    selfAssessed,
-    reasons,
-    at: createdAt,
-    by: nameOrErased(reviewer),
-    marks: marksSchema.parse(marks),
-    remarks: remarksSchema.parse(remarks),
-  }));
 
 /** Null if the writing does not exist or this actor may not see it. */
 export async function selectOptionalWriting(actor: Actor, id: string): Promise<WritingDetail | null> {

@@ -38,9 +38,6 @@ async function listCohortsOf(writing: Judged, from: Source): Promise<{ cohortId:
   return memberships.filter((membership) => isOfCohort(membership, writing));
 }
 
-/**
- * An explanation is written outside an attempt, and its key helps no attempt. As in hiding.ts, an attempt is open until its row
- * says otherwise.
- */
+/** An explanation's key helps no attempt. As in `listHidings`, an attempt is open until its row says otherwise. */
 const isAttemptOpen = async ({ kind, accountId, kata, incident }: Judged, from: Source): Promise<boolean> =>
   kind !== 'explanation' && (await from.attempt.count({ where: { accountId, kata, incident, endedAt: null } })) > 0;

@@ -1,4 +1,10 @@
-/** The review state of a writing. Pure. */
+/** A writing's reviews, and the state that follows from them. Pure. */
+import { z } from 'zod';
+import { marksSchema, type Marks } from '#content/prose/rubric.ts';
+import { remarkLengthMax } from '#contract/teaching/review-limits.ts';
+import { grouped } from '#contract/text/counted.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { nameOrErased } from '#domain/erasure/erased-name.ts';
 
 export type ReviewSummary = {
   id: string;
@@ -49,3 +55,47 @@ export function changeSince(
     ? null
     : { why: 'reviewed', by: latest.by, outcome: latest.outcome };
 }
+
+/** Keyed by rubric line. The key `''` holds a remark on the whole text. */
+export const remarksSchema = z
+  .array(
+    z.object({
+      line: z.string().max(100),
+      text: z.string().max(remarkLengthMax, `A remark must be ${grouped(remarkLengthMax)} characters or fewer.`),
+    }),
+  )
+  .max(50);
+
+export type Remarks = z.infer<typeof remarksSchema>;
+
+export type ReviewDetail = ReviewSummary & { marks: Marks; remarks: Remarks };
+
+export const withReviews = {
+  reviews: { include: { reviewer: { select: { name: true } } }, orderBy: { id: 'asc' } },
+} satisfies Prisma.WritingInclude;
+
+type Reviewed = {
+  reviews: {
+    id: string;
+    outcome: 'accepted' | 'returned';
+    selfAssessed: boolean;
+    reasons: string;
+    createdAt: Date;
+    marks: unknown;
+    remarks: unknown;
+    reviewer: { name: string } | null;
+  }[];
+};
+
+/** A row's reviews, oldest first, in the shape that pages use. */
+export const detailsOf = ({ reviews }: Reviewed): ReviewDetail[] =>
+  reviews.map(({ id, outcome, selfAssessed, reasons, createdAt, marks, remarks, reviewer }) => ({
+    id,
+    outcome,
+    selfAssessed,
+    reasons,
+    at: createdAt,
+    by: nameOrErased(reviewer),
+    marks: marksSchema.parse(marks),
+    remarks: remarksSchema.parse(remarks),
+  }));

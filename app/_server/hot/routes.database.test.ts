@@ -5,7 +5,7 @@ import { sealToken, type Session } from '../session/session-token.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { askRoute } from './testing/ask-route.ts';
-import { withSession } from './with-session.ts';
+import { withSession } from './routes.ts';
 
 withServerDatabase();
 
