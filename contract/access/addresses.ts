@@ -2,7 +2,7 @@
  * What each role gets at every page and route. Pages are named by their folders, and routes by their methods too. A
  * unit test checks that every address has a row, and a browser test checks each cell against the site.
  */
-import { all, managers, readers, type Role, type Row, rowOf } from './roles.ts';
+import { all, managers, readers, rowOf, type Role, type Row } from './roles.ts';
 
 /**
  * `sign-in`: a redirect to sign in, which leads back. `elsewhere`: a redirect to another page, which checks access
@@ -47,11 +47,11 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /api/ready': anybody,
 
   // For this machine, or a caller with the token. An account makes no difference: metricsAccess
-  // (installation/metrics-access.ts).
+  // (installation/monitor-requests.ts).
   'GET /metrics': anybody,
 
   // For everybody with an account, about their own work alone.
-  // The root shows a visitor the front door, and sends an instructor to their cohort: onlyTeaches (cohort/only-teaches.ts).
+  // The root shows a visitor the front door, and sends an instructor to their cohort: onlyTeaches.
   '/': rowOf<Answer>('opens', all(instructors, 'elsewhere')),
   '/attempts': accountsPage,
   '/break-it': accountsPage,
@@ -85,10 +85,10 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'POST /api/levels/[kata]/[level]/wins': levelsApi,
   'POST /api/levels/[kata]/[level]/positions': levelsApi,
 
-  // For the cohort's learners, about themselves: selectOptionalPlace (cohort/learner.ts).
+  // For the cohort's learners, about themselves: selectOptionalPlace (cohort/learner-place.ts).
   '/shared/[cohort]': page({ owner: 'opens', classmate: 'opens' }),
 
-  // Attempts and submissions, readable if shared: maySeeAttempt (attempt/policy.ts) and maySee (submission/policy.ts).
+  // Attempts and submissions, readable if shared: maySeeWork (visibility/policy.ts).
   '/attempts/[id]': readersPage,
   '/attempts/[id]/compare': readersPage,
   '/attempts/[id]/drafts/[revision]': readersPage,
@@ -111,7 +111,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   // Only the learner gets the notes on the rules that they broke: announcement/instructor-notes.ts.
   'GET /api/submissions/[id]/notes': api(['owner']),
 
-  // Instructors always see prose, and the operator sees it if work is shared: maySeeWriting (review/policy.ts).
+  // Instructors always see prose, and the operator sees it if work is shared: maySeeWriting (writing/policy.ts).
   '/writings/[id]': page({ owner: 'opens', ...all(managers, 'elsewhere') }),
   '/writings/[id]/again': page({ owner: 'opens' }),
   '/reviews/[id]': managersPage,

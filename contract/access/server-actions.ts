@@ -3,7 +3,7 @@
  * caller's own if it takes no target. A unit test checks that every action has a row, and a database test calls them
  * all.
  */
-import { all, managers, readers, type Role, roles, type Row, rowOf } from './roles.ts';
+import { all, managers, readers, roles, rowOf, type Role, type Row } from './roles.ts';
 
 /** `sign-in`: leads to the page to sign in. */
 export type Effect = 'done' | 'refused' | 'sign-in';
@@ -45,7 +45,7 @@ export const serverActions = {
   'token/createTokenByForm': formOf(signedIn),
   'submission/submitSolution': doneBy(signedIn),
   'submission/requestRun': doneBy(signedIn),
-  'review/submitExplanation': doneBy(signedIn),
+  'writing/submitExplanation': doneBy(signedIn),
   'spotting/submitSpotting': doneBy(signedIn),
   'publication/checkQuotation': doneBy(signedIn),
 
@@ -59,12 +59,12 @@ export const serverActions = {
   'attempt/endAttempt': doneBy(['owner']),
   'attempt/openHint': doneBy(['owner']),
   'attempt/compareCopy': doneBy(['owner']),
-  'review/submitRevision': doneBy(['owner']),
+  'writing/submitRevision': doneBy(['owner']),
   'token/revokeTokenByForm': formOf(['owner']),
   'record/makeOwnRecord': doneBy(['owner']),
   'record/withdrawOwnRecord': doneBy(['owner']),
 
-  // Reviews: mayReview and maySelfAssess (review/policy.ts). Nobody in a cohort assesses themselves.
+  // Reviews: mayReview and maySelfAssess (writing/policy.ts). Nobody in a cohort assesses themselves.
   'review/submitReview': doneBy(instructors),
   'review/submitAcceptances': doneBy(instructors),
   'review/submitSelfAssessment': doneBy([]),

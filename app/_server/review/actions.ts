@@ -1,22 +1,10 @@
 'use server';
-/** The server actions for prose. Refusals are values, so that a redirect never loses a user's text. */
+/** The server actions for reviews. Refusals are values, so that a redirect never loses a user's text. */
 import { currentActor } from '../session/session.ts';
 import { acceptExplanations, type PageAccepted } from './accept-explanations.ts';
-import { receiveExplanation, receiveRevision } from '../writing/submit.ts';
 import type { Reviewed } from './record-judgement.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
 import { dropRemark, keepRemark, type RemarksKept } from './saved-remarks.ts';
-import type { WritingResult } from '#domain/writing/submit.ts';
-
-/** Submits a one-sentence explanation of a kata. */
-export async function submitExplanation(given: unknown): Promise<WritingResult> {
-  return receiveExplanation(await currentActor(), given);
-}
-
-/** Submits a new version of returned work. */
-export async function submitRevision(given: unknown): Promise<WritingResult> {
-  return receiveRevision(await currentActor(), given);
-}
 
 /** Accepts or returns a learner's prose. */
 export async function submitReview(given: unknown): Promise<Reviewed> {

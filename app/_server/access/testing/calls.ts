@@ -37,6 +37,7 @@ import * as tokens from '#server/token/actions.ts';
 import { someToken } from '#server/token/testing/some-token.ts';
 import { listOwnTokens } from '#server/token/tokens.ts';
 import { password, secret, sentence, type Scene } from './scene.ts';
+import * as writing from '#server/writing/actions.ts';
 
 function form(fields: Record<string, string | File>): FormData {
   const data = new FormData();
@@ -129,9 +130,9 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   },
   'conversation/endWait': async (scene) => conversation.endWait(await someRequest(scene)),
   'conversation/noteSeen': async (scene) => conversation.noteSeen(await someRequest(scene)),
-  'review/submitExplanation': () => review.submitExplanation({ kata: 'idempotent-payments', sentence, revision: 0 }),
-  'review/submitRevision': ({ returned }) =>
-    review.submitRevision({ writing: returned, prose: { sentence: `Today, ${sentence}` }, revision: 0 }),
+  'writing/submitExplanation': () => writing.submitExplanation({ kata: 'idempotent-payments', sentence, revision: 0 }),
+  'writing/submitRevision': ({ returned }) =>
+    writing.submitRevision({ writing: returned, prose: { sentence: `Today, ${sentence}` }, revision: 0 }),
   'review/submitReview': ({ waiting }) => review.submitReview({ writing: waiting, ...acceptance }),
   'review/submitAcceptances': ({ waiting }) => review.submitAcceptances({ shown: [{ writing: waiting, seen: null }] }),
   'review/saveRemark': () => review.saveRemark({ text: 'Well put.' }),

@@ -8,7 +8,7 @@ import { checkSentence, explanationWords } from '#content/prose/explanations.ts'
 import { countSentences, countWords } from '#content/prose/prose.ts';
 import type { StandaloneText } from '#contract/attempt/draft.ts';
 import { counted } from '#contract/text/counted.ts';
-import { submitExplanation } from '#server/review/actions.ts';
+import { submitExplanation } from '#server/writing/actions.ts';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 import { OfflineBar } from '#ui/desk/offline-bar.tsx';

@@ -3,7 +3,7 @@
 import { useRef } from 'react';
 import type { Prose } from '#contract/attempt/draft.ts';
 import { checkQuotation } from '#server/publication/actions.ts';
-import { submitRevision } from '#server/review/actions.ts';
+import { submitRevision } from '#server/writing/actions.ts';
 import type { WritingDetail } from '#server/writing/queries.ts';
 import { useFront } from '#ui/desk/desk.tsx';
 import { useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
