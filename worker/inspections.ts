@@ -1,6 +1,6 @@
 /**
- * Inspects sources for editors (contract/language/inspecting.ts), oldest first. It begins one only while a slot is idle, and
- * takes no slot, so no submission or run ever waits for it.
+ * Inspects sources for editors (contract/language/inspecting.ts), oldest first. It begins one only while a slot is
+ * idle, and takes no slot, so no submission or run ever waits for it.
  */
 import { findKata } from '#content/catalogue.ts';
 import { inspectionSchema } from '#contract/language/inspection.ts';

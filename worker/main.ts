@@ -50,8 +50,8 @@ const environment = z.object({
 });
 
 /**
- * How long a stopping worker waits for its current jobs before it hands them back. ops/server/supervise.ts waits longer than
- * this for the worker.
+ * How long a stopping worker waits for its current jobs before it hands them back. ops/server/supervise.ts waits longer
+ * than this for the worker.
  */
 const graceMs = 5000;
 const beatMs = 3000;

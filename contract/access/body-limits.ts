@@ -1,6 +1,6 @@
 /**
- * How large a request's body may be. The server enforces this before the site parses anything (ops/server/front/admit-body.ts).
- * A test checks that every route that takes a body has a row.
+ * How large a request's body may be. The server enforces this before the site parses anything
+ * (ops/server/front/admit-body.ts). A test checks that every route that takes a body has a row.
  */
 
 export type BodyLimit =

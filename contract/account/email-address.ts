@@ -2,8 +2,8 @@
 import { withoutInvisibleMarks } from '../text/invisible-marks.ts';
 
 /**
- * Every address that the HTML standard allows, such as `admin@localhost`: a site need not send mail. A domain's label may
- * also be long or end in a hyphen, because stored accounts can have such addresses. Expects a plain address.
+ * Every address that the HTML standard allows, such as `admin@localhost`: a site need not send mail. A domain's label
+ * may also be long or end in a hyphen, because stored accounts can have such addresses. Expects a plain address.
  */
 export const isEmailAddress = (address: string): boolean =>
   /^[\w.!#$%&'*+/=?^`{|}~-]+@[a-z\d][a-z\d-]*(?:\.[a-z\d][a-z\d-]*)*$/.test(address);

@@ -16,8 +16,8 @@ export const jobChannel = 'judging';
 export const pagesChannel = 'pages';
 
 /**
- * One message on either channel. An attempt's means that it began, got extra time, ended or has a new draft. A writing's
- * means that it was submitted outside an attempt, or reviewed. A cohort's means that someone joined or left,
+ * One message on either channel. An attempt's means that it began, got extra time, ended or has a new draft. A
+ * writing's means that it was submitted outside an attempt, or reviewed. A cohort's means that someone joined or left,
  * or carries an announcement. A conversation's names its submission. An inspection's means that it has its answer.
  */
 export const newsSchema = z.object({

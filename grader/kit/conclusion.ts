@@ -118,8 +118,8 @@ function* evidenceOf({ evidence, program, subject, seed }: Concluding): Steps<Pi
 }
 
 /**
- * The execution that a pass shows: the first typical schedule that keeps every rule and that its scenario wants to show.
- * It is played after the exploration, so it changes neither the verdict nor its trace hash.
+ * The execution that a pass shows: the first typical schedule that keeps every rule and that its scenario wants to
+ * show. It is played after the exploration, so it changes neither the verdict nor its trace hash.
  */
 export function* typicalSample(sampling: Concluding): Steps<Trace | null> {
   for (const [index, play] of sampling.scenarios.flatMap(({ typical }) => typical).entries()) {

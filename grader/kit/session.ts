@@ -1,6 +1,6 @@
 /**
- * A session judges one submission, from its first schedule to its verdict. The result depends only on the suite, program,
- * seed and number of schedules, never on how many are explored at a time.
+ * A session judges one submission, from its first schedule to its verdict. The result depends only on the suite,
+ * program, seed and number of schedules, never on how many are explored at a time.
  *
  * A pass plays every schedule, because seeded ones still find new bugs after the 700th. They are short, because many
  * short ones find more bugs than a few long ones. One process plays them all: if idle slots shared them, a program that

@@ -68,8 +68,8 @@ export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken,
     );
     if (best === undefined || simplerThan(found, best)) best = found;
   }
-  // The schedule and seed are the same, and instances share nothing, so it fails again unless the program has an unknown
-  // source of randomness, such as the stack's depth. In that case, show the breach as it was found.
+  // The schedule and seed are the same, and instances share nothing, so it fails again unless the program has an
+  // unknown source of randomness, such as the stack's depth. In that case, show the breach as it was found.
   const last = (best && (yield* again(shrinking, rule, best))) ?? null;
   const { finding, trace, told, seed, play } = last ?? broken.first;
   const counterexample = {

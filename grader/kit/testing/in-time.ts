@@ -5,8 +5,8 @@ import type { Steps } from '#grader/check/steps.ts';
 export const unhandled: unknown[] = [];
 
 /**
- * Drives `steps` to the end, and lets the program's microtasks run in between, as the sandbox does. If they are a suite's
- * that hears rejections, it takes all of this process's unhandled ones meanwhile.
+ * Drives `steps` to the end, and lets the program's microtasks run in between, as the sandbox does. If they are a
+ * suite's that hears rejections, it takes all of this process's unhandled ones meanwhile.
  */
 export async function inTime<Result>(steps: Steps<Result>, suite?: Pick<Suite, 'hearsRejections'>): Promise<Result> {
   // A tick that a microtask asks for waits until no microtask is left, and costs less than a turn of the event loop.

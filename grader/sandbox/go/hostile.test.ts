@@ -1,7 +1,7 @@
 /**
- * Hostile Go programs, each filed under the verdict that it must get. A line `// Says:` holds words of that verdict, and
- * the verdict must name a line that ends in `// here`. Unless it is to be rejected, a program gets a right Raft node,
- * which `honest` starts.
+ * Hostile Go programs, each filed under the verdict that it must get. A line `// Says:` holds words of that verdict,
+ * and the verdict must name a line that ends in `// here`. Unless it is to be rejected, a program gets a right Raft
+ * node, which `honest` starts.
  */
 import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';

@@ -73,8 +73,8 @@ export async function runBuilder(order: Order, limits: Limits): Promise<Answer> 
 }
 
 /**
- * The folder stays ours, because a container's root may have no right to empty another user's. If it may not even change
- * the group, as in compose.yaml, the child enters as anyone.
+ * The folder stays ours, because a container's root may have no right to empty another user's. If it may not even
+ * change the group, as in compose.yaml, the child enters as anyone.
  */
 const lendToChild = (folder: string): Promise<void> =>
   chown(folder, -1, childId).then(

@@ -1,9 +1,9 @@
 /**
  * Reads another process's CPU time and memory from the operating system.
  *
- * This is not pidusage, because the watcher polls up to every 4 ms to enforce limits. Measured over 2,000 polls on Linux,
- * pidusage 4.1 took 200 to 420 µs of CPU time per poll, against 30 µs here. It also reads through libuv's thread pool,
- * so with four password hashes in that pool one poll took 72 ms, against 0.1 ms here.
+ * This is not pidusage, because the watcher polls up to every 4 ms to enforce limits. Measured over 2,000 polls on
+ * Linux, pidusage 4.1 took 200 to 420 µs of CPU time per poll, against 30 µs here. It also reads through libuv's thread
+ * pool, so with four password hashes in that pool one poll took 72 ms, against 0.1 ms here.
  */
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';

@@ -1,7 +1,7 @@
 /**
- * A suite of a few lines for the sandbox's own tests, with every kind of export and one place where the program is handed
- * a function. Its contract: `class Counter { constructor(start); add(n): newTotal }`, `total(numbers, next): sum of
- * numbers and of next()`, `label`, `steps`.
+ * A suite of a few lines for the sandbox's own tests, with every kind of export and one place where the program is
+ * handed a function. Its contract: `class Counter { constructor(start); add(n): newTotal }`, `total(numbers, next): sum
+ * of numbers and of next()`, `label`, `steps`.
  */
 import type { Crash, Program, JudgeSession, RunResult, SessionResult, Suite } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';

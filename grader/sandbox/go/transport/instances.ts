@@ -1,6 +1,6 @@
 /**
- * Lends instances that look newly started. A new one costs milliseconds and a verdict has thousands of lives, so each is
- * used again: its memory and its globals are restored from a snapshot, which holds none of the learner's work.
+ * Lends instances that look newly started. A new one costs milliseconds and a verdict has thousands of lives, so each
+ * is used again: its memory and its globals are restored from a snapshot, which holds none of the learner's work.
  */
 import { Instance, type Shared } from './instance.ts';
 

@@ -34,8 +34,8 @@ export function imageFilesOf(kata: PythonKata): ImageFiles {
 }
 
 /**
- * Builds the missing and the damaged images in one go, which takes a few seconds. Calls `building` first, if there are any. Otherwise
- * it writes nothing, so the code may be read-only. An error's message is for the operator.
+ * Builds the missing and the damaged images in one go, which takes a few seconds. Calls `building` first, if there are
+ * any. Otherwise it writes nothing, so the code may be read-only. An error's message is for the operator.
  */
 export async function ensureImages(
   katas: readonly PythonKata[],

@@ -1,6 +1,6 @@
 /**
- * Samples the Python stack, to find the function that never returns: see runtime/endless.py. Once a flag is set, CPython
- * keeps asking its host for signals, at points where Python code may run. Until then this costs nothing.
+ * Samples the Python stack, to find the function that never returns: see runtime/endless.py. Once a flag is set,
+ * CPython keeps asking its host for signals, at points where Python code may run. Until then this costs nothing.
  */
 import type { Exports } from './instance.ts';
 
