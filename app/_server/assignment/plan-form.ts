@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { catalogue } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { languages, languageSchema } from '#contract/language/languages.ts';
-import { readPoints } from '#content/course/`faultsOf`';
+import { readPoints } from '#content/course/plan-faults.ts';
 import { dateRoles, usualTimes, type KataDates, type KataTerms, type PartialPlan } from '#content/course/plan.ts';
 import { timeZoneSchema } from '../cohort/time-zone.ts';
 
