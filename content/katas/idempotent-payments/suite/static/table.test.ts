@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { parserIsSound, tableProblem } from './table.ts';
 
 const columns = {
@@ -221,8 +221,20 @@ test('hostile text is refused like any other', async () => {
   expect(await tableProblem(table())).toBeNull();
 });
 
-test('the parser counts as unsound after a text overflows its stack', async () => {
+test('the parser stays sound after forty texts that are nested too deeply', async () => {
+  for (let count = 0; count < 40; count++)
+    expect(await tableProblem(`SELECT 1${'+1'.repeat(9_900)}`)).toContain('cannot parse');
   expect(parserIsSound()).toBe(true);
-  expect(await tableProblem(`SELECT 1${'+1'.repeat(9_900)}`)).toContain('cannot parse');
+  expect(await tableProblem(table())).toBeNull();
+});
+
+test('the parser counts as unsound after a failure that PostgreSQL does not report', async () => {
+  expect(parserIsSound()).toBe(true);
+  // Node loads the library itself, beyond the reach of `vi.mock`. Its last step reads the tree from JSON.
+  const reading = vi.spyOn(JSON, 'parse').mockImplementationOnce(() => {
+    throw new RangeError('Maximum call stack size exceeded');
+  });
+  onTestFinished(() => reading.mockRestore());
+  expect(await tableProblem(table())).toContain('cannot parse');
   expect(parserIsSound()).toBe(false);
 });

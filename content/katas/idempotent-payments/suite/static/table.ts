@@ -6,9 +6,8 @@ import { type Column, readTables, type Statement, type Table, typesMadeBy } from
 let sound = true;
 
 /**
- * False once the parser has failed with anything but a syntax error. It is C compiled to WebAssembly, so a stack
- * overflow or a trap leaves its memory as it was at that moment. After about thirty such texts it could no longer parse
- * anything.
+ * False once the parser has failed with anything but an error of PostgreSQL's own, such as bad syntax or deep nesting.
+ * It is C compiled to WebAssembly, so a trap leaves its memory as it was at that moment, and later texts may fail too.
  */
 export const parserIsSound = (): boolean => sound;
 
