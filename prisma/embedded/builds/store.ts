@@ -6,6 +6,7 @@ import { execFile } from 'node:child_process';
 import * as fs from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { isAlive } from '#prisma/process-identity.ts';
 import type { Environment } from './source.ts';
 
 export interface Stores {
@@ -89,11 +90,7 @@ function openToEveryone(path: string): void {
 function removeAbandoned(store: string): void {
   for (const name of fs.readdirSync(store)) {
     const pid = Number(/^fetching-(\d+)-/.exec(name)?.[1]);
-    try {
-      if (pid > 0) process.kill(pid, 0);
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === 'ESRCH') remove(join(store, name));
-    }
+    if (pid > 0 && !isAlive(pid)) remove(join(store, name));
   }
 }
 
