@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { parserIsSound, tableProblem } from './table.ts';
 
 const columns = {
@@ -215,12 +215,6 @@ test('a schema that PostgreSQL would refuse is rejected, with its message if it 
   expect(await tableProblem(' ')).toContain('empty');
 });
 
-test('hostile text is refused like any other', async () => {
-  for (const text of ['(', "'", '\u0000', '$$', '/*', `SELECT ${'('.repeat(9_000)}1`, '\ud800', 'x'.repeat(20_000)])
-    expect(await tableProblem(text)).not.toBeNull();
-  expect(await tableProblem(table())).toBeNull();
-});
-
 test('the parser stays sound after forty texts that are nested too deeply', async () => {
   for (let count = 0; count < 40; count++)
     expect(await tableProblem(`SELECT 1${'+1'.repeat(9_900)}`)).toContain('cannot parse');
@@ -230,11 +224,13 @@ test('the parser stays sound after forty texts that are nested too deeply', asyn
 
 test('the parser counts as unsound after a failure that PostgreSQL does not report', async () => {
   expect(parserIsSound()).toBe(true);
-  // Node loads the library itself, beyond the reach of `vi.mock`. Its last step reads the tree from JSON.
-  const reading = vi.spyOn(JSON, 'parse').mockImplementationOnce(() => {
-    throw new RangeError('Maximum call stack size exceeded');
-  });
-  onTestFinished(() => reading.mockRestore());
-  expect(await tableProblem(table())).toContain('cannot parse');
+  // The library itself refuses a NUL. The mark lasts, so no earlier test may contain one.
+  expect(await tableProblem('\u0000')).toContain('cannot parse');
   expect(parserIsSound()).toBe(false);
+});
+
+test('hostile text is refused like any other', async () => {
+  for (const text of ['(', "'", '\u0000', '$$', '/*', `SELECT ${'('.repeat(9_000)}1`, '\ud800', 'x'.repeat(20_000)])
+    expect(await tableProblem(text)).not.toBeNull();
+  expect(await tableProblem(table())).toBeNull();
 });
