@@ -12,7 +12,7 @@ import { draftNews, mergerOf, keptPerMinute, type AttemptFacts, type Revision } 
 import { countDraft, hasQuotaLeft } from '../limit/quota.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
-import { holdsSame, largestPart, newDraftOf, saved, type Saved } from './store.ts';
+import { holdsSame, largestPart, newDraftOf, saved, type Saved } from './table.ts';
 
 /** Whether the save replaces the last revision. Only the database knows whether that was submitted since. */
 interface Merging {

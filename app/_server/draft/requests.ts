@@ -7,7 +7,7 @@ import { isSameOrigin } from '../request/same-origin.ts';
 import { countWriters, paceMs } from './pace.ts';
 import { quickSave } from './quick-save.ts';
 import { saveDraft, type DraftTarget } from './save.ts';
-import { refused, type SaveOutcome, type Refused } from './store.ts';
+import { refused, type SaveOutcome, type Refused } from './table.ts';
 import { z } from 'zod';
 import { missing, signInFirst } from '../refusal.ts';
 import { isUuid } from '../uuid.ts';
@@ -114,7 +114,7 @@ const kataSchema = z.object({ kata: z.string().max(100) });
 export const standaloneTextOf = ({ kind, of }: StandaloneAddress): StandaloneText | null =>
   standaloneTextSchema.safeParse({ kind, kata: of, writing: of.toLowerCase(), review: of.toLowerCase() }).data ?? null;
 
-/** The draft that a save is meant for. Checks only the address's form: the store finds out whether the draft exists. */
+/** The draft that a save is meant for. Checks only the address's form: the table finds out whether the draft exists. */
 export function targetOf(address: DraftAddress, body: unknown): DraftTarget | Refused {
   if (!('attempt' in address)) {
     const standalone = standaloneTextOf(address);

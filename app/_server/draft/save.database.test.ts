@@ -1,4 +1,4 @@
-/** What every `DraftStore` must guarantee. Each test runs against both stores, over HTTP. */
+/** What every `DraftTable` must guarantee. Each test runs against both tables, over HTTP. */
 import { randomUUID } from 'node:crypto';
 import pg from 'pg';
 import { describe, expect, it, vi } from 'vitest';
@@ -17,7 +17,7 @@ import { answerDraftSave, type DraftAddress } from './requests.ts';
 
 withServerDatabase();
 
-/** An empty draft in one of the stores. */
+/** An empty draft in one of the tables. */
 interface Place {
   address: DraftAddress;
   attempt: string | null;

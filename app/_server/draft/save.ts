@@ -12,23 +12,23 @@ import { admitDraft } from '../limit/quota.ts';
 import { database } from '../database.ts';
 import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
-import { attemptStore, type AttemptTarget } from './attempt-store.ts';
-import { standaloneStore } from './standalone-store.ts';
+import { attemptTable, type AttemptTarget } from './attempt-table.ts';
+import { standaloneTable } from './standalone-table.ts';
 import {
   holdsSame,
   largestPart,
   newDraftOf,
   refused,
   saved,
-  type DraftStore,
+  type DraftTable,
   type Refused,
   type SaveOutcome,
-} from './store.ts';
+} from './table.ts';
 
 export type DraftTarget = AttemptTarget | { standalone: StandaloneText };
 
-const storeOf = (target: DraftTarget): DraftStore =>
-  'standalone' in target ? standaloneStore(target.standalone) : attemptStore(target);
+const tableOf = (target: DraftTarget): DraftTable =>
+  'standalone' in target ? standaloneTable(target.standalone) : attemptTable(target);
 
 /**
  * Parses `given` and saves it as the next revision of the actor's draft, or says why not. Throws only if the database
@@ -40,15 +40,15 @@ export async function saveDraft(
   given: unknown,
   savedAt: Date = now(),
 ): Promise<SaveOutcome> {
-  const store = storeOf(target);
-  const parsed = store.schema.safeParse(given);
+  const table = tableOf(target);
+  const parsed = table.schema.safeParse(given);
   if (!parsed.success) return refused('malformed', 'Invalid draft.');
   const { base } = parsed.data;
   const next = newDraftOf(parsed.data, savedAt);
   const refusal = await refusalOf(actor, next);
   if (refusal !== null) return refusal;
 
-  const lock = await store.prepare(actor);
+  const lock = await table.prepare(actor);
   const save = async (transaction: Prisma.TransactionClient): Promise<SaveOutcome> => {
     const draft = await lock(transaction, savedAt);
     if (draft.kind !== 'locked') return draft;

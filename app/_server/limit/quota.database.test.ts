@@ -4,7 +4,7 @@ import type { Actor } from '../session/actor.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { saveDraft } from '../draft/save.ts';
-import type { SaveOutcome } from '../draft/store.ts';
+import type { SaveOutcome } from '../draft/table.ts';
 import { receiveExplanation } from '../writing/submit.ts';
 import { submitJob } from '../submission/submit.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

@@ -9,7 +9,7 @@ import { submitJob } from '../submission/submit.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { answerDraftSave } from './requests.ts';
 import { saveDraft } from './save.ts';
-import type { SaveOutcome } from './store.ts';
+import type { SaveOutcome } from './table.ts';
 import { listDrafts, selectOptionalDraft } from './queries.ts';
 import { selectOpenAttempt } from '../attempt/queries.ts';
 

@@ -6,14 +6,14 @@ import {
   putStandaloneRow,
   selectStandaloneState,
 } from '../writing/standalone-drafts.ts';
-import { refused, type DraftStore } from './store.ts';
+import { refused, type DraftTable } from './table.ts';
 import { standaloneSaveSchema, type StandaloneText } from '#contract/attempt/draft.ts';
 
 /** Pages from earlier versions also send a language and an empty source. The schema ignores both. */
 const schema = standaloneSaveSchema.transform((save) => ({ ...save, language: null, source: '', unsavedMs: 0 }));
 
 /** Accepts saves only while the actor may still submit `text` and no from-memory attempt hides it. */
-export const standaloneStore = (text: StandaloneText): DraftStore => ({
+export const standaloneTable = (text: StandaloneText): DraftTable => ({
   schema,
   async prepare(actor) {
     const hidings = await listHidings(actor);

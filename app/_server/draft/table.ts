@@ -1,4 +1,4 @@
-/** The interface between saving a draft and storing it. A store locks, reads and writes; save.ts decides. */
+/** The interface between saving a draft and storing it. A table locks, reads and writes; save.ts decides. */
 import type { z } from 'zod';
 import type { DraftAnswer, draftSaveSchema } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
@@ -8,7 +8,7 @@ import { encodeText } from '#contract/text/codec.ts';
 import { encodeProse, sameBytes } from '#domain/attempt/stored-prose.ts';
 
 /** The place where one draft lives: an attempt, or a standalone text. */
-export interface DraftStore {
+export interface DraftTable {
   /** Parses the body of a save. */
   schema: z.ZodType<z.output<typeof draftSaveSchema>>;
   /**

@@ -8,7 +8,7 @@ import { lockAttempt, lockNewest, openAttempt } from '../attempt/open.ts';
 import { keepRevision } from './revisions.ts';
 import { mayStart } from '../attempt/policy.ts';
 import { missing } from '../refusal.ts';
-import { refused, type DraftStore, type Ended, type Lock, type LockedDraft } from './store.ts';
+import { refused, type DraftTable, type Ended, type Lock, type LockedDraft } from './table.ts';
 
 type Transaction = Prisma.TransactionClient;
 
@@ -16,7 +16,7 @@ type Transaction = Prisma.TransactionClient;
 export type AttemptTarget = { attempt: string } | { kata: string };
 
 /** Refuses another learner's attempt as unknown. An expired attempt accepts overtime saves until a newer one begins. */
-export const attemptStore = (target: AttemptTarget): DraftStore => ({
+export const attemptTable = (target: AttemptTarget): DraftTable => ({
   schema: draftSaveSchema,
   prepare: async ({ id }) => ('attempt' in target ? lockById(id, target.attempt) : lockPractice(id, target.kata)),
 });
