@@ -4,7 +4,6 @@ import { keyOf } from '../katas/outage-postmortem/keys/keys.ts';
 import { conceptId, conceptIds, isConceptId } from './concept.ts';
 import { conceptOf, concepts } from './concepts.ts';
 import { katasDrilling } from '../catalogue.ts';
-import { eightFallacies } from './eight-fallacies.ts';
 
 const words = (text: string) => text.trim().split(/\s+/).length;
 const sentences = (text: string) => [...new Intl.Segmenter('en', { granularity: 'sentence' }).segment(text)].length;
@@ -73,13 +72,7 @@ describe.each(concepts)('$name', ({ id, name, definition, atWorkWhere, goesWrong
 });
 
 test('every concept has a file, and every file is listed', () => {
-  const own = ['concept.ts', 'concepts.ts', 'eight-fallacies.ts', 'named-in.ts', 'spotting-results.ts'];
+  const own = ['concept.ts', 'concepts.ts', 'named-in.ts', 'spotting-results.ts'];
   const files = readdirSync(import.meta.dirname).filter((file) => !own.includes(file) && !file.endsWith('.test.ts'));
   expect(files.sort()).toEqual(conceptIds.map((id) => `${id}.ts`).sort());
-});
-
-test('there are eight fallacies, F1 to F8', () => {
-  expect(eightFallacies.map(({ id }) => id)).toEqual(['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F7', 'F8']);
-  expect(new Set(eightFallacies.map(({ name }) => name)).size).toBe(8);
-  for (const { truth } of eightFallacies) expect(sentences(truth)).toBe(1);
 });

@@ -129,8 +129,4 @@ describe('the rating of an attempt', () => {
     expect(rated({ usedMs: 1, mode: 'practice' })).toBe('good');
   });
 
-  test('hints do not affect the rating', () => {
-    for (const usedMs of [limitMs / 4, limitMs, 2 * limitMs])
-      expect(rated({ usedMs, hintsUsed: 7 })).toBe(rated({ usedMs, hintsUsed: 0 }));
-  });
 });

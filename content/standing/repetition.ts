@@ -92,12 +92,10 @@ export interface AttemptOutcome {
   /** It passed, but after the deadline. */
   overtime: boolean;
   mode: Mode;
-  /** Recorded and shown beside the result, but not rated: a learner who fears hints learns less. */
-  hintsUsed?: number;
 }
 
 /**
- * An attempt's rating, from its outcome and time:
+ * An attempt's rating, from its outcome and time. Hints do not count, because a learner who fears them learns less.
  *
  * | outcome                                            | rating  |
  * |----------------------------------------------------|---------|
