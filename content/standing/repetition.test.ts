@@ -128,5 +128,4 @@ describe('the rating of an attempt', () => {
   test('a practice pass is rated “good” at best', () => {
     expect(rated({ usedMs: 1, mode: 'practice' })).toBe('good');
   });
-
 });

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import type { ReviewState } from '#content/standing/work.ts';
 import { reasonWords, reviewWords } from './counting-words.ts';
 
-const [handedInAt, at] = [new Date('2026-11-12'), new Date('2026-11-14')];
+const [submittedAt, at] = [new Date('2026-11-12'), new Date('2026-11-14')];
 const said = (review: ReviewState) => {
-  const words = reviewWords(review, handedInAt);
-  return `${words.before} ${words.at === handedInAt ? 'submitted' : 'reviewed'}${words.after}`;
+  const words = reviewWords(review, submittedAt);
+  return `${words.before} ${words.at === submittedAt ? 'submitted' : 'reviewed'}${words.after}`;
 };
 const instructor = { kind: 'instructor', name: 'A. Okonkwo' } as const;
 const writer = { kind: 'writer' } as const;

@@ -58,7 +58,7 @@ export function ConcurrentPairs({ pairs, onPoint }: ConcurrentPairsProps) {
               id={`${id}-${index}`}
               role="option"
               aria-selected={index === at}
-              aria-label={`${i} and ${j}`}
+              aria-label={`${i}, ${j}`}
               onPointerEnter={() => (setAt(index), onPoint([i, j]))}
             >
               {i} ∥ {j}

@@ -42,7 +42,7 @@ export function Peek({ narration, event, front, onFront }: PeekProps) {
         type="button"
         className="peek-line"
         aria-expanded={open}
-        aria-label={open ? 'Back to diagram' : undefined}
+        aria-description={open ? 'Back to diagram' : undefined}
         onClick={() => onFront(open ? 'picture' : 'story')}
       >
         <b>{names.head(trace.events[event]!.node)}</b>
