@@ -17,7 +17,6 @@ import { jobQueue } from '#contract/job/queue.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { runCommand } from '#contract/command/failure.ts';
-import { tell } from '#domain/queue.ts';
 import { ensureGenerated } from '../build/products.ts';
 import { root } from '../build/root.ts';
 import { withMeasuredSite, type MeasuredSite } from '../server/installation/measured-site.ts';
@@ -39,6 +38,8 @@ interface Queue {
 let sources = 0;
 /** Submits each of these as a new account, and returns the ids. Every source is unique. */
 async function submit({ database, boss }: Queue, texts: readonly string[]): Promise<string[]> {
+  // Imported late: it needs the generated client.
+  const { tell } = await import('#domain/queue.ts');
   const account = { id: randomUUID(), email: `${randomUUID()}@example.test`, name: 'Somebody', passwordHash: '' };
   const { id: accountId } = await database.account.create({ data: account });
   const attempt = { accountId, kata, mode: 'practice', number: 1, startedAt: new Date(), contentHash: '' } as const;
