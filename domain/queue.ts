@@ -23,7 +23,7 @@ export async function tellAll(transaction: Prisma.TransactionClient, news: reado
  * Part of a statement that queues `job` and wakes the workers, if the relation `given` has a row. It writes the same
  * row as pg-boss's `send`, which cannot be part of another statement. A test compares the two.
  */
-export const sendingJob = (job: Job, given: Prisma.Sql): Prisma.Sql => Prisma.sql`
+export const queueingJob = (job: Job, given: Prisma.Sql): Prisma.Sql => Prisma.sql`
   insert into pgboss.job (id, name, data, keep_until, expire_seconds, deletion_seconds, retry_limit, retry_delay,
     retry_backoff, retry_delay_max, policy, dead_letter, heartbeat_seconds)
   select ${job.id}::uuid, queue.name, ${JSON.stringify(job)}::jsonb, now() + retention_seconds * interval '1s',
@@ -34,12 +34,12 @@ export const sendingJob = (job: Job, given: Prisma.Sql): Prisma.Sql => Prisma.sq
   returning pg_notify(${jobChannel}, ${JSON.stringify(job)})::text`;
 
 /** Queues a submission or a run, and wakes the workers. */
-export async function sendJob(transaction: Prisma.TransactionClient, job: Job): Promise<void> {
-  await transaction.$executeRaw(sendingJob(job, Prisma.sql`(select) as always`));
+export async function queueJob(transaction: Prisma.TransactionClient, job: Job): Promise<void> {
+  await transaction.$executeRaw(queueingJob(job, Prisma.sql`(select) as always`));
 }
 
 /** Has a worker check an attempt's deadline. `startAfter` is a moment, or seconds from now by the database's clock. */
-export async function sendDeadline(
+export async function queueDeadline(
   boss: Sender,
   transaction: PrismaTransactionLike,
   job: Deadline,

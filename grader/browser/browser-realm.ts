@@ -4,7 +4,7 @@
  */
 import type { Purpose } from '#contract/judge/runner.ts';
 import { absentHolder } from '../sandbox/absent-globals.ts';
-import type { Ask } from '../sandbox/child/conversation.ts';
+import type { Ask } from '../sandbox/child/drive-realm.ts';
 import { programFile } from '../sandbox/module-wrapper.ts';
 import { harden } from '../sandbox/realm/harden.ts';
 import { openRealm, type Playable } from '../sandbox/realm/main.ts';

@@ -2,7 +2,7 @@
 import type { RunnerRequest } from '#contract/judge/runner.ts';
 import type { Steered } from '#contract/game/steering.ts';
 import { printable, wellFormedJson } from '#contract/text/sanitise.ts';
-import { converse } from '../sandbox/child/conversation.ts';
+import { driveRealm } from '../sandbox/child/drive-realm.ts';
 import { describeThrownOut } from '../sandbox/child/thrown-out.ts';
 import { endingOf } from '../sandbox/endings.ts';
 import type { SourcePositions } from '../sandbox/engine.ts';
@@ -41,7 +41,7 @@ export async function run(realm: BrowserRealm, request: Asked<'run'>): Promise<o
   if (!isCertain) return null;
   const seed = seedOf(request.source);
   const job = { seed, limits, job: { kind: 'run' } } as const;
-  const outcome = await converse({ isDisposed: false }, realm.ask, module, job, () => undefined);
+  const outcome = await driveRealm({ isDisposed: false }, realm.ask, module, job, () => undefined);
   // Only the world's own result has remarks. Anything else is a rejection, a limit, or perhaps this browser's fault.
   if (!('remarks' in outcome)) return null;
   const { console = '', ...ending } = endingOf(outcome, positions, limits);

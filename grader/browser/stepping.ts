@@ -1,5 +1,5 @@
 /** Does for a worker what sandbox/child/isolate.ts does for an isolate: runs the program's microtasks between steps. */
-import type { Ask } from '../sandbox/child/conversation.ts';
+import type { Ask } from '../sandbox/child/drive-realm.ts';
 import { describeThrownOut } from '../sandbox/child/thrown-out.ts';
 import { goOn, type RealmReply, rejected, waiting } from '../sandbox/realm-protocol.ts';
 import type { ProgramModule } from '../sandbox/realm/own-realm.ts';

@@ -3,7 +3,7 @@ import { submitRest } from '#domain/attempt/submit-rest.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { closesAt, settleMs } from '#contract/attempt/attempt.ts';
 import type { Deadline } from '#contract/job/queue.ts';
-import { sendDeadline, type Sender, sendJob, tell } from '#domain/queue.ts';
+import { queueDeadline, type Sender, queueJob, tell } from '#domain/queue.ts';
 
 export type Expiry =
   /** `submission` and `writing` are the ids of what was submitted, or null if there was nothing left to submit. */
@@ -39,11 +39,11 @@ export async function expire({ attempt: id }: Deadline, { database, boss, now, l
         // Seconds rather than a date: if the database's clock were ahead of ours, the job would come straight back, for
         // ever.
         const seconds = Math.floor((upTo.getTime() + settleMs - at.getTime()) / 1000) + 1;
-        await sendDeadline(boss, transaction, { attempt: id }, seconds);
+        await queueDeadline(boss, transaction, { attempt: id }, seconds);
         return { kind: 'not-yet', closesAt: upTo };
       }
       const { deadlineAt } = attempt;
-      const rest = await submitRest(transaction, attempt, { by: 'deadline', at: deadlineAt, upTo, enqueue: sendJob });
+      const rest = await submitRest(transaction, attempt, { by: 'deadline', at: deadlineAt, upTo, enqueue: queueJob });
       if (rest.kind === 'incomplete')
         throw new Error(`written work should be accepted as is at the deadline, but was refused: ${rest.message}`);
       if (rest.refused !== null) log(`worker: attempt ${id}: written work left as a draft: ${rest.refused}`);

@@ -8,7 +8,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { PgBoss } from 'pg-boss';
 import { jobQueue } from '#contract/job/queue.ts';
-import { takeTurn, type JobInput, type Taking, type Turn, type Whose } from './job-store.ts';
+import { takeTurn, type JobInput, type Taking, type TakenJob, type Whose } from './job-store.ts';
 
 export interface SlotContext extends Taking {
   boss: Pick<PgBoss, 'complete' | 'fail' | 'touch'>;
@@ -42,7 +42,7 @@ const pauseAfterFailureMs = 1000;
 export function startSlots(slots: number, context: SlotContext): JobSlots {
   const { boss, log } = context;
   /** The current jobs and their start times, including the newcomers' slot. */
-  const inHand = new Map<Turn, { whose: Whose; since: number }>();
+  const inHand = new Map<TakenJob, { whose: Whose; since: number }>();
   let stopping = false;
   let handedBack = false;
   let isTaking = false;
@@ -64,7 +64,7 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
   };
   const idleCount = (): number => (mayWait.anybody || isTaking ? 0 : Math.max(0, slots - inHand.size));
 
-  async function seeThrough(job: Turn): Promise<void> {
+  async function seeThrough(job: TakenJob): Promise<void> {
     const beating = setInterval(() => void boss.touch(jobQueue, job).catch(() => undefined), beatMs).unref();
     try {
       await (job.input === null ? boss.complete(jobQueue, job) : context.judge(job.input));
@@ -135,7 +135,7 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
  * Returns a job to the queue as if it had never been taken. Failing it would use up a retry, and four restarts would
  * end it as an internal error.
  */
-const putBack = ({ id, retryCount }: Turn, { database }: Taking): Promise<number> => database.$executeRaw`
+const putBack = ({ id, retryCount }: TakenJob, { database }: Taking): Promise<number> => database.$executeRaw`
   update pgboss.job set state = 'created', started_on = null, heartbeat_on = null
   where name = ${jobQueue} and id = ${id}::uuid and state = 'active' and retry_count = ${retryCount}`;
 

@@ -96,7 +96,7 @@ export interface Taking {
 export type Whose = 'anybody' | 'newcomers';
 
 /** A job in progress. */
-export interface Turn {
+export interface TakenJob {
   id: string;
   /** Tells this try from others, as pg-boss counts them. */
   retryCount: number;
@@ -143,13 +143,13 @@ const takingTurn = (whose: Whose, workerId: string, own: readonly Language[]): P
     kind, kata, language, source, "fromMemory", "order"
   from fetched left join (select * from submission union all select * from run) as taken on true`;
 
-type Row = Omit<Turn, 'input'> & (TakenRow | { kind: null });
+type Row = Omit<TakenJob, 'input'> & (TakenRow | { kind: null });
 
 /**
  * Starts the job whose turn it is (contract/job/turns.ts), which this worker must then finish or fail. Returns null if
  * there is none that it can judge.
  */
-export async function takeTurn(whose: Whose, { database, workerId, languages }: Taking): Promise<Turn | null> {
+export async function takeTurn(whose: Whose, { database, workerId, languages }: Taking): Promise<TakenJob | null> {
   const [row] = await database.$queryRaw<Row[]>(takingTurn(whose, workerId, languages?.() ?? []));
   if (row === undefined) return null;
   const { id, retryCount, account, more } = row;

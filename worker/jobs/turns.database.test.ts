@@ -4,7 +4,7 @@ import { internalErrorReport } from '#contract/verdict/internal-error.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { jobQueue } from '#contract/job/queue.ts';
 import { budgetMs, givesWayMs } from '#contract/job/turns.ts';
-import { sendJob } from '#domain/queue.ts';
+import { queueJob } from '#domain/queue.ts';
 import { createJobStore } from './job-store.ts';
 import {
   boss,
@@ -165,7 +165,7 @@ it('our statements leave a job just as pg-boss’s own do, whether sent, taken o
   const theirs = await send(x, 'run');
   const data = { accountId: x.accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() };
   const { id: ours } = await database.run.create({ data });
-  await sendJob(database, { kind: 'run', id: ours });
+  await queueJob(database, { kind: 'run', id: ours });
   const rowOf = async (id: string): Promise<string> => {
     const [row] = await database.$queryRaw<{ text: string }[]>`
       select (to_jsonb(job) || jsonb_build_object('keep_until', keep_until - start_after))::text as text

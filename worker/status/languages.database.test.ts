@@ -8,7 +8,7 @@ import type { Language } from '#contract/language/languages.ts';
 import type { Job } from '#contract/job/queue.ts';
 import { someoneWaits } from '#ops/commands/regrade/judge-again.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { sendJob } from '#domain/queue.ts';
+import { queueJob } from '#domain/queue.ts';
 import { createHeartbeat, withdrawAfterSeconds } from './heartbeat.ts';
 import { watchLanguages } from './languages.ts';
 import { takeTurn, type Whose } from '../jobs/job-store.ts';
@@ -26,7 +26,7 @@ async function learner() {
     const { id } = await (kind === 'run'
       ? database().run.create({ data })
       : database().submission.create({ data: { ...data, attemptId } }));
-    await sendJob(database(), { kind, id });
+    await queueJob(database(), { kind, id });
     return id;
   };
 }

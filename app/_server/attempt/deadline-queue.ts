@@ -2,7 +2,7 @@
 import { PgBoss, type PrismaTransactionLike } from 'pg-boss';
 import type { Deadline } from '#contract/job/queue.ts';
 import { poolOptions } from '#prisma/connection.ts';
-import { sendDeadline } from '#domain/queue.ts';
+import { queueDeadline } from '#domain/queue.ts';
 import { databaseUrl } from '../database.ts';
 
 const shared = globalThis as typeof globalThis & { quorumDojoQueue?: Promise<PgBoss> };
@@ -34,7 +34,7 @@ async function open(): Promise<PgBoss> {
 
 /** Has a worker check the attempt once `at` has passed, as part of `transaction`. */
 export const enqueueDeadline = async (transaction: PrismaTransactionLike, job: Deadline, at: Date): Promise<void> =>
-  sendDeadline(await queue(), transaction, job, at);
+  queueDeadline(await queue(), transaction, job, at);
 
 /** Closes the queue's connection, before the process or the database ends. */
 export async function closeQueue(): Promise<void> {

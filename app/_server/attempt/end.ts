@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { allowed, type Decision } from '#domain/decision.ts';
-import { tell, sendJob as enqueue } from '#domain/queue.ts';
+import { tell, queueJob as enqueue } from '#domain/queue.ts';
 import type { Actor } from '../session/actor.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';

@@ -1,6 +1,6 @@
 /**
- * Answers a server action that a page's script calls. Every refusal is a value, even for a signed-out user: a redirect
- * would lose the work on the page.
+ * Answers a page's script, through a server action or a route. Every refusal is a value, even for a signed-out user: a
+ * redirect would lose the work on the page.
  */
 import { bodyTooLarge, rosterLimit } from '#contract/access/body-limits.ts';
 import type { Actor } from '../session/actor.ts';

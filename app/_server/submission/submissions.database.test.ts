@@ -4,7 +4,7 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { budgetMs } from '#contract/job/turns.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { sendJob } from '#domain/queue.ts';
+import { queueJob } from '#domain/queue.ts';
 import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
@@ -56,7 +56,7 @@ describe('new jobs', () => {
       await transaction.submission.create({
         data: { ...solution, id, accountId, attemptId, source: new Uint8Array() },
       });
-      await sendJob(transaction, { kind: 'submission', id });
+      await queueJob(transaction, { kind: 'submission', id });
       throw new Error('the machine went down');
     });
     await expect(failing).rejects.toThrow('the machine went down');

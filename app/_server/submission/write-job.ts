@@ -5,7 +5,7 @@ import type { Language } from '#contract/language/languages.ts';
 import type { ReplayOrder } from '#contract/verdict/replay.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { sendingJob } from '#domain/queue.ts';
+import { queueingJob } from '#domain/queue.ts';
 import { hasQuotaLeft } from '../limit/quota.ts';
 
 export interface Work {
@@ -45,7 +45,7 @@ export async function writeJob(
   const [row] = await database.$queryRaw<{ id: string }[]>`
     with attempt as (${attempt}), counted as (${counting}),
       made as (${inserting(id, job)} from attempt, counted returning id),
-      sent as (${sendingJob({ kind: job.kind, id }, Prisma.sql`made`)})
+      sent as (${queueingJob({ kind: job.kind, id }, Prisma.sql`made`)})
     select attempt.id from attempt, sent`;
   return row === undefined ? null : { kind: 'accepted', id, attempt: row.id };
 }

@@ -1,7 +1,7 @@
 /** The judge's thread. It blocks while the program works, and leaves signals, time and processes to the main thread. */
 import { parentPort } from 'node:worker_threads';
 import type { Transport } from '#contract/judge/program-protocol.ts';
-import { converse } from '#grader/sandbox/child/conversation.ts';
+import { driveRealm } from '#grader/sandbox/child/drive-realm.ts';
 import { defaultLimits } from '#grader/sandbox/limits.ts';
 import type { RealmCommand } from '#grader/sandbox/realm-protocol.ts';
 import { helloOf, Troubled } from '../protocol.ts';
@@ -22,7 +22,7 @@ async function carryOut({ name, task, kata, link }: Request): Promise<unknown> {
 
   const realm = enterRealm(task.script);
   const transport = createTransport(wire, transcript);
-  const outcome = await converse(
+  const outcome = await driveRealm(
     { isDisposed: false },
     async (command: RealmCommand, submission?: Transport) => realm(command, submission),
     transport,

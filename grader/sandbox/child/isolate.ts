@@ -4,7 +4,7 @@
  */
 import ivm from 'isolated-vm';
 import type { ChildReply, JudgeRequest } from '../child-protocol.ts';
-import { converse } from './conversation.ts';
+import { driveRealm } from './drive-realm.ts';
 import { hostProgram } from './host-program.ts';
 import { programFile } from '../module-wrapper.ts';
 import type { Outcome } from '../outcome.ts';
@@ -63,7 +63,7 @@ export async function judgeInIsolate(
   try {
     const { entry, compiled } = await enterWith(isolate, script, request);
     if (compiled.kind === 'uncompilable') return compiled;
-    return await converse(
+    return await driveRealm(
       isolate,
       (command, module) => ask(isolate, entry, command, module, pulse),
       compiled.module,

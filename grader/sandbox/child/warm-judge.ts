@@ -8,7 +8,7 @@
  */
 import type ivm from 'isolated-vm';
 import type { ChildReply, WarmReply, WarmRequest } from '../child-protocol.ts';
-import { type Ask, converse } from './conversation.ts';
+import { type Ask, driveRealm } from './drive-realm.ts';
 import { compileProgram, enter, type Entry, type LoadedScript } from './isolate.ts';
 import type { Outcome } from '../outcome.ts';
 import type { RealmReply } from '../realm-protocol.ts';
@@ -84,7 +84,7 @@ async function judgeInOwnRealm(
     JSON.parse(
       entry.applySync(undefined, [JSON.stringify(command), submission?.derefInto()]) as unknown as string,
     ) as RealmReply;
-  const outcome = await converse(isolate, ask, realm, request, report);
+  const outcome = await driveRealm(isolate, ask, realm, request, report);
   for (const handle of [realm, compiled.module, takeIn, context]) handle.release();
   return outcome;
 }

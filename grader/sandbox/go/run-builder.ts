@@ -62,7 +62,7 @@ export async function runBuilder(order: Order, limits: Limits): Promise<Answer> 
     });
     const cpuSeconds = Math.ceil(limits.cpuMs / 1_000);
     const whole = { ...order, folder, limits: { cpuSeconds, memoryMib: limits.memoryMib, fileBytes } };
-    const answer = await converse(confined, JSON.stringify(whole), limits);
+    const answer = await askBuilder(confined, JSON.stringify(whole), limits);
     putOnBill(answer.cpuMs);
     return answer;
   } finally {
@@ -85,7 +85,7 @@ const lendToChild = (folder: string): Promise<void> =>
 /** The module, and a line of JSON that holds gofmt's text. */
 const answerBytesMax = 3 * fileBytes;
 
-async function converse(confined: Confined, order: string, { cpuMs, memoryMib, idleMs }: Limits): Promise<Answer> {
+async function askBuilder(confined: Confined, order: string, { cpuMs, memoryMib, idleMs }: Limits): Promise<Answer> {
   const { stdin, stdout, stderr } = confined.child;
   const lastWords = keepLastWords(stderr);
   const parts: Buffer[] = [];

@@ -22,7 +22,7 @@ const remarksOwner = 'verdict';
 const typedOnly = { dragAndDrop: false, dropIntoEditor: { enabled: false }, selectionClipboard: false };
 
 /** How long after the last keystroke the editor queries the language service. */
-const pauseMs = 300;
+const examineAfterMs = 300;
 
 /** Creates the editor in `container`, without changing the container's size. */
 export function mountEditor(container: HTMLElement, options: EditorOptions): EditorHandle {
@@ -49,7 +49,7 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
   };
   const examineSoon = () => {
     clearTimeout(pause);
-    pause = setTimeout(() => current.examine(), pauseMs);
+    pause = setTimeout(() => current.examine(), examineAfterMs);
   };
   let pause: ReturnType<typeof setTimeout> | undefined;
   /** True while `takeText` steps through intermediate texts, which must be neither shown nor saved. */

@@ -16,7 +16,7 @@ interface Line {
 }
 
 /** Connects the director to the world for one execution. It drops any message that the director does not allow. */
-export class Stage {
+export class PeerMessages {
   /** The messages sent so far, for replaying. */
   readonly said: ScriptedMessage[] = [];
   readonly #peers: RaftSchedule['peers'];

@@ -24,7 +24,7 @@ import { rulesByOccasion } from '../rules/occasions.ts';
 import type { End, Rule } from '../rules/rule.ts';
 import { stateWellFormed } from '../rules/state.ts';
 import type { RaftSchedule } from '../schedules/schedule.ts';
-import { Stage } from './peer-messages.ts';
+import { PeerMessages } from './peer-messages.ts';
 import { Triggers } from './triggers.ts';
 import { countTurn, logTurn } from './turn-log.ts';
 import { writtenOut } from '../schedules/written-out.ts';
@@ -71,7 +71,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
   #log!: Log;
   #schedule!: RaftSchedule;
   #books!: Books;
-  #stage!: Stage;
+  #peerMessages!: PeerMessages;
   #triggers!: Triggers;
   #saves!: Saves;
   #calm: Calm | null = null;
@@ -167,11 +167,11 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
   }
 
   scripted(flight: Flight<RaftMessage, RaftDisk>): void {
-    this.#stage.hear(flight, this.#entry());
+    this.#peerMessages.hear(flight, this.#entry());
   }
 
   moment(index: number): void {
-    this.#stage.moment(index, this.#entry());
+    this.#peerMessages.moment(index, this.#entry());
   }
 
   /** Returns which nodes the judge plays. */
@@ -185,7 +185,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     this.#happened = [];
     this.#books = new Books(world.ids, world.disks, scripted, this.#happened);
     if (schedule.comparesTimeouts) for (const node of this.#books.nodes) node.waits = [];
-    this.#stage = new Stage(schedule, this.#books, this.#world);
+    this.#peerMessages = new PeerMessages(schedule, this.#books, this.#world);
     this.#triggers = new Triggers(schedule.triggers);
     this.#saves = new Saves();
     this.#calm = liveness && new Calm(world, liveness, this.#books);
@@ -226,7 +226,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     if (happened !== this.#happened) throw new Error('The player has since played another schedule');
     const endedAt = this.#foundAtEnd ? this.#schedule.world.endAt : this.#world.now;
     const fates = this.#world.fates();
-    return writtenOut(this.#schedule, { fates, injected: this.#injected, said: this.#stage.said, endedAt });
+    return writtenOut(this.#schedule, { fates, injected: this.#injected, said: this.#peerMessages.said, endedAt });
   }
 
   /** Adds the execution so far to a crash. The last event of its trace is the one that did not finish. */

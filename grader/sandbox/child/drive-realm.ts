@@ -14,7 +14,7 @@ const progressPauseMs = 50;
 const slices = 40;
 
 /** Takes one submission from `open` to its outcome. Throws if the isolate is gone. */
-export async function converse<Submission>(
+export async function driveRealm<Submission>(
   isolate: { readonly isDisposed: boolean },
   ask: Ask<Submission>,
   module: Submission,
