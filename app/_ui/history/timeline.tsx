@@ -136,7 +136,7 @@ function Row({ item, gap, since, marked, onMark }: RowProps) {
             type="button"
             className="timeline-mark"
             aria-pressed={marked}
-            aria-label={`Mark ${item.title} for comparison`}
+            aria-label={`${marked ? 'Marked' : 'Mark'} ${item.title} for comparison`}
             aria-keyshortcuts="C"
             onClick={onMark}
           >
