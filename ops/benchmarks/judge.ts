@@ -87,6 +87,7 @@ const take = async (what: string, taken: Promise<Figure[]>) => {
 const ofKata = async (kata: MeasuredKata) => {
   await take(`${kata.slug}, solutions`, speed.measureSolutions(judge, kata));
   await take(`${kata.slug}, endurance`, speed.measureEndurance(judge, kata, values.thorough ? 200_000 : 10_000));
+  if (kata.slug === 'raft-election') await take('bare loop', speed.measureBareLoop(judge, kata));
   await take(`${kata.slug}, mutants`, measure.measureMutants(judge, kata, values.each === true));
   if (kata.slug === 'logical-clocks') await take('throughput', measure.measureThroughput(judge, kata, children));
 };

@@ -1,6 +1,10 @@
-/** How long correct solutions wait for their verdicts, and how many events the sandbox simulates per second. */
+/**
+ * How long verdicts of correct solutions take, and how many events a second are simulated: in the sandbox, and in a
+ * bare loop beside it.
+ */
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Judge } from '#grader/judge.ts';
+import { bareEventsPerSecond } from './bare-loop.ts';
 import { type Figure, median, worst, atLeast, atMost, figuresOf, type Row } from './figures.ts';
 import { grade } from './grade.ts';
 import type { MeasuredKata } from './katas.ts';
@@ -69,5 +73,23 @@ export async function measureEndurance(judge: Judge, kata: MeasuredKata, schedul
   return figuresOf(kata.slug, [
     [`correct solutions failed, five seeds × ${many}`, failed, `of ${speeds.length}`, atMost(0)],
     ...speedRows(kata, many, speeds),
+  ]);
+}
+
+/** Compares the judge's CPU time with that of the bare handlers, both after the JIT has warmed up. */
+export async function measureBareLoop(judge: Judge, kata: MeasuredKata): Promise<Figure[]> {
+  const bare: number[] = [];
+  const ratios: number[] = [];
+  for (const program of kata.solutions) {
+    bareEventsPerSecond(program, 20_000);
+    const alone = bareEventsPerSecond(program, 200_000);
+    const { byProcessor } = await timed(judge, kata, program, { seed: 1, schedules: 10_000 });
+    bare.push(alone);
+    if (byProcessor !== undefined) ratios.push(alone / byProcessor);
+  }
+  return figuresOf(kata.slug, [
+    ['same handlers in a bare loop, per CPU second, best solution', worst(bare), 'events/s'],
+    ['same handlers in a bare loop, per CPU second, median', median(bare), 'events/s'],
+    [`bare loop relative to the sandbox over ${inSchedules(10_000)}, median`, median(ratios), 'times'],
   ]);
 }
