@@ -25,7 +25,7 @@ export async function checkOut(name: string): Promise<EarlierJudge | undefined> 
   const commit = resolve(`${name}^{commit}`);
   if (!commit || !resolve(`${commit}:grader/judge.ts`)) return undefined;
   // Inside the project, so that both judges use the same installed packages.
-  const folder = folderUntilExit(join(root, '.bench-'));
+  const folder = folderUntilExit(join(root, '.checkout-'));
   const paths = ['contract', 'grader', 'content', 'package.json'].filter((path) => resolve(`${commit}:${path}`));
   unpack(commit, folder, paths);
   const { createJudge } = (await import(join(folder, 'grader/judge.ts'))) as { createJudge(options: object): Judge };
