@@ -34,7 +34,7 @@ const { title } = (await findRule('logical-clocks', brokenRule))!;
 const current = (page: Page) => page.getByRole('listitem').and(page.locator('[aria-current=step]'));
 
 execution(
-  'a learner steps through what broke, by keys, and a link opens the same moment',
+  'a learner steps through a counterexample by keyboard, and a link opens the same moment',
   async ({ signedIn: page, address }) => {
     await page.goto(`${address}?at=99`);
     await expect(page.getByRole('heading', { name: title })).toBeVisible();
@@ -168,7 +168,7 @@ test('the deadline submits the last words typed, although the viewer is open', a
   await expect(workbench.text).toContainText('// last words');
 });
 
-execution('an instructor fills the screen with it, without a keyboard', async ({ signedIn: page, address }) => {
+execution('an instructor shows an execution full screen without a keyboard', async ({ signedIn: page, address }) => {
   await page.goto(address);
   await page.getByRole('button', { name: 'View', exact: true }).click();
   await page.getByRole('button', { name: 'Full screen' }).click();
@@ -183,7 +183,7 @@ execution('an instructor fills the screen with it, without a keyboard', async ({
   await expect(page.getByRole('link', { name: 'Lamport and vector clocks' })).toBeVisible();
 });
 
-execution('every key leads through an election', async ({ signedIn: page, store }) => {
+execution('every shortcut works in an election’s viewer', async ({ signedIn: page, store }) => {
   await page.goto(await store(verdictShowing('raft-election', twoLeaders, twoLeadersCited), twoLeadersCited.rule));
   const picture = page.getByRole('region', { name: 'Counterexample', exact: true });
   await picture.getByRole('button', { name: /Crashes/ }).click();
