@@ -44,3 +44,6 @@ export async function withConnection<T>(
     signal?.removeEventListener('abort', cut);
   }
 }
+
+/** Throws as `connect` does if the database is unreachable. */
+export const requireDatabase = (databaseUrl: string): Promise<void> => withConnection(databaseUrl, async () => {});

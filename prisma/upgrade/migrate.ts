@@ -64,6 +64,3 @@ async function applyMigration(client: pg.Client, name: string): Promise<void> {
     throw new OperatorError(`migration ${name} failed: ${reasonOf(error)}.`);
   }
 }
-
-/** If the database is unreachable, throws an OperatorError that names neither user nor password. */
-export const requireDatabase = (databaseUrl: string): Promise<void> => withConnection(databaseUrl, async () => {});

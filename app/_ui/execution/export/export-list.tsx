@@ -9,6 +9,7 @@ import { pictureOf, pixelsOf } from './picture-file.ts';
 import { writeShiviz } from './shiviz.ts';
 import { storyText } from './story-text.ts';
 import type { Look } from './whole-drawing.tsx';
+import { fileName, saveFile } from './save-file.ts';
 
 export type ExportOutcome = 'Saved' | 'Copied' | 'Not saved' | 'Not copied';
 
@@ -61,30 +62,4 @@ export function ExportList({ execution, look, name, onDone }: Exported & { onDon
       ))}
     </ul>
   );
-}
-
-/** Downloads a file that the browser made. */
-export function saveFile(name: string, content: Blob | string, type = 'text/plain'): void {
-  // The charset stops editors from guessing another encoding.
-  const blob = typeof content === 'string' ? new Blob([content], { type: `${type};charset=utf-8` }) : content;
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(blob);
-  link.download = name;
-  link.click();
-  // Some browsers only begin to read after the click.
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-}
-
-const lengthMax = 100;
-
-/** Makes a file name that every system accepts from any `title`: "raft-election-single-leader-per-term.svg". */
-export function fileName(title: string, ending: string): string {
-  const words = title
-    .normalize('NFKD')
-    .toLowerCase()
-    .replace(/\p{M}/gu, '')
-    .replace(/[^a-z0-9]+/g, '-')
-    .slice(0, lengthMax)
-    .replace(/^-|-$/g, '');
-  return `${words || 'execution'}.${ending}`;
 }
