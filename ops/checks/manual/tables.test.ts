@@ -68,7 +68,7 @@ test('the manual states the limits that the judge enforces', () => {
 
 test('the manual states the quotas and the grace period that the site enforces', () => {
   expect(Object.values(pairsOf('docs/capacity.md', 'Disk space'))).toEqual([
-    kib(sourceLimitBytes),
+    "[the judge's](judge.md#limits)",
     kib(draftLimitBytes),
     `${keptPerMinute} per minute`,
     `${mib(dailyBytes / 2 ** 20)} per day`,
