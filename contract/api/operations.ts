@@ -109,10 +109,6 @@ export type OperationName = keyof typeof operations;
 /** The only path that needs no token. */
 export const descriptionPath = `${apiRoot}/openapi.json`;
 
-/** An operation's key in contract/access/addresses.ts. */
-export const addressOfOperation = ({ method, path }: Operation): string =>
-  `${method} ${apiRoot}${path.replaceAll(/\{(\w+)\}/g, '[$1]')}`;
-
 /** The operations at a URL's path, one per method, each with the path's unparsed parameters. */
 export const operationsAt = (pathname: string) =>
   Object.entries<Operation>(operations).flatMap(([name, operation]) => {

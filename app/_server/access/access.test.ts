@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { addresses } from '#contract/access/addresses.ts';
 import { serverActions } from '#contract/access/server-actions.ts';
 import { apiRoot } from '#contract/api/errors.ts';
-import { addressOfOperation, descriptionPath, operations } from '#contract/api/operations.ts';
+import { descriptionPath, operations, type Operation } from '#contract/api/operations.ts';
 import { hotRoutes } from '../hot/routes.ts';
 
 const app = join(import.meta.dirname, '../..');
@@ -18,6 +18,10 @@ async function exportsOf(file: string): Promise<string[]> {
   const { code } = await transform(readFileSync(join(app, file), 'utf8'), { loader: 'ts' });
   return parse(code)[1].flatMap((one) => ('name' in one ? [one.name] : []));
 }
+
+/** An operation's key in contract/access/addresses.ts. */
+const addressOfOperation = ({ method, path }: Operation): string =>
+  `${method} ${apiRoot}${path.replaceAll(/\{(\w+)\}/g, '[$1]')}`;
 
 /** A file's URL path. Route groups do not appear in it, and files in private folders have none. */
 function addressOf(file: string): string | null {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fileName } from './export-list.tsx';
+import { fileName } from './save-file.ts';
 
 it.each([
   ['raft-election single-leader-per-term', 'raft-election-single-leader-per-term.svg'],

@@ -9,6 +9,9 @@ import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { program } from '#content/katas/idempotent-payments/levels/program.ts';
 import { table } from '#content/katas/idempotent-payments/world/table.ts';
+import onTable from '#content/katas/idempotent-payments/suite/index.ts';
+import onDynamo from '#content/katas/payments-on-dynamodb/suite/index.ts';
+import onRedis from '#content/katas/payments-on-redis/suite/index.ts';
 import { playerOf } from '#content/levels/testing/games.ts';
 import { mutantsOf } from '#content/testing/mutants.ts';
 import { playSchedule } from '../play/play.ts';
@@ -16,11 +19,17 @@ import { asData, at0, request, type Schedule } from '../schedule.ts';
 import { traceOf } from '../trace/trace.ts';
 import { atTheStart, expectSound, steers, walk } from './testing/games.ts';
 
+const suites: Record<string, KitSuite> = {
+  'idempotent-payments': onTable,
+  'payments-on-redis': onRedis,
+  'payments-on-dynamodb': onDynamo,
+};
+
 const at = (counterexample: Counterexample, step: number) =>
   ({ kind: 'counterexample', counterexample, step }) as const;
 
 describe.each(Object.entries(steers))('%s', async (slug, steer) => {
-  const { default: suite } = (await import(`../../../../katas/${slug}/suite/index.ts`)) as { default: KitSuite };
+  const suite = suites[slug]!;
   const all = await mutantsOf(slug);
   const few = all.filter(({ leads }) => leads).slice(1, 2);
 

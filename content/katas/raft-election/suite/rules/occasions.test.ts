@@ -18,8 +18,8 @@ import { seededCluster, seededNode } from '../schedules/seeded.ts';
 import * as answers from './answers.ts';
 import * as elections from './elections.ts';
 import * as leaders from './leaders.ts';
-import { everyOccasion } from './occasions.ts';
-import type { Rule } from './rule.ts';
+import { bits } from './occasions.ts';
+import type { Occasion, Rule } from './rule.ts';
 import * as roles from './roles.ts';
 import * as state from './state.ts';
 import * as terms from './terms.ts';
@@ -29,6 +29,8 @@ import * as votes from './votes.ts';
 const rules: Rule[] = [leaders, votes, majorities, terms, elections, answers, roles, state].flatMap((module) =>
   Object.values(module),
 );
+/** A rule that names all of these sees every turn that has any occasion. */
+const everyOccasion = Object.keys(bits) as readonly Occasion[];
 const shownEverything = rules.map((rule) => ({ ...rule, on: everyOccasion }));
 
 const mutants = (await mutantsOf('raft-election')).filter((_, index) => index % byDepth(12, 4) === 0);

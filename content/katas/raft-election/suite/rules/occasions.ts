@@ -4,7 +4,7 @@ import type { Turn } from '../books/book-entries.ts';
 import type { MessageType } from '../../world/protocol.ts';
 import type { Occasion, Rule } from './rule.ts';
 
-const bits: Record<Occasion, number> = {
+export const bits: Record<Occasion, number> = {
   'request-vote-received': 1 << 0,
   'vote-reply-received': 1 << 1,
   'append-entries-received': 1 << 2,
@@ -25,9 +25,6 @@ const bits: Record<Occasion, number> = {
   leading: 1 << 17,
   overdue: 1 << 18,
 };
-
-/** A rule that names all of these sees every turn that has any occasion. */
-export const everyOccasion = Object.keys(bits) as readonly Occasion[];
 
 /** Returns a function that lists the rules that a turn may have broken, in their given order. */
 export function rulesByOccasion(rules: readonly Rule[]): (turn: Turn) => readonly Rule[] {
