@@ -63,7 +63,7 @@ it('changing an email needs the password', async () => {
   expect(await database().account.count({ where: { email: lin.email } })).toBe(1);
 });
 
-it('a taken email gets one refusal whether or not its account is removed, and tries are limited', async () => {
+it('an email change refuses a taken address, even a removed account’s, and limits tries', async () => {
   const [lin, other, removed] = [await withPassword(), await someActor(), await someActor()];
   await database().account.update({ where: { id: removed.id }, data: { removedAt: new Date() } });
   const answers = [await send(lin, other.email), await send(lin, removed.email)];

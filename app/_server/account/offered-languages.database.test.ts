@@ -41,7 +41,7 @@ it('pages offer Go only once a worker has it', async () => {
   expect(await offered()).toEqual([true, true, true]);
 });
 
-it('no clock starts in Go while it is not offered', async () => {
+it('a learner cannot start a timed attempt in Go while it is not offered', async () => {
   const actor = await someActor();
   const form = new FormData();
   for (const [name, value] of Object.entries({ kata, mode: 'timed', language: 'go' })) form.set(name, value);

@@ -29,7 +29,7 @@ async function listHeardCohorts(accountId: string, kata: string) {
   return heard;
 }
 
-it('an open attempt hears when a notice is posted, changed or removed, even from memory', async () => {
+it('a notice and its changes reach an open attempt, even a from-memory one', async () => {
   const [own, other] = [await someClass(), await someClass('Evening')];
   const learner = await own.admit();
   await listening();
@@ -46,7 +46,7 @@ it('an open attempt hears when a notice is posted, changed or removed, even from
   await stream.close();
 });
 
-it('an announcement reaches a whole class without a read, and agrees with the next read', async () => {
+it('an announcement reaches a whole class without querying their attempts', async () => {
   const { admit, post, note } = await someClass();
   const learners = await Promise.all(Array.from({ length: 20 }, () => admit()));
   await listening();
@@ -116,7 +116,7 @@ it('the site logs each announcement once, and refuses any in an archived cohort'
   ]);
 });
 
-it('a notice is one paragraph, and the longest fits into a notification', async () => {
+it('a notice is one paragraph, and the longest allowed can be posted', async () => {
   const { post } = await someClass();
   expect(noticeTextSchema.parse('Room 4.\r\n\r\n  Bring\0 a pen.')).toBe('Room 4. Bring a pen.');
   expect(noticeTextSchema.safeParse('字'.repeat(noticeLengthMax + 1)).success).toBe(false);

@@ -32,7 +32,7 @@ it('an API submission opens a practice attempt, queues the code and keeps its ev
   expect(await queuedJobs(body.id)).toHaveLength(1);
 });
 
-it('an API submission leaves the editor’s draft and language, and ending practice submits that draft', async () => {
+it('an API submission does not change the editor’s draft or language', async () => {
   const { actor, submit } = await someLearner();
   const { id } = await started(actor, 'practice');
   await saved(actor, id, startedAt);
@@ -52,7 +52,7 @@ it('ending practice does not resubmit a draft that the API has submitted', async
 });
 
 it.each(['timed', 'from-memory'])(
-  'an API submission is refused during a %s attempt at that kata, and is never its overtime',
+  'the API refuses a submission during a %s attempt, and counts it as practice afterwards',
   async (mode) => {
     const { actor, submit, ask, count } = await someLearner();
     const { id } = await started(actor, mode);
@@ -104,7 +104,7 @@ it('the API submits once per key, even if requests overlap or a timed attempt ha
   expect([(await other.submit(keyed)).said, await other.count()]).toEqual(['202', 1]);
 });
 
-it('the API refuses what a page would refuse', async () => {
+it('the API refuses an invalid, oversized or over-quota submission', async () => {
   const { actor, submit, count } = await someLearner();
   for (const [over, said] of [
     [{ kata: 'raft' }, '404 not-found'],

@@ -83,7 +83,7 @@ it('the API shows a learner’s work only to their instructor’s read token, an
   for (const path of [one, list]) expect(await reading.said(path)).toBe('404 not-found');
 });
 
-it('the API hides old work and the other rules during an attempt from memory', async () => {
+it('the API hides old work and unbroken rules during a from-memory attempt', async () => {
   const actor = await someActor();
   const old = await submitted(actor, startedAt);
   await started(actor, 'from-memory', new Date());

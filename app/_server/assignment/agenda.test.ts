@@ -28,7 +28,7 @@ function see(courses: OwnCourse[], work: WorkItem[] = [], nowMs = daysOn(0)) {
   return { ...course, requirements, katas, step: nextBestStep(requirements, katas), date: course.dates[raft]?.kind };
 }
 
-test('a cohort whose instructor changed nothing asks what the standard asks', () => {
+test('a cohort with default settings requires the completion standard', () => {
   for (const work of [[], [pass], done])
     expect(see([someCourse()], work)).toMatchObject({
       ...{ tailored: false, scores: [], date: undefined },
@@ -72,7 +72,7 @@ describe('the next step', () => {
 });
 
 describe('a due date', () => {
-  test('a due date stays until the sentence is in, but only in a course with points', () => {
+  test('a due date also covers the explanation, but only in a course with points', () => {
     const [plain, scored] = [1, 20].map((points) => [someCourse({ [raft]: { due: wall(1), points } })]);
     expect([see(plain!).date, see(plain!, [pass]).date]).toEqual(['due', undefined]);
     expect([see(scored!, [pass]).date, see(scored!, [pass, sentence]).date]).toEqual(['due', undefined]);

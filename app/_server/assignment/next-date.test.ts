@@ -56,7 +56,7 @@ describe('a kata’s next date', () => {
     expect(answers).toEqual(['opens 10 Spring', 'due 30 Evening', 'late 30 Evening']);
   });
 
-  it('work that another cohort still expects comes before past lateness', () => {
+  it('a learner sees one cohort’s coming due date rather than their lateness in another', () => {
     const done = { ...dates(null, 10), owed: false, lateness: 'late' } as const;
     const excused = { ...dates(null, 5, 'Evening'), lateness: 'excused' } as const;
     expect(told(20, done, dates(null, 30, 'Evening'))).toBe('due 30 Evening');

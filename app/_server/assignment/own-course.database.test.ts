@@ -54,7 +54,7 @@ it.each([
   ['EST', 'America/New_York', '2027-06-16T03:59Z'],
   ['bst', 'Europe/London', '2027-06-15T22:59Z'],
   ['Mars/Olympus', 'UTC', '2027-06-15T23:59Z'],
-])('a cohort that holds the zone %s opens, and counts in %s', async (timeZone, zone, instant) => {
+])('a cohort stored with the time zone %s reads its dates in %s', async (timeZone, zone, instant) => {
   const [learner, instructor] = [await someActor(), await someActor()];
   const members = [
     { accountId: learner.id, role: 'learner' as const },

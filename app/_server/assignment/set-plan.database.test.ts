@@ -145,7 +145,7 @@ describe('the form', () => {
     expect(await save(unticked('language', 'typescript', 'javascript'), seen)).toMatch(/^Someone else.*etcd needs/);
   });
 
-  it('the released form still works: a date sets a variant, and nothing else changes', async () => {
+  it('an older version’s course form sets a variant by its date, and changes nothing else', async () => {
     const { post, save, saved } = await someForm();
     await save({ [`points:${raft}`]: '25', ...unticked('set', 'logical-clocks'), ...unticked('language', 'python') });
     const before = await saved();

@@ -47,7 +47,7 @@ describe('a submission', () => {
     }
   });
 
-  it('a submission joins an expired attempt, but never a timed one that its page does not know', async () => {
+  it('a submission from an expired attempt’s page is refused once a new timed attempt starts', async () => {
     const actor = await someActor();
     const { id } = await started(actor, 'timed');
     await database().attempt.update({ where: { id }, data: { endedAt: deadlineAt, end: 'expired' } });

@@ -57,13 +57,13 @@ describe('giving up', () => {
     expect(await endOf(attempt)).toBe('abandoned');
   });
 
-  it('giving up ends practice at any time, because practice keeps its pass', async () => {
+  it('a learner can give up practice even after a pass', async () => {
     const { actor, attempt, submission } = await waiting(raft, 'practice');
     await judge(submission, 'passed');
     expect(await ended(actor, attempt, 'abandoned')).toMatchObject({ kind: 'ended' });
   });
 
-  it('giving up changes nothing in overtime, and nor does starting again', async () => {
+  it('an expired attempt keeps its pass if the learner gives up or starts again', async () => {
     const { actor, attempt, submission } = await waiting();
     await judge(submission, 'passed');
     await database().attempt.update({ where: { id: attempt }, data: { endedAt: second(30), end: 'expired' } });
@@ -106,7 +106,7 @@ it('a pass stands although the draft that Finish submits fails', async () => {
   expect(await met(actor)).toBe(1);
 });
 
-it('an attempt that a released version gave up after its pass stays given up', async () => {
+it('an attempt given up after a pass, as older versions allowed, stays given up', async () => {
   const { actor, attempt, submission } = await waiting();
   await judge(submission, 'passed');
   await database().attempt.update({ where: { id: attempt }, data: { endedAt: second(30), end: 'abandoned' } });

@@ -26,7 +26,7 @@ describe('extra minutes', () => {
     expect((await selectOptionalSubmission(actor, late.id))?.attempt.inTime).toBe(true);
   });
 
-  it('an instructor in the learner’s open cohort can grant minutes, and a classmate cannot', async () => {
+  it('an instructor of the learner’s open cohort can grant minutes, and the learner cannot', async () => {
     const [actor, instructor] = [await someActor(), await someActor()];
     const { id: attempt } = await started(actor, 'timed');
     const granting = () => withClock(startedAt, () => grant(instructor, { attempt, minutes: 5 }));

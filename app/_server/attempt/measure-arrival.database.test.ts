@@ -55,7 +55,7 @@ it('typed code counts as typed across merged saves, and after ten minutes offlin
   expect(await percentOf(await submitted(offline, at(620), { source: solution, unsavedMs: 600_000 }))).toBe(0);
 });
 
-it('practice continues from earlier work, and a timed attempt starts afresh', async () => {
+it('earlier work counts as pasted in a timed attempt, but not in practice', async () => {
   const actor = await someActor();
   await submitted(actor, at(0), { source: solution, unsavedMs: 600_000 });
   await database().attempt.updateMany({ where: { accountId: actor.id }, data: { endedAt: at(1), end: 'handed_in' } });

@@ -21,7 +21,7 @@ async function givenUp(): Promise<{ actor: Actor; attempt: string }> {
   return { actor, attempt: id };
 }
 
-it('a text that arrived although its answer was lost is found in any attempt of the kata', async () => {
+it('a browser’s unsaved copy counts as saved if any attempt at the kata holds its text', async () => {
   const { actor, attempt } = await givenUp();
   expect(await askAboutCopy(actor, { attempt, source: 'saved', prose: argument })).toEqual({ kind: 'held' });
   const next = await someAttempt(database(), actor.id);
@@ -30,7 +30,7 @@ it('a text that arrived although its answer was lost is found in any attempt of 
   expect(await askAboutCopy(actor, { attempt, source: 'submitted', prose: null })).toEqual({ kind: 'held' });
 });
 
-it('a text that never arrived comes with its attempt’s final draft', async () => {
+it('the site reports a copy that it never received, and returns the attempt’s last draft', async () => {
   const { actor, attempt } = await givenUp();
   const last = { source: 'saved', prose: argument };
   for (const missing of [

@@ -9,7 +9,7 @@ import { appointInstructor, joinCohort } from '../cohort/members.ts';
 
 withServerDatabase();
 
-it('the first steps lead an operator to their first learner, and a cohort to its first day', async () => {
+it('the first-steps checklists follow the set-up of an installation and a cohort', async () => {
   const [operator, colleague, learner] = [await someActor(true), await someActor(), await someActor()];
   const steps = () => selectInstallationSteps(operator);
   expect(await steps()).toMatchObject({ cohort: null, hasInstructors: false, reports: 0, isOpen: false });

@@ -14,7 +14,7 @@ import { selectOptionalPulse } from './pulse.ts';
 
 withServerDatabase();
 
-it('a cohort’s pulse changes with everything that its page shows, and with nothing else', async () => {
+it('a cohort’s page refreshes for new members, attempts and verdicts, but not for unshared work', async () => {
   const [operator, learner, stranger] = [await someActor(true), await someActor(), await someActor()];
   const made = await makeCohort(operator, 'Spring');
   if (made.kind === 'refused') throw new Error(made.message);
@@ -61,7 +61,7 @@ it('a cohort’s pulse changes with everything that its page shows, and with not
   expect(await pulse()).toBe('archived');
 });
 
-it('an open cohort page reads nothing for a draft, but hears of a new attempt', async () => {
+it('a cohort’s page does not refresh for a saved draft, but does for a new attempt', async () => {
   const [operator, learner] = [await someActor(true), await someActor()];
   const made = await makeCohort(operator, 'Autumn');
   if (made.kind === 'refused') throw new Error(made.message);

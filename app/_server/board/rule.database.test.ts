@@ -118,7 +118,7 @@ it('a rule’s page agrees with a count of the single submissions', async () => 
   expect(medianOf(breakers.filter(({ mended }) => mended).map(({ tries }) => tries))).not.toBeNull();
 });
 
-it('a rule’s page and the board agree that a rule is not fixed if a verdict had no room for it', async () => {
+it('a rule does not count as fixed by a verdict whose list of violations is full', async () => {
   const full = failed(...['a', 'b', 'c', 'd', 'e'].map((name) => violation(name, 3)));
   const learner = await learns([failed(violation('one-event-per-tick', 3)), full]);
   const found = (await asked(instructor, 'one-event-per-tick'))!;
@@ -128,14 +128,14 @@ it('a rule’s page and the board agree that a rule is not fixed if a verdict ha
   expect(rules.find((one) => one.rule === 'one-event-per-tick')).toMatchObject({ learners: 1, still: 1 });
 });
 
-it('a rule’s page shows a class a short story rather than a single dot', async () => {
+it('a rule’s page prefers a short counterexample to a long or one-event one', async () => {
   const tries = [1, 1, 1, 40, 3].map((events) => failed(violation('stamps-never-change', events)));
   await learns(tries);
   const found = (await asked(instructor, 'stamps-never-change'))!;
   expect((await selectOptionalClearest(found))!.message).toBe('3 events break it.');
 });
 
-it('a rule’s page shows no code if a rule is about the code itself', async () => {
+it('a rule’s page shows no counterexample for a violation without an execution', async () => {
   await learns([failed(violation('stamps-well-formed', 1, []))]);
   const found = (await asked(instructor, 'stamps-well-formed'))!;
   expect(await selectOptionalClearest(found)).toBeNull();

@@ -134,7 +134,7 @@ describe('work that a learner assessed before joining', () => {
     expect((await readRecord(await issue(learner))).by).toEqual(Array(6).fill('Somebody'));
   });
 
-  it('self-assessed work gives the learner two counts, until they leave or the cohort is archived', async () => {
+  it('a self-assessed learner has a separate cohort standing until they leave or it is archived', async () => {
     const { cohort, learner } = await joinedComplete();
     expect(await selectProgress(learner)).toMatchObject({
       standing: { met: 5 },
@@ -234,7 +234,7 @@ it('a member gains nothing by leaving, assessing their own sentence and rejoinin
   expect(await differs()).toBe(false);
 });
 
-it('a practice analysis promises no count, and its self-assessment warns the reviewer of the next one', async () => {
+it('a reviewer learns that the writer saw the key when self-assessing a practice analysis', async () => {
   const { cohort, learner, analyses } = await joinedComplete();
   const [roblox, github] = analyses as [string, string];
   const { attemptId, incident } = await database().writing.findUniqueOrThrow({ where: { id: github } });

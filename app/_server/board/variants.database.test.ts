@@ -84,7 +84,7 @@ test('a learner sees that a variant is late, even after a pass counts', async ()
   expect(await Promise.all(dates)).toEqual(['submitted-late', 'late', 'late']);
 });
 
-test('the exports hold the variants, after every released column', async () => {
+test('the exports include the variants, whose columns come last in the matrix', async () => {
   const read = async (file: string) => {
     const text = await new Response((await selectOptionalExport(instructor, cohort, file))!.body).text();
     return Papa.parse<Record<string, string>>(text, { header: true, skipEmptyLines: true });

@@ -37,7 +37,7 @@ async function earlierMember(): Promise<Class> {
   return { id, code: joinCode, instructor, learner };
 }
 
-it('an earlier member is asked to share, and shows nothing more until they agree', async () => {
+it('a member who joined before sharing existed is asked, and shares nothing until they agree', async () => {
   const { id, instructor, learner } = await earlierMember();
   expect(await selectOptionalQuestion(learner)).toEqual({ id, name: 'Autumn' });
   expect(await listPlaces(learner)).toMatchObject([
@@ -81,7 +81,7 @@ it('rejoining counts as agreement, because the join page lists what is shared', 
   expect(await seesWorkOf(instructor, learner.id)).toBe(false);
 });
 
-it('a learner who has left learns what their instructors still see', async () => {
+it('a learner’s list of cohorts keeps one that they left after submitting a text', async () => {
   const { id, learner } = await earlierMember();
   const sentence = 'A leader needs a majority, majorities share a node, and no node votes twice in a term.';
   expect(await receiveExplanation(learner, { kata: 'raft-election', sentence })).toMatchObject({ kind: 'accepted' });

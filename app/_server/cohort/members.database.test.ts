@@ -57,7 +57,7 @@ describe('an instructor', () => {
     expect(both.map(({ kind }) => kind).toSorted()).toEqual(['done', 'refused']);
   });
 
-  it('a dismissed learner keeps their work, and needs a valid code to return', async () => {
+  it('a dismissed learner needs the current join code to return', async () => {
     const { id, instructor, learner } = await someClass();
     const code = await joinCodeOf(id);
     expect(await dismissMember(instructor, id, learner.id)).toEqual(done);

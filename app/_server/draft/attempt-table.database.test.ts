@@ -188,7 +188,7 @@ describe('the first draft outside an attempt', () => {
     expect(await listDrafts(actor, attempt.id)).toEqual([]);
   });
 
-  it('a practice draft needs an open kata', async () => {
+  it('the site refuses a practice draft for an unknown kata', async () => {
     const actor = await someActor();
     expect(await saveDraft(actor, { kata: '../..' }, content('x'))).toMatchObject({ because: 'unknown' });
     expect(await database().attempt.count({ where: { accountId: actor.id } })).toBe(0);
@@ -236,7 +236,7 @@ describe('the draft route', () => {
     },
   );
 
-  it('prose with a key named __proto__ changes nothing but itself', async () => {
+  it('a draft with a key named __proto__ does not pollute Object.prototype', async () => {
     const { actor, attempt } = await learnerWith();
     const body = JSON.stringify(content('x')).replace(/}$/, ',"prose":{"__proto__":"polluted","argument":"a"}}');
     expect([200, 400]).toContain((await put(actor, attempt.id, body)).status);

@@ -11,7 +11,7 @@ it.each([
   [200, 5000],
   [400, 10_000],
   [4000, 10_000],
-])('the site asks %i writers to wait %s ms', (writers, ms) => {
+])('with %i learners typing, the pause between saves is %s ms', (writers, ms) => {
   expect(paceMs(writers, deadlineAt, before(600))).toBe(ms);
   expect(paceMs(writers, null, before(0))).toBe(ms);
 });
@@ -23,7 +23,7 @@ it.each([
   [1, undefined],
   [-3, undefined],
   [-4, 10_000],
-])('a wait that starts %i s before the deadline stays out of the last minute and the grace', (seconds, ms) => {
+])('a pause between saves, %i s before the deadline, avoids the last minute and the grace period', (seconds, ms) => {
   expect(paceMs(4000, deadlineAt, before(seconds))).toBe(ms);
 });
 

@@ -170,7 +170,7 @@ describe('the very next save', () => {
     expect((await history()).map(({ tab }) => tab)).toEqual([otherTab, tab]);
   });
 
-  it('a quick save cannot write to another learner’s attempt, even if its head is remembered', async () => {
+  it('a quick save cannot write to another learner’s attempt, even a cached one', async () => {
     const [{ id, put, history }, stranger] = [await begin(), await begin()];
     await put(1, draftOf(0, 'mine'));
     const request = new Request('http://dojo.test/', { method: 'PUT', headers, body: JSON.stringify(draftOf(1, 'x')) });

@@ -66,7 +66,7 @@ it('an opening editor gets the newest work in every language, and the attempt’
   expect(await askNewest(await someActor(), attempt)).toBe(404);
 });
 
-it('before the first save there is no draft, only the work that practice continues from', async () => {
+it('an attempt has no draft before its first save', async () => {
   const actor = await someActor();
   const { id } = await someAttempt(database(), actor.id, {});
   expect(await askNewest(actor, id)).toMatchObject({ draft: null, attempt: { draft: null } });

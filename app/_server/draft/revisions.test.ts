@@ -24,16 +24,16 @@ describe('continued typing', () => {
 describe('a minute that is full of revisions', () => {
   const full: Surroundings = { ...surroundings, fullSince: at(5) };
 
-  it('a revision replaces the last one in a full minute, regardless of tab, language, size and pasting', () => {
+  it('at the limit per minute, a revision replaces the last one even from another tab', () => {
     const over = [{ tab: 'b' }, { language: 'javascript' }, { bytes: 1 }, { atOnce: true }];
     for (const one of over) expect(replaces(saved(12, one), saved(10), full)).toBe(true);
     expect(replaces(saved(64.999, { tab: 'b' }), saved(10), full)).toBe(true);
     expect(replaces(saved(65, { tab: 'b' }), saved(10), full)).toBe(false);
   });
-  it('a full minute still keeps the draft that the deadline submits', () => {
+  it('the limit on revisions per minute spares the draft that the deadline submits', () => {
     expect(replaces(saved(11.001), saved(11), { ...full, deadlineAt: at(8) })).toBe(false);
   });
-  it('a full minute still tells a paste from typing', () => {
+  it('a paste still counts as one when its revision is merged with typing', () => {
     const [paste, typed] = [saved(10, { atOnce: true, unsavedMs: 800 }), saved(12, { unsavedMs: 50_000 })];
     expect(mergedUnsavedMs(typed, paste)).toBe(800);
     expect(mergedUnsavedMs(paste, typed)).toBe(800);
@@ -62,7 +62,7 @@ describe('revisions that stay apart', () => {
     expect(replaces(saved(11), saved(9), { ...surroundings, deadlineAt })).toBe(true);
     expect(replaces(saved(14), saved(12), { ...surroundings, deadlineAt })).toBe(true);
   });
-  it('two revisions are both kept if either arrived at once, so that a paste stands by itself', () => {
+  it('two revisions are both kept if either looks pasted', () => {
     expect(replaces(saved(12, { atOnce: true }), saved(10), surroundings)).toBe(false);
     expect(replaces(saved(12), saved(10, { atOnce: true }), surroundings)).toBe(false);
   });

@@ -65,7 +65,7 @@ test('a removed account needs no request, and of two operators only one erases i
   expect(await readLedger(order.ledger)).toEqual([person.id]);
 });
 
-test('an erasure gives way to a writer who locks in the other order, and a late verdict brings nothing back', async () => {
+test('an erasure survives a deadlock, and a late verdict brings nothing back', async () => {
   const person = await someActor();
   const { id, attempt } = await submitted(person, startedAt);
   const store = createJobStore(database(), attempt);

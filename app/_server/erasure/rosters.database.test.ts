@@ -33,7 +33,7 @@ test.each([
   ['removed', [removeInvitation]],
   ['replaced, then removed', [replaceLink, removeInvitation]],
   ['corrected, then removed', [readdress, removeInvitation]],
-])('the log loses the address of an entry that was %s', async (_, changes) => {
+])('erasure clears the log of the address of a roster entry that was %s', async (_, changes) => {
   const [{ by, entry, stored }, learner] = [await someRoster('Zofia', 'zofia@uni.test'), await someActor()];
   const { id, code } = await entry();
   await joinInvited(code, learner);
@@ -67,7 +67,7 @@ test('erasure removes a roster entry that was corrected to the person’s addres
 });
 
 test.each(['borrowed', 'mistyped'])(
-  'erasing again after a restore follows no %s address to another roster',
+  'erasing again after a restore spares another roster’s entry with a %s address',
   async (how) => {
     const [first, second] = [await someRoster('Cy', 'cy@uni.test'), await someRoster('Cy', 'cy@uni.test')];
     const [learner, { id, code }] = [await someActor(), await first.entry()];
@@ -78,7 +78,7 @@ test.each(['borrowed', 'mistyped'])(
   },
 );
 
-test('erasure follows no address that the person once typed and never confirmed', async () => {
+test('erasure spares a roster entry whose address the person typed but never confirmed', async () => {
   const [{ entry }, squatter, at] = [await someRoster('Di', 'di@uni.test'), await someActor(), new Date()];
   await database().mail.create({
     data: { kind: 'confirmation', email: 'di@uni.test', accountId: squatter.id, createdAt: at, dueAt: at },

@@ -120,7 +120,7 @@ test('a fresh backup holds nothing of an erased learner or instructor, and a cla
     expect(next.minutesGranted).toMatchObject([{ minutes: 5, by: erasedName }]);
   }));
 
-test('a namesake keeps their name in a record, and another account keeps the roster entry that it accepted', async () => {
+test('erasure spares a namesake in a record, and a roster entry that another account accepted', async () => {
   const { cohortId, instructor, member, invite } = await someTerm();
   const [learner, namesake] = [await member('Learner'), await member(instructor.name, { role: 'instructor' })];
   for (const reviewer of [instructor, namesake]) await explain(learner, '2020-10-02', reviewer);

@@ -61,7 +61,7 @@ describe('a spreadsheet', () => {
   });
 });
 
-it('a program reads the same values as JSON, names untouched', async () => {
+it('a JSON export keeps names and values unchanged', async () => {
   const text = await textOf('json', [
     ['=1+1', -5],
     ['Zoë', null],

@@ -41,7 +41,7 @@ test('a review decides the points, but not when the work was submitted', () => {
   expect(gradeFor([...work, { ...sentence, review: accepted }])).toMatchObject({ ...submitted, points: 30 });
 });
 
-test('a missing sentence makes nobody late until an instructor sets points', () => {
+test('a missing explanation makes nobody late until an instructor sets points', () => {
   expect(gradeFor(work, usualTerms.points)).toMatchObject({ state: 'no-sentence', points: 0, lateness: 'not-late' });
 });
 

@@ -67,7 +67,7 @@ describe('Canvas', () => {
 });
 
 describe('Moodle', () => {
-  test('Moodle finds no empty identifier, with which it would grade the person in the row above', () => {
+  test('Moodle gets the email in place of a missing student ID', () => {
     expect(tableOf(moodleCsv)).toEqual([
       ['Email address', 'ID number', raft, etcd],
       [zoe.email, '0012345', '20', '5'],

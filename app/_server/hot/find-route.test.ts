@@ -5,7 +5,7 @@ import { findRoute } from './find-route.ts';
 import { askRoute } from './testing/ask-route.ts';
 
 test.each(['/api/health', '/api/%68ealth', '/api/drafts/a%2Fb', '/api/drafts/leisure', '/api/drafts/leisure/a/b'])(
-  '%s is a hot route',
+  '%s is answered without Next',
   (path) => expect(findRoute(path)).not.toBeNull(),
 );
 
@@ -33,7 +33,7 @@ test('another machine reads no metrics without a token', async () => {
   expect((await askRoute('/metrics', { headers: { [fromThisMachineHeader]: '0' } })).status).toBe(403);
 });
 
-test('Node loads the hot routes as they are, and nothing of Next with them', () => {
+test('plain Node loads the hot routes without loading Next', () => {
   const program = `
     (await import('node:module')).registerHooks({
       resolve: (name, context, next) => (/^next($|[/])/.test(name) && console.log(context.parentURL), next(name, context)),

@@ -51,7 +51,7 @@ test('a cookie is decrypted once, and still expires', async () => {
   expect(await visit(cookie)).toEqual({ session: null, set: null });
 });
 
-test('a remembered cookie opens nothing once its session has ended, and is not renewed', async () => {
+test('a cached cookie gives a 401 once its session has ended, and is not renewed', async () => {
   const { accountId, cookie } = await signIn();
   const list = () => askRoute('/api/katas/logical-clocks/submissions', { headers: { cookie } });
   expect((await list()).status).toBe(200);

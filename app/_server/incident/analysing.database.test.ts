@@ -68,7 +68,7 @@ it('a quotation is checked against the text, and not checked if there is only a 
   expect(await quotedIn(instructor, writing!)).toEqual({ state: 'not-checked', report: fields.url });
 });
 
-it('a withdrawn incident takes no new attempts, but an open one counts until it is unticked', async () => {
+it('a withdrawn incident takes no new attempts, but earns points until it is unticked', async () => {
   const { learner, cohort, instructor, id, slug } = await setUp();
   const [github, ...others] = incidents.map((incident) => incident.slug);
   const attempt = await drafted(learner, slug);

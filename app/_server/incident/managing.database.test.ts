@@ -49,7 +49,7 @@ it('a new incident joins the ticked ones, and a colleagueâ€™s older page doesnâ€
   expect(await storedOf(cohort)).toEqual([early.slug, late.slug, second]);
 });
 
-it('another try after a lost answer adds no second incident', async () => {
+it('adding the same incident twice creates only one', async () => {
   const place = await someCohort();
   const [one, again] = await Promise.all([added(place), added(place)]);
   expect(again).toEqual(one);

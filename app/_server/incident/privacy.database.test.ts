@@ -169,7 +169,7 @@ it.each(['has left', 'was in an archived cohort'])('a learner who %s keeps only 
   for (const secret of Object.values(fields)) expect(JSON.stringify(found)).not.toContain(secret);
 });
 
-it('a record of completion counts the analysis, but neither stores nor shows anything of the incident', async () => {
+it('a record of completion counts the analysis, and holds only the incident’s slug', async () => {
   const learner = await someActor();
   await completeAlone(learner);
   await database().review.deleteMany({ where: { writing: { accountId: learner.id, incident: 'github-2018-10-21' } } });

@@ -130,7 +130,7 @@ test.each([{ languages: [] }, { seenAt: new Date(0) }])(
 test.each([
   ['whose slots are busy', { room: () => 0 }],
   ['without Go', { languages: () => ['python' as const] }],
-])('a worker %s takes nothing, and the source leaves the line', async (_which, over) => {
+])('a worker %s takes no inspection, and the request leaves the queue', async (_which, over) => {
   const { asked } = await working(echo, over);
   expect(await post(await someActor(), {}, { lineMs: 100 })).toMatchObject({ status: 200, reason: 'busy' });
   expect([asked, await database().inspection.count()]).toEqual([[], 0]);
@@ -178,7 +178,7 @@ test('our own failure is logged, and not reported as a problem in the learner’
   expect(logged).toEqual(['worker: inspection: no toolchain']);
 });
 
-test('from memory, the part is inspected and the contract stays hidden until the attempt ends', async () => {
+test('a from-memory inspection hides errors that reveal the contract until the attempt ends', async () => {
   const actor = await someActor();
   const messages = [
     'declared and not used: x',

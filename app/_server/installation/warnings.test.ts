@@ -11,7 +11,7 @@ const kindsOf = (over: Spoilt): string[] => warningsOf({ ...well, ...over }).map
 const backup = (over: Partial<Figures['backup']>): Spoilt => ({ backup: { ...well.backup, ...over } });
 const disk = (freeBytes: number): Spoilt => ({ disk: { freeBytes, totalBytes: 250e9, filling: true } });
 
-test('warnings come worst first: work at risk, an open wall, waiting people, then low resources', () => {
+test('the operator’s warnings come in order of severity', () => {
   expect(kindsOf({})).toEqual([]);
   expect(
     kindsOf({
@@ -25,7 +25,7 @@ test('warnings come worst first: work at risk, an open wall, waiting people, the
   ).toEqual(['cannot-write', 'backup-old', 'walls-missing', 'queue-slow', 'locked-out', 'disk-filling']);
 });
 
-test('a missing backup is a warning once there is more than a day to lose, unless daily backups are off', () => {
+test('a missing backup raises a warning, unless the site is new or daily backups are off', () => {
   const young = { accounts: { lockedOut: 0, firstAtMs: Date.parse(hoursAgo(2)) } };
   expect(kindsOf(backup({ last: null }))).toEqual(['backup-old']);
   expect(kindsOf({ ...backup({ last: null }), ...young })).toEqual([]);

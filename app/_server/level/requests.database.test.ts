@@ -101,7 +101,7 @@ describe.each(levelSets)('a forged win of $name', ({ kata, levels }) => {
 });
 
 describe('a win', () => {
-  it('a win must break the goal, and not another check', async () => {
+  it('a win is refused if it breaks a rule other than the level’s goal', async () => {
     const { goal } = level;
     onTestFinished(() => void (level.goal = goal));
     level.goal = 'another-check';
@@ -133,7 +133,7 @@ describe('a win', () => {
     expect(await winsOf(actor)).toMatchObject([{ moves, moveCount: moves.length }]);
   });
 
-  it('our own failure does not make a win count as wrong', async () => {
+  it('a server failure while saving a win gives a 503', async () => {
     onTestFinished(() => void vi.restoreAllMocks());
     vi.spyOn(console, 'error').mockReturnValue();
     vi.spyOn(limits.wins, 'take').mockRejectedValue(new Error('no database'));

@@ -95,7 +95,7 @@ it('a larger cohort’s wins take no more statements', async () => {
   expect(await statementsOf(seen)).toHaveLength(length);
 });
 
-it('an attempt from memory hides the goals from its author', async () => {
+it('an instructor’s own from-memory attempt hides that kata’s level titles from them', async () => {
   const { instructor, cohort, seen, sheetOf } = await someClass();
   const learner = await learnerIn(cohort);
   await win(learner);

@@ -30,7 +30,7 @@ it('a limiter gives a try back, and forgets them all when asked', async () => {
   expect(await limiter.take('ada')).toMatchObject({ kind: 'taken', left: 1 });
 });
 
-it('a limiter’s count continues in another process', async () => {
+it('two limiters with the same name share one count', async () => {
   await createLimiter('shared', 2, 60).take('ada');
   expect(await createLimiter('shared', 2, 60).take('ada')).toMatchObject({ kind: 'taken', left: 0 });
 });

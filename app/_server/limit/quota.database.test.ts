@@ -45,7 +45,7 @@ describe('a used-up daily quota', () => {
     expect(await listDrafts(actor, id)).toHaveLength(1);
   });
 
-  it('a learner over quota still has their last words saved and submitted at the deadline', async () => {
+  it('a learner over quota can still save in the last second before the deadline', async () => {
     const actor = await prolific();
     const { id } = await started(actor, 'timed');
     const at = (ms: number) => after(deadlineAt, ms);
@@ -103,7 +103,7 @@ describe('a used-up daily quota', () => {
   });
 });
 
-it('a save counts in full even if it replaces the previous draft, and verdicts count too', async () => {
+it('the quota counts every save in full, and verdicts too', async () => {
   const size = 40_000;
   const actor = await prolific(dailyBytes - 3 * size);
   const { id } = await started(actor, 'practice');

@@ -63,7 +63,7 @@ it('a form action refuses an invalid form before it identifies the sender', asyn
   expect(who).not.toHaveBeenCalled();
 });
 
-it('a form action gives back only as much of a refused value as its field can hold', async () => {
+it('a refused form returns at most 1,000 characters of a typed value', async () => {
   const answer = await answerForm(steps(), form(Object.entries({ name: '', email: 'e'.repeat(30_000) })));
   expect(answer).toMatchObject({ kind: 'refused', values: { email: 'e'.repeat(1000) } });
 });

@@ -51,7 +51,7 @@ it('the ticked explanations get a review without marks and an entry in the log, 
   );
 });
 
-it('a full page takes as many statements as one explanation, and the next page follows it', async () => {
+it('accepting many explanations takes no more SQL statements than accepting one', async () => {
   const [small, large] = [await someClass(1), await someClass(explanationsPerPage + 2)];
   const cost = async ({ instructor }: typeof small) =>
     (await statementsOf(async () => accept(instructor, (await pageOf(instructor)).slice(-24)))).length;

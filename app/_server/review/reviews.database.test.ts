@@ -155,7 +155,7 @@ it('writings about a kata, and their keys, are hidden during a from-memory attem
 });
 
 describe('a review', () => {
-  it('an instructor reviews their learners’ texts, oldest first', async () => {
+  it('an instructor accepts a learner’s text, and it leaves the review queue', async () => {
     const { instructor, learner } = await someCohort();
     const id = await explained(learner);
     expect(await listWaiting(instructor)).toMatchObject([
@@ -235,7 +235,7 @@ describe('a review', () => {
     expect((await selectOptionalWriting(learner, id))?.reviews).toMatchObject([{ remarks: [remarks[0]] }]);
   });
 
-  it('a reviewer cannot overrule an unseen review, or review a replaced version', async () => {
+  it('a reviewer can overrule a colleague’s review only after seeing it', async () => {
     const { id: cohort, instructor, learner } = await someCohort();
     const colleague = await someActor();
     expect(await appointInstructor(instructor, cohort, colleague.email)).toEqual({ kind: 'done' });

@@ -53,7 +53,7 @@ it('an analysis of a cohort’s own incident waits in that cohort alone', async 
   expect(await tallyWaiting(other)).toEqual([]);
 });
 
-it('a long queue comes in stretches, and its neighbours cross them', async () => {
+it('a long review queue is paged, and “next” crosses the pages', async () => {
   const instructor = await someActor();
   const learner = await learnerIn(await cohortOf(instructor));
   // Texts of the same millisecond must not slip between two stretches.

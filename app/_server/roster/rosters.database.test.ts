@@ -139,7 +139,7 @@ it('two instructors who import the same roster at once create no duplicates', as
   expect(await people()).toHaveLength(2);
 });
 
-it('an invitation link admits one learner with a new account, even if sign-up is closed', async () => {
+it('an invitation link creates only one account, even if it is used twice at once', async () => {
   const { invite, linkOf, people, cohortId } = await someCohort();
   await invite(rowsOf('Alan Turing <alan@example.test>'));
   const link = await linkOf('Alan Turing');

@@ -75,7 +75,7 @@ it('single sign-on links no demo account, no account twice and no identity twice
   expect(await signOn(member, signOnPath('link', '/'))).toBe(problemPath('taken'));
 });
 
-it('a user keeps their last way in, and neither a proof nor a new password extends their session', async () => {
+it('a user cannot unlink their only sign-in, and setting a password does not extend their session', async () => {
   const member = provider.add();
   await signUpAs(member);
   const end = await ownFixedEnd();
@@ -99,7 +99,7 @@ it('unlinking takes the password, and ends the provider’s other sessions', asy
   expect(await database().session.count({ where: { accountId: account.id, endedAt: null } })).toBe(1);
 });
 
-it('the owner’s reset link shuts out a squatter’s identity', async () => {
+it('a password reset unlinks the sign-on of someone who took the owner’s address', async () => {
   const squatter = provider.add({ email_verified: false });
   const { id } = await signUpAs(squatter);
   await post(setPasswordByLink, { token: await resetToken(id), password });
@@ -114,7 +114,7 @@ it('a person gets their account once the operator has freed their address', asyn
   expect(await post(signUpBySignOn)).toBe('/');
 });
 
-it('a password change names the sign-on that stays linked, and sign-out forgets an arrival', async () => {
+it('a password change warns of the linked sign-on, and sign-out cancels an unfinished one', async () => {
   const member = provider.add();
   await signOn(member);
   await post(linkSignOn, await someoneWithPassword());

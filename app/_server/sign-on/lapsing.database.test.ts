@@ -54,7 +54,7 @@ it('a sign-on session lasts to the end of a running attempt, with grace and gran
 it.each([
   ['before the end postpones nothing', 11, false],
   ['after the end leaves time to read the verdict', 13, true],
-])('an attempt that was submitted %s', async (_, ended, holds) => {
+])('for an expiring sign-on session, an attempt submitted %s', async (_, ended, holds) => {
   const session = await someSession(hour(12));
   await someAttempt(database(), session.accountId, { ...timed(10, 15), endedAt: hour(ended), end: 'handed_in' });
   expect(await holdsAt(hour(14), session)).toBe(holds);

@@ -20,7 +20,7 @@ it.each([
   ['a Workspace account', google, { hd: 'example.edu' }, null],
   ['an Entra address', entra, {}, 'unverified'],
   ['one whose domain Entra has verified', entra, { email_verified: undefined, xms_edov: true }, null],
-])('a domain limit judges %s', (_, issuer, claims, problem) => {
+])('the list of allowed sign-on domains gives the right answer for %s', (_, issuer, claims, problem) => {
   const person = personOf(issuer, { ...ada, ...claims });
   expect(whyNotAdmitted({ issuer, domains: ['example.edu'] }, person)).toBe(problem);
   expect(whyNotAdmitted({ issuer, domains: [] }, person)).toBeNull();
@@ -39,7 +39,7 @@ it('single sign-on replaces a name that cannot be shown, and refuses a subject t
   for (const sub of ['', 'a\0', 'a'.repeat(256)]) expect(() => personOf(standard, { sub })).toThrow('subject');
 });
 
-it('single sign-on keeps Entra’s lasting ids', () => {
+it('single sign-on keeps Entra’s tenant and object ids', () => {
   expect(personOf(entra, { ...ada, tid, oid: tid }).directoryId).toBe(`${tid}/${tid}`);
 });
 

@@ -65,7 +65,7 @@ it.each([
   },
 );
 
-it('the same subject at a new issuer is a stranger, until the manual’s statement moves it', async () => {
+it('a user is unknown at a new issuer until the manual’s SQL moves their identity', async () => {
   const member = await someMember();
   const other = await startProvider(site);
   onTestFinished(other.stop);
@@ -109,14 +109,14 @@ it('only the same person’s fresh sign-in counts as proof, for five minutes and
   expect(await refusalOfProof(id, '')).toMatchObject(unproved);
 });
 
-it('the provider is told to ask who is there only after a sign-out', async () => {
+it('single sign-on forces a new login at the provider only after a sign-out', async () => {
   expect(await leave()).not.toContain('prompt');
   await signUpAs(provider.add());
   await post(signOutEverywhere);
   expect(await leave()).toContain('prompt=login');
 });
 
-it('single sign-on limits the size of a provider’s answers, and the trips from one network', async () => {
+it('single sign-on limits the size of a provider’s answers, and the tries from one network', async () => {
   expect(await signOn(provider.add({ name: 'a'.repeat(1024 * 1024) }))).toBe(problemPath('invalid'));
   expect(await comeBack(`${site}/sign-on/back?code=${'a'.repeat(8000)}`)).toBe(problemPath('invalid'));
   vi.spyOn(limits.signOnByAddress, 'take').mockResolvedValue({ kind: 'exceeded', retryInMs: 1 });

@@ -29,7 +29,7 @@ async function seenBy(actor: Actor, slug = kata.slug) {
   return seen.wild.map(({ rule, mistakes }) => [rule, ...mistakes.map(({ url }) => url.split('/').at(-1))]);
 }
 
-test('a pass shows each mistake once, under the first of its rules that the learner broke', async () => {
+test('a learner who passes sees each real-world mistake once, under a rule that they broke', async () => {
   const actor = await someActor();
   await practise(actor, kata.slug, ['one-leader', 'tokens-rise'], ['no-litter', 'steps-down-in-time']);
   expect(await seenBy(actor)).toBe('not-passed');
@@ -47,7 +47,7 @@ test('a pass shows each mistake once, under the first of its rules that the lear
   expect(await seenBy(actor)).toBe('attempt-open');
 });
 
-test('a bonus that a pass missed comes last, and only for that learner', async () => {
+test('real-world mistakes for a missed bonus come last, and only for that learner', async () => {
   const [actor, other, slug] = [await someActor(), await someActor(), 'payments-on-dynamodb'];
   await practise(actor, slug, [], ['every-item-expires'], []);
   await practise(other, slug, []);
@@ -60,7 +60,7 @@ test('a bonus that a pass missed comes last, and only for that learner', async (
   expect(await seenBy(other, slug)).toEqual([]);
 });
 
-test('other learners’ verdicts and those of another variant show nothing', async () => {
+test('a learner sees no real-world mistakes for rules broken by others or in another variant', async () => {
   const actor = await someActor();
   await practise(await someActor(), kata.slug, ['one-leader']);
   await practise(actor, 'election-on-etcd', ['one-leader']);

@@ -156,7 +156,7 @@ describe('a learner’s work', () => {
     ]);
   });
 
-  it('a learner’s work names the harm by its title, and tells an unfinished verdict from a failure', async () => {
+  it('a submission’s headline names the harmful rule, or the stage that is not started', async () => {
     const actor = await someActor();
     const attempt = await makeAttempt(actor);
     const failed = { ...common(attempt.kata), kind: 'failed' };
@@ -225,7 +225,7 @@ describe('the standing', () => {
 });
 
 describe('prose', () => {
-  it('a text waits for its writer, or in an open cohort for the instructor', async () => {
+  it('a text awaits self-assessment, or an instructor’s review in an open cohort', async () => {
     const actor = await someActor();
     await explain(actor);
     const waitsFor = async () => (await selectLearnerWork(actor)).work.map((item) => 'review' in item && item.review);
@@ -274,7 +274,7 @@ describe('prose', () => {
   });
 });
 
-it('the standing includes work that opened its attempt during the read', async () => {
+it('a learner’s work includes a submission whose attempt starts while it is being read', async () => {
   const actor = await someActor();
   const client = database();
   const query = client.$queryRaw.bind(client);

@@ -4,7 +4,7 @@ import { maySubmit, mayTakeOver } from './policy.ts';
 
 const actor = { id: 'a', name: 'Ada', email: 'a@example.test', operator: false };
 
-it('only the code’s author can take over, and an operator cannot', () => {
+it('only the code’s author can take over its execution, and an operator cannot', () => {
   expect(mayTakeOver(actor, { owner: 'a' }).kind).toBe('allowed');
   expect(mayTakeOver({ ...actor, operator: true }, { owner: 'b' }).kind).toBe('denied');
 });

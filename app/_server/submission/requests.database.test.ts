@@ -67,7 +67,7 @@ describe.each(['submission', 'run'] as const)('a posted %s', (kind) => {
     expect(await jobCount(actor)).toBe(0);
   });
 
-  it('the site refuses a job from a page that missed the start of a timed attempt', async () => {
+  it('the site refuses a job from a page that missed the start of a from-memory attempt', async () => {
     const actor = await someActor();
     const { id: attempt } = await started(actor, 'practice');
     await started(actor, 'from-memory', after(startedAt, 1000));

@@ -160,7 +160,7 @@ describe('a submission', () => {
     expect((await selectOptionalSubmission(actor, id))?.state).toEqual({ kind: 'queued', ahead: 1 });
   });
 
-  it('a submission whose verdict cannot be read is our failure, not the learner’s', async () => {
+  it('an unreadable verdict shows as an internal error, and is logged', async () => {
     const actor = await someActor();
     const id = await submit(actor);
     await database().submission.update({ where: { id }, data: { state: 'done', verdict: { kind: 'failed' } } });

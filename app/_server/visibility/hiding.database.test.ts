@@ -82,7 +82,7 @@ describe('an open from-memory attempt', () => {
     expect((await selectKataTexts(await someActor(), kata)).kind).toBe('shown');
   });
 
-  it('a from-memory attempt’s verdicts link to no sentence and no hint', async () => {
+  it('a from-memory attempt’s verdicts link to neither the prompt nor a hint', async () => {
     const { actor } = await beginningAgain();
     expect(await selectRuleGuide(actor, kata)).toBeNull();
     const other = await selectRuleGuide(actor, 'raft-election');

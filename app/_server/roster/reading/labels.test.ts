@@ -19,7 +19,7 @@ it.each([
   expect(read(first, 'Name,Email', `Dale Whitlock,${d}`, '', second, 'Name,Email', ...people)).toEqual(expected);
 });
 
-it('an import keeps a label in force after a person without an address', () => {
+it('an import keeps reading people under “Dropped” as dropped after one without an address', () => {
   const lines = read('Name,Email', ...people, 'Dropped,', 'Pat Moss,', `Dale Whitlock,${d}`);
   expect(lines).toEqual([nneka, tomas, 'Pat Moss: Dropped', 'Dale Whitlock: Dropped']);
 });

@@ -360,7 +360,7 @@ it.each([
   ['Rolle', 'Teilnehmer/in', 'Dozent/in'],
   ['Rôle', 'Étudiant', 'Enseignant'],
   ['Rol', 'Estudiante', 'Profesor'],
-])('an import under %s, keeps %j and sets %j aside', (heading, kept, left, reason = left) => {
+])('an import reads the column %s, keeps %j and sets %j aside', (heading, kept, left, reason = left) => {
   expect(linesOf(readText(`Name,${heading},Email\nNneka Okafor,${kept},${n}\nTomás Ruiz,${left},${t}`))).toEqual([
     nneka,
     `Tomás Ruiz: ${reason}`,
@@ -373,6 +373,6 @@ it.each([
   ['State', 'DC', 'WA'],
   ['Initials', 'NO', 'TA'],
   ['Prioridad', 'Alta', 'Baja'],
-])('an import under %s, sets neither %j nor %j aside', (heading, one, other) => {
+])('an import ignores the column %s, and keeps both %j and %j', (heading, one, other) => {
   expect(linesOf(readText(`Name,${heading},Email\nNneka Okafor,${one},${n}\nTomás Ruiz,${other},${t}`))).toEqual(both);
 });

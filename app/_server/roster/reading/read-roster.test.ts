@@ -23,7 +23,7 @@ it.each([
   expect(people(await readFile(bytes))).toEqual(germans);
 });
 
-it('an import reads the upper half of Windows-1252, in which other encodings have no letters', async () => {
+it('an import reads Windows-1252’s own characters, such as Š and €', async () => {
   const read = await readFile(iconv.encode('name,email\n“Žofie” Šœ€,zofie@example.test\n', 'windows-1252'));
   expect(people(read)).toEqual(['2 “Žofie” Šœ€ <zofie@example.test>']);
 });
