@@ -41,7 +41,7 @@ it('a learner submits an analysis that names its concepts only in words', async 
   expect(await submit()).toMatchObject({ kind: 'ended', writing: expect.any(String) });
 });
 
-it('the deadline sends 200 words to self-assessment, although the learner could not submit them', async () => {
+it('the deadline submits an unfinished analysis of 200 words for self-assessment', async () => {
   const { submit, runOut } = await drafted([words(200)]);
   expect(await submit()).toMatchObject({ kind: 'refused' });
   expect(await runOut()).toMatchObject({
@@ -56,7 +56,7 @@ it('an analysis of 199 words is not reviewed, and shows no key', async () => {
   expect(await runOut()).toMatchObject({ state: { kind: 'incomplete' }, may: { selfAssess: false }, rubric: null });
 });
 
-it('in a cohort, 200 words wait for the instructor, and count as in time once accepted', async () => {
+it('an instructor can accept a 200-word analysis that the deadline submitted, and it counts', async () => {
   const { actor, runOut } = await drafted([words(100), words(100)]);
   const instructor = await someActor(true);
   await makeCohort(instructor, 'Autumn');

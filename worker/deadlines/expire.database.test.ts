@@ -60,7 +60,7 @@ describe('an attempt’s deadline', () => {
     expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ submissions: 1, draftSubmitted: true }]);
   });
 
-  it('an attempt stays open through its grace period, and its deadline returns afterwards', async () => {
+  it('a deadline that fires within the grace period is queued again', async () => {
     const { actor, id } = await timed();
     await save(actor, id, after(deadlineAt, -1000), 'x');
     const before = await waitingFor(id);

@@ -13,7 +13,7 @@ const largest = 'x'.repeat(65_536);
 const oversized = `${largest}y`;
 const at = (seconds: number): Date => after(startedAt, seconds * 1000);
 
-it('the deadline submits the last code that fitted, although its author typed straight on', async () => {
+it('the deadline submits the last draft within the size limit', async () => {
   const { actor, id } = await timed();
   for (const [index, source] of [largest.slice(2), largest.slice(1), largest, oversized].entries())
     await save(actor, id, at(index + 1), source);
@@ -22,13 +22,13 @@ it('the deadline submits the last code that fitted, although its author typed st
   expect((await selectOptionalAttempt(actor, id))?.draft?.source).toBe(oversized);
 });
 
-it('the deadline submits no code if none fitted', async () => {
+it('the deadline submits no code if every draft is over the size limit', async () => {
   const { actor, id } = await timed();
   await save(actor, id, at(1), oversized);
   expect(await expireAt(closed, id)).toEqual({ kind: 'expired', submission: null, writing: null });
 });
 
-it('the deadline still submits the newest prose', async () => {
+it('the deadline submits the newest prose even if that draft’s code is too large', async () => {
   const { actor, id } = await timed();
   await database().attempt.update({ where: { id }, data: { kata: 'idempotent-payments' } });
   await save(actor, id, at(1), 'fits', { argument: 'older' });
@@ -39,7 +39,7 @@ it('the deadline still submits the newest prose', async () => {
   expect(Buffer.from(writing.text).toString()).toContain('newer');
 });
 
-it('a learner who ends the attempt is told to shorten the code, and can go on', async () => {
+it('a learner must shorten oversized code before finishing the attempt', async () => {
   const { actor, id } = await timed();
   const endAt = (seconds: number) => withClock(at(seconds), () => end(actor, { attempt: id, as: 'handed-in' }));
   await save(actor, id, at(1), oversized);

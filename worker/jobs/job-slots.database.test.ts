@@ -52,7 +52,7 @@ describe('a worker’s slots', () => {
     await slots.stop(0);
   });
 
-  it('a newcomer gets a slot beside slow jobs, even if each has a different owner', async () => {
+  it('a newcomer gets an extra slot while another learner’s slow job fills the only one', async () => {
     const [x, y] = [await learner('x'), await learner('y')];
     await flood(x, 2);
     const { begun, judge } = held();

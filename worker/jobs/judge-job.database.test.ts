@@ -211,7 +211,7 @@ describe('a dead worker’s job', () => {
     expect(await fetchJob()).toBeUndefined();
   });
 
-  it('a job that kills every worker becomes a dead letter', async () => {
+  it('a job that kills four workers goes to the dead-letter queue', async () => {
     const alive = await someWorker();
     const job = await submitted();
     for (let attempt = 0; attempt < 4; attempt += 1) {

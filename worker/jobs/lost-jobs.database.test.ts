@@ -56,7 +56,7 @@ async function waiting(kind: Job['kind'] = 'submission', { sent = false } = {}):
 const look = (at = minuteLater): Promise<number> => sendLost({ database, boss, now: () => at });
 const fetch = async (): Promise<unknown> => (await boss.fetch(jobQueue))[0]?.data;
 
-it('a worker requeues a row that has waited a minute without a job', async () => {
+it('a worker requeues a submission or run that has waited a minute without a job', async () => {
   const submission = await waiting();
   const run = await waiting('run');
   expect(await look(new Date(createdAt.getTime() + 59_000))).toBe(0);
@@ -64,7 +64,7 @@ it('a worker requeues a row that has waited a minute without a job', async () =>
   expect([await fetch(), await fetch(), await fetch()]).toEqual([submission, run, undefined]);
 });
 
-it('a row whose job is waiting, active or due for a retry is left alone', async () => {
+it('a worker does not requeue a job that is waiting, active or due for a retry', async () => {
   const jobs = [];
   for (let count = 0; count < 3; count += 1) jobs.push(await waiting('submission', { sent: true }));
   const [first] = await boss.fetch(jobQueue);
@@ -93,7 +93,7 @@ it('a job that ended while its submission still waits is replaced', async () => 
   expect([await fetch(), await fetch()]).toEqual(expect.arrayContaining([completed, cancelled]));
 });
 
-it('a job that failed for good is left to its dead letter, and replaced if that is gone too', async () => {
+it('a failed job is queued again only if the dead-letter queue has lost it', async () => {
   const job = await waiting();
   await boss.send(jobQueue, job, { id: job.id, retryLimit: 0 });
   await boss.fetch(jobQueue);
@@ -104,7 +104,7 @@ it('a job that failed for good is left to its dead letter, and replaced if that 
   expect(await fetch()).toEqual(job);
 });
 
-it('a row that is being judged or has its verdict is never sent again', async () => {
+it('a worker does not requeue a submission that is running or has its verdict', async () => {
   for (const state of ['running', 'done'] as const)
     await database.submission.update({ where: { id: (await waiting()).id }, data: { state } });
   expect(await look()).toBe(0);

@@ -100,7 +100,7 @@ it('each learner’s jobs are judged in order of arrival', async () => {
   expect([await take(), await take(), await take()].map((job) => job?.id)).toEqual(sent);
 });
 
-it('a job whose submission is gone is taken like any other, and so leaves the queue', async () => {
+it('a worker takes a job from the queue even if its run is gone', async () => {
   const id = randomUUID();
   await boss.send(jobQueue, { kind: 'run', id }, { id });
   expect(await take()).toMatchObject({ id, input: null });
@@ -139,7 +139,7 @@ describe('a submission in a timed attempt', () => {
     },
   );
 
-  it('a timed submission earns no early second slot, and nothing beyond the budget', async () => {
+  it('a timed submission has no priority if its owner has a job running or is over budget', async () => {
     const [exam, greedy] = [await timed('exam'), await timed('greedy')];
     await spend(greedy, budgetMs + 1);
     await send(greedy);
@@ -182,7 +182,7 @@ it('our statements leave a job just as pg-boss’s own do, whether sent, taken o
   expect(await rowOf(ours)).toBe(await rowOf(theirs));
 });
 
-it('each try of a job is counted, until it becomes a dead letter', async () => {
+it('a failing job is tried four times, and each retry is counted', async () => {
   await send(await learner('x'));
   const tries: number[] = [];
   for (let job = await take(); job !== null; job = await take()) {
@@ -213,7 +213,7 @@ describe('a learner’s CPU budget', () => {
     expect(await database.judgingShare.findUnique({ where: { accountId: x.accountId } })).toMatchObject({ usedMs: 1 });
   });
 
-  it('a learner is not charged for our own failures', async () => {
+  it('a job that used no CPU time is not charged to the learner’s budget', async () => {
     const x = await learner('x');
     await spend(x, 0);
     expect(await database.judgingShare.count({ where: { accountId: x.accountId } })).toBe(0);
