@@ -73,7 +73,7 @@ describe('typed code', () => {
   });
 });
 
-it('a helper of a few lines counts for little', () => {
+it('a short pasted helper makes less than 15% of a solution count as pasted', () => {
   const helper = `\nfunction compare(a: readonly number[], b: readonly number[]): 'before' | 'after' | 'concurrent' {
   const less = a.some((count, index) => count < b[index]!);
   const more = a.some((count, index) => count > b[index]!);
