@@ -33,7 +33,7 @@ test('conda-forge’s Go replaces a wrong version, and later works without micro
   expect((await findGo(quiet, { machine: { ...machine, env: {} } })).title).toBe('Go 1.26.3 from conda-forge');
 });
 
-test('the build skips a Go that the hooks do not fit, and names it if there is no other', async () => {
+test('the build skips a Go whose runtime it cannot patch, and says why if there is no other', async () => {
   const build = async ({ title }: Go) => {
     if (title.startsWith('Go 1.26.9')) throw new UnfitGo('its runtime has changed.');
     return title;

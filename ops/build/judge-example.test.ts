@@ -3,10 +3,10 @@ import { example } from '#content/front-door/example.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { judgeExample, requestFor } from './judge-example.ts';
 
-test('the front door shows what the judge says today', async () => {
+test('the landing page’s example matches the judge’s current verdict', async () => {
   expect(example, 'Run: npm run generate -- --front-door').toEqual(await judgeExample(judge));
 });
 
-test('the front door’s one-line fix passes the whole suite', async () => {
+test('the landing page’s one-line fix passes the whole suite', async () => {
   expect(await judge.grade(requestFor('fixed'))).toMatchObject({ kind: 'passed' });
 });

@@ -6,13 +6,13 @@ import { canaries, findLeaks, longStrings } from './bundle-secrets.ts';
 import { root } from '../build/root.ts';
 
 describe('canaries', () => {
-  it('a source’s long strings and templates become canaries', () => {
+  it('the leak check takes a source’s long strings and templates as secrets to search for', () => {
     const source =
       "const a = 'short'; const b = 'a sentence that only the suite knows'; const c = `${x} then a long tail of words ${y}`;";
     expect(longStrings(source)).toEqual(['a sentence that only the suite knows', 'then a long tail of words']);
   });
 
-  it('the canaries cover families’ suites, levels and mistakes in the wild, but no world', () => {
+  it('the leak check covers suites, levels and real-world mistakes, but no public code', () => {
     const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-canaries-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     const sentences = (place: string) =>
@@ -34,7 +34,7 @@ describe('canaries', () => {
     expect(canaries(folder).toSorted()).toEqual(secret.flatMap(sentences).toSorted());
   });
 
-  it('this repository yields plenty of canaries', () => {
+  it('the leak check has more than 20 of this repository’s secrets to search for', () => {
     expect(canaries(root).length).toBeGreaterThan(20);
   });
 });

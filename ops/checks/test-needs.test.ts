@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { needsOf, skippedLines, whyMissing } from './test-needs.ts';
 
-test('a mark counts only as a whole word of a title', () => {
+test('a tag counts only as a whole word of a test’s title', () => {
   expect(needsOf('in Go @go > passes @full')).toEqual(['go']);
   expect(needsOf('mails ada@go.example and @gopher')).toEqual([]);
 });
@@ -13,7 +13,7 @@ test('a tool is missing if PATH lacks it, or if TEST_WITHOUT names it', async ()
   expect(await whyMissing('go', console.log)).toBe('TEST_WITHOUT names it.');
 });
 
-test('the last lines name what a missing tool kept from running, and why', () => {
+test('the test summary names the tests that a missing tool skipped, and why', () => {
   const skipped = [
     { file: '', title: 'gofmt and go vet @go' },
     { file: 'a.test.ts', title: 'in Go @go passes' },

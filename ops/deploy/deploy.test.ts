@@ -44,7 +44,7 @@ test('nginx lets a report through only at its own address, and refuses in the si
   expect(conf).toContain(`return 413 "${bodyTooLarge}";`);
 });
 
-test('nginx logs no addresses, because some are secret links', () => {
+test('nginx logs no URLs, because some are secret links', () => {
   const servers = read('ops/deploy/nginx.conf')
     .split(/^server /m)
     .slice(1);

@@ -37,7 +37,7 @@ it('a dead process comes back even if the first try fails', async () => {
   expect(made.map(({ stopped }) => stopped)).toEqual([false, true]);
 });
 
-it('the loop gives up with the last reason once its tries are used up', async () => {
+it('restarting a process stops with the last error once its tries are used up', async () => {
   const { made, kept } = servers([], { triesMax: 9 });
   made[0]!.die();
   expect(await kept.failed).toBe('the disk is full');
@@ -67,7 +67,7 @@ it('a stop during a restart stops the new process', async () => {
   expect(made[1]!.stopped).toBe(true);
 });
 
-it('the pause doubles after a short life, and starts over after a long one', async () => {
+it('the pause before a restart doubles after a quick crash, and resets after a long run', async () => {
   let nowMs = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
   onTestFinished(() => clock.mockRestore());

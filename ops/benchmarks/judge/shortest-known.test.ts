@@ -25,7 +25,7 @@ test('a counterexample is measured against the shortest known for its mutant and
   expect(timesTheShortest(known, 'raft', 'votes-twice.ts', violation('one-vote-per-term', 6))).toBe(1.5);
 });
 
-test('a counterexample without a known shortest may have two events', () => {
+test('a counterexample without a known shortest is measured against one event', () => {
   expect(timesTheShortest({}, 'raft', 'new.ts', violation('any', 2))).toBe(2);
   expect(timesTheShortest({}, 'raft', 'new.ts', violation('any', 3))).toBeGreaterThan(2);
 });

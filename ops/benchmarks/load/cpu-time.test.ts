@@ -26,7 +26,7 @@ it('the meter charges an ended sandbox process once, and to the sandbox', () => 
   expect(used([worker(100, 0), keeper, sandbox(300)], [worker(100, 350)])).toEqual({ sandbox: 40 });
 });
 
-it('a killed worker takes nothing back from the figures', () => {
+it('a killed worker does not make the measured CPU time negative', () => {
   const after: Row[] = [
     [1, 0, 'supervisor', 0, 900],
     [6, 1, 'worker', 20, 0],

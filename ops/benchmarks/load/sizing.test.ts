@@ -33,7 +33,7 @@ it('a class needs cores for only one run in ten, because browsers play the other
   expect(sizeFor(costs({ run: { sandbox: 500 } }), 1200, 'calm').busyCores).toBe(0.5);
 });
 
-it('a comparison counts the site for a save, and all but the sandbox for a job', () => {
+it('a cost comparison counts only the site for a save, and leaves the sandbox out of a job', () => {
   const own = costs({
     save: { front: 2, pages: 1, postgres: 9 },
     run: { worker: 40, sandbox: 99 },

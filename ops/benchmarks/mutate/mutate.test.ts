@@ -49,6 +49,6 @@ test('the report lists only the mutants that pass with another trace', () => {
   ]);
 });
 
-test('our own failure does not count as a caught mutant', () => {
+test('an internal error does not count as a caught mutant', () => {
   expect(() => fateOf({ kind: 'internal-error', traceHash: '' }, { kind: 'passed', traceHash: 'a' })).toThrow();
 });

@@ -26,19 +26,23 @@ function withoutNamespaces(): { PATH: string } {
   return { PATH: `${folder}${delimiter}${process.env.PATH}` };
 }
 
-test('the doctor names the walls that are open without namespaces, and changes no data', { timeout: 120_000 }, () => {
-  const DATA_DIR = temporaryFolder();
-  const { status, stdout } = run('ops/commands/doctor.ts', ['--json'], { ...withoutNamespaces(), DATA_DIR });
-  const { walls } = JSON.parse(stdout) as Diagnosis;
-  const open = walls.filter(({ holds }) => !holds);
-  expect(walls.filter(({ name }) => name.startsWith('Python'))).toMatchObject(
-    ['Python runs', 'Python’s guard', 'Python cut off', 'Python’s heap'].map((name) => ({ name, holds: true })),
-  );
-  expect(open.map(({ name }) => name)).toEqual(expect.arrayContaining(['Network namespace', 'Parser cut off']));
-  expect(open.filter(({ remedy }) => !remedy)).toEqual([]);
-  expect(status).toBe(2);
-  expect(readdirSync(DATA_DIR)).toEqual([]);
-});
+test(
+  'the doctor names the protections that are missing without namespaces, and writes no data',
+  { timeout: 120_000 },
+  () => {
+    const DATA_DIR = temporaryFolder();
+    const { status, stdout } = run('ops/commands/doctor.ts', ['--json'], { ...withoutNamespaces(), DATA_DIR });
+    const { walls } = JSON.parse(stdout) as Diagnosis;
+    const open = walls.filter(({ holds }) => !holds);
+    expect(walls.filter(({ name }) => name.startsWith('Python'))).toMatchObject(
+      ['Python runs', 'Python’s guard', 'Python cut off', 'Python’s heap'].map((name) => ({ name, holds: true })),
+    );
+    expect(open.map(({ name }) => name)).toEqual(expect.arrayContaining(['Network namespace', 'Parser cut off']));
+    expect(open.filter(({ remedy }) => !remedy)).toEqual([]);
+    expect(status).toBe(2);
+    expect(readdirSync(DATA_DIR)).toEqual([]);
+  },
+);
 
 test('a correct solution passes on a machine without namespaces', { timeout: 120_000 }, () => {
   const solution = join(root, 'content/katas/idempotent-payments/solutions/plain.js');
@@ -56,7 +60,7 @@ test('the doctor refuses a flag that it does not know, in one line', { timeout: 
 
 const machine = { platform: 'linux', root: false, refusal: undefined } as const;
 
-test('the doctor reports success if every wall holds', () => {
+test('the doctor reports success if every sandbox protection holds', () => {
   const diagnosis = diagnose([{ name: 'No signals', holds: true, note: 'None.' }], machine);
   expect(exitCodeOf(diagnosis)).toBe(0);
   expect(inWords(diagnosis)).toContain('holds  No signals  None.');

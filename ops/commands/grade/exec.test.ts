@@ -44,7 +44,7 @@ test.runIf(isFull)(
 );
 
 test.each(byDepth(['SIGKILL'], ['SIGKILL', 'SIGINT', 'SIGTERM', 'SIGHUP']) as NodeJS.Signals[])(
-  '%s leaves no process and no file',
+  'grade --exec leaves no process and no file after %s',
   async (signal) => {
     const file = scratchFile('pid');
     const args = [cli, 'raft-election', '--exec', `${withChild(file)}; wait`];
@@ -67,7 +67,7 @@ test.each([
   await expect(readCommand(args)).rejects.toThrow(words);
 });
 
-test('grade --exec refuses a kata without a facade', async () => {
+test('grade --exec refuses a kata that it does not support', async () => {
   await expect(gradeExec({ kata: 'election-on-etcd', command: 'true' }, [])).rejects.toThrow(
     /Choose one of: logical-clocks/,
   );

@@ -29,7 +29,7 @@ test('an interrupted add-language adds nothing', async () => {
   expect([said.at(-1), existsSync(join(place.dataDir, 'languages'))]).toEqual(['Stopped. Go was not added.', false]);
 });
 
-test('the proof fails if the judge fails the solution, or passes the mutant', async () => {
+test('add-language’s self-test fails unless the solution passes and the mutant fails', async () => {
   const judging = (kind: Verdict['kind']) => ({
     grade: async () => ({ ...internalErrorVerdict({ id: '1', kata: 'raft-election' }), kind }) as Verdict,
   });

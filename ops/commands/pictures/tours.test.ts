@@ -10,7 +10,7 @@ test('the tutorial’s mistake shows in one send and its receive', async () => {
   expect(first!.counterexample.trace.events.map(({ kind }) => kind)).toEqual(['send', 'receive']);
 });
 
-test('one more line makes the first stage hold, and leaves three to the reader', async () => {
+test('the tutorial’s fix passes the first stage, and leaves three not started', async () => {
   const stages = ['held', 'not-started', 'not-started', 'not-started'].map((outcome) => ({ outcome }));
   expect(await grade(tutorialCode().fixed)).toMatchObject({ unfinished: true, stages });
 });

@@ -144,7 +144,7 @@ it('a pass of an older suite stays, even if the program would fail today', async
   expect(await addPass(database(), id)).toBe(false);
 });
 
-it('an abandoned attempt counts if it ended after a wrong verdict, but not after a pass', async () => {
+it('a regraded pass counts in a given-up attempt, unless the learner gave up after a pass', async () => {
   const giveUp = async (passedBefore: boolean) => {
     const actor = await someActor();
     const { id: attempt } = await started(actor, 'timed');

@@ -71,7 +71,7 @@ test('submit reads a file that PowerShell saved', async () => {
   expect(JSON.parse(bodies[0]!)).toMatchObject({ language: 'python', source });
 });
 
-test('submit repeats its key during an outage, and stops sending once it has an id', async () => {
+test('submit retries with the same idempotency key until the site accepts it', async () => {
   const { code, bodies } = await run([cut, answer(502, ''), accepted, cut, answer(429, ''), judged(passed)]);
   expect([code, bodies]).toEqual([0, [expect.stringContaining('idempotencyKey'), bodies[0], bodies[0], '', '', '']]);
 });

@@ -41,44 +41,41 @@ const names = (url: string) => query(url, 'select name from "Account"');
 test.each([
   ['db15bef', 'built-in'],
   ['418128f', 'own'],
-])(
-  'a new machine with only the backup folder erases the people of %s again, on its %s PostgreSQL',
-  async (release, kind) => {
-    const folder = scratchFolder();
-    const file = join(folder, 'old.dojo.gz');
-    copyFileSync(backupOfRelease(release), file);
-    const ids = [...(await readRowIds(file, 'Account'))];
-    await addToLedger(ledgerIn(folder), ids);
-    const env = { DATA_DIR: newMachine().dataDir, DATABASE_URL: kind === 'own' ? await scratchDatabase('empty') : '' };
-    const restored = await runModule(['ops/commands/backup.ts', 'restore', file], env);
-    expect(restored).toMatchObject({
-      code: 0,
-      stdout: expect.stringContaining(`It holds ${ids.length} erased accounts`),
-    });
+])('a new machine repeats erasures after restoring a backup of %s to its %s PostgreSQL', async (release, kind) => {
+  const folder = scratchFolder();
+  const file = join(folder, 'old.dojo.gz');
+  copyFileSync(backupOfRelease(release), file);
+  const ids = [...(await readRowIds(file, 'Account'))];
+  await addToLedger(ledgerIn(folder), ids);
+  const env = { DATA_DIR: newMachine().dataDir, DATABASE_URL: kind === 'own' ? await scratchDatabase('empty') : '' };
+  const restored = await runModule(['ops/commands/backup.ts', 'restore', file], env);
+  expect(restored).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining(`It holds ${ids.length} erased accounts`),
+  });
 
-    const settings = readSettings(env, { signs: false });
-    const { url, close } = await openDatabase(settings);
-    try {
-      await applyMigrations(url, null);
-      const people = await query<Record<string, string>>(url, 'select id, name, email from "Account"');
-      expect(people).toHaveLength(ids.length);
-      expect((await start(url, settings)).join(' ')).toMatch(
-        new RegExp(`^Erased ${ids.length} accounts again.* No operator is left`),
-      );
-      const { 'public."Erasure"': erased, ...rest } = await allRows(url);
-      expect(erased).toHaveLength(ids.length);
-      const traces = people.flatMap((person) => Object.values(person));
-      expect(
-        Object.values(rest)
-          .flat()
-          .filter((row) => traces.some((trace) => row.includes(trace))),
-      ).toEqual([]);
-      expect(await start(url, settings)).toEqual([]);
-    } finally {
-      await close();
-    }
-  },
-);
+  const settings = readSettings(env, { signs: false });
+  const { url, close } = await openDatabase(settings);
+  try {
+    await applyMigrations(url, null);
+    const people = await query<Record<string, string>>(url, 'select id, name, email from "Account"');
+    expect(people).toHaveLength(ids.length);
+    expect((await start(url, settings)).join(' ')).toMatch(
+      new RegExp(`^Erased ${ids.length} accounts again.* No operator is left`),
+    );
+    const { 'public."Erasure"': erased, ...rest } = await allRows(url);
+    expect(erased).toHaveLength(ids.length);
+    const traces = people.flatMap((person) => Object.values(person));
+    expect(
+      Object.values(rest)
+        .flat()
+        .filter((row) => traces.some((trace) => row.includes(trace))),
+    ).toEqual([]);
+    expect(await start(url, settings)).toEqual([]);
+  } finally {
+    await close();
+  }
+});
 
 test('a restore passes erasures on to a site on another machine, unless it is refused', async () => {
   const [{ url, id }, folder, settings] = [await twoPeople(), scratchFolder(), newMachine()];

@@ -70,7 +70,7 @@ test('a command refuses a copy whose link leads to the original’s running data
   expect(await note(at('original'), 'first')).toEqual(['first']);
 });
 
-test('a command reaches a hidden server, but not one that took a crashed server’s port', async () => {
+test('a command reaches PostgreSQL in a container, but not another server on a crashed one’s port', async () => {
   const dataDir = join(scratchFolder(), 'data');
   await start(dataDir);
   const pidFile = join(dataDir, 'postgres/postmaster.pid');

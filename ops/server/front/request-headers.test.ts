@@ -90,7 +90,7 @@ describe('a page process', () => {
     expect(told('/attempts?kata=a&_rsc=1x')['x-own-path']).toBe('/attempts?kata=a');
   });
 
-  it('the site compresses a page for a browser, but not for itself', () => {
+  it('the front drops Accept-Encoding only from a server action’s redirect request', () => {
     const gzip = { 'accept-encoding': 'gzip' };
     expect(told('/', gzip)).toMatchObject(gzip);
     expect(told('/', { ...gzip, 'x-action-redirect': '/;push' })).not.toMatchObject(gzip);

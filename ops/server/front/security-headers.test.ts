@@ -17,7 +17,7 @@ test('only Ruff’s worker may compile WebAssembly', () => {
   for (const path of ['/', '/_next/static/editor/pyright.worker-AB12.js']) expect(webAssemblyPolicy(path)).toBeNull();
 });
 
-test('only the runner’s frame may evaluate text, and it is sandboxed even if opened by itself', () => {
+test('only the runner’s frame gets the runner’s policy, which sandboxes it', () => {
   expect(runnerPolicy('/_next/static/editor/frame-AB12.html')).toMatch(/^sandbox allow-scripts; default-src 'none';/);
   for (const path of ['/', '/_next/static/editor/runner-AB12.js', '/katas/_next/static/editor/frame.html'])
     expect(runnerPolicy(path)).toBeNull();

@@ -75,7 +75,7 @@ describe('the refusal', () => {
     expect(JSON.parse(answer.text)).toEqual({ kind: 'refused', message: bodyTooLarge });
   });
 
-  test('a refusal has the only media type that Next passes on to a page', async () => {
+  test('an oversized request to a page is refused in plain text', async () => {
     const answer = await send('POST', '/settings', filler(100_000));
     expect(answer).toEqual({ status: 413, type: 'text/plain', text: bodyTooLarge });
   });

@@ -16,7 +16,7 @@ function someProcess(): number {
   return child.pid!;
 }
 
-it('a worker gives way to a site on the same machine', () => {
+it('a worker gets a lower CPU priority than a site on the same machine', () => {
   const pid = someProcess();
   siteFirst(['web', 'worker'])('worker', pid);
   expect(getPriority(pid)).toBe(lowered);

@@ -36,7 +36,7 @@ describe('a request', () => {
   });
 
   test.each(['POST /cohorts/[id]/people', 'GET /records/[token]', 'HEAD /records/[token]'])(
-    'a request for %s always goes to the process that keeps its limit',
+    'a request for %s always goes to the first page process',
     (address) => expect(choose(running, address)).toBe(running[0]),
   );
 });

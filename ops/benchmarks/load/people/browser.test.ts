@@ -16,7 +16,7 @@ async function browserAt(answer: RequestListener): Promise<Browser> {
   return browser;
 }
 
-it('a learner who gives up stops waiting for the verdict and sends nothing more', async () => {
+it('a closed simulated browser stops its stream and sends nothing more', async () => {
   const browser = await browserAt((_request, response) => response.write('data: {"kind":"queued"}\n\n'));
   const states = browser.follow('/events')[Symbol.asyncIterator]();
   expect((await states.next()).value).toBe('{"kind":"queued"}');
@@ -26,7 +26,7 @@ it('a learner who gives up stops waiting for the verdict and sends nothing more'
   await expect(browser.load({ path: '/' })).rejects.toThrow('out of time');
 });
 
-it('a browser caches a hashed file, revalidates an icon and fetches a page every time', async () => {
+it('a simulated browser caches a hashed file, revalidates an icon and refetches a page', async () => {
   const controls = { '/a.js': 'public, max-age=31536000', '/icon': 'public, max-age=0', '/': 'private, no-store' };
   const asked: string[] = [];
   const browser = await browserAt(({ url, headers }, response) => {
@@ -37,7 +37,7 @@ it('a browser caches a hashed file, revalidates an icon and fetches a page every
   expect(asked).toEqual(['/a.js whole', '/icon whole', '/ whole', '/icon v1', '/ whole']);
 });
 
-it('a browser counts bytes as they travel, and reads a compressed answer', async () => {
+it('a simulated browser counts compressed bytes, and decodes the answer', async () => {
   const answer = { text: 'a'.repeat(5000) };
   const bytes = brotliCompressSync(JSON.stringify(answer));
   const browser = await browserAt((_request, response) =>

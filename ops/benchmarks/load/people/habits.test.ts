@@ -5,7 +5,7 @@ import { habitsByName, intervals } from './habits.ts';
 it.each([
   ['run', 120],
   ['submission', 300],
-] as const)('calm learners keep to one %s every %i s over three minutes', (step, everySeconds) => {
+] as const)('calm simulated learners average one %s every %i s', (step, everySeconds) => {
   const learners = 2000;
   let taken = 0;
   for (let learner = 0; learner < learners; learner += 1) {

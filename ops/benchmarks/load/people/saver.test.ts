@@ -27,7 +27,7 @@ function saverWith(answer: (save: Save, number: number) => unknown) {
   return { saver, type, sent, ledger };
 }
 
-it('a learner leaves the pause that the site asks for, and then saves only the newest text', async () => {
+it('a simulated learner waits as long as the site asks, then saves only the newest text', async () => {
   const { type, sent, ledger } = saverWith(({ base }) => ({ kind: 'saved', revision: base + 1, nextSaveMs: 8000 }));
   for (const text of ['a', 'b', 'c']) await type(text, 3000);
   expect(sent).toEqual([
@@ -37,14 +37,14 @@ it('a learner leaves the pause that the site asks for, and then saves only the n
   expect(ledger.paces).toEqual([8000, 8000]);
 });
 
-it('a submission saves at once, even when the site has asked for a pause', async () => {
+it('a simulated learner can save at once, even if the site has asked for a pause', async () => {
   const { saver, type, sent } = saverWith(({ base }) => ({ kind: 'saved', revision: base + 1, nextSaveMs: 8000 }));
   for (const text of ['a', 'b']) await type(text, 1000);
   await saver.flush();
   expect(sent.at(-1)).toEqual([2000, 1, 'b']);
 });
 
-it('a learner retries ever more slowly, and continues from a save whose answer was lost', async () => {
+it('a simulated learner backs off, and recovers from a save whose answer was lost', async () => {
   const { type, sent, ledger } = saverWith(({ tab, base }, number) => {
     if (number <= 2) throw new Error('no answer');
     return base === 0 ? { kind: 'diverged', theirs: { revision: 1, tab } } : { kind: 'saved', revision: base + 1 };

@@ -55,7 +55,7 @@ describe('the tally after a lesson', () => {
     ['a correct solution ran out of time', { jobs: [job('x', { outcome: 'exhausted' })] }, { solutionsFailed: 1 }],
   ])('the tally finds a fault if %s', (_where, stored, faults) => expect(faultsWith(stored)).toEqual(faults));
 
-  it('a job may start again once per crash, but never gets a second result', () => {
+  it('the tally allows a job one restart per crash, but no second result', () => {
     expect(faultsWith({ jobs: [job('x', { taken: 3 })] }, 2)).toEqual({});
     expect(faultsWith({ jobs: [job('x', { taken: 4 })] }, 2)).toEqual({ judgedTwice: 1 });
     expect(faultsWith({ jobs: [job('x', { taken: 2, finished: 2 })] }, 2)).toEqual({ judgedTwice: 1 });

@@ -112,7 +112,7 @@ for (const server of realServers('election-on-etcd').slice(0, 1))
       ).toEqual(['n1: ␛[2J 99', 'n1 prints more, which is not shown.']);
     });
 
-    test('a solution is not blamed for losing its server', async ({ expect }) => {
+    test('a live run reports an internal error if its etcd server dies', async ({ expect }) => {
       const { command, printed, ended } = run(
         starting('console.log("up"); for (;;) await env.sleep(50).then(() => env.etcd.get("jobs"));'),
       );

@@ -38,7 +38,7 @@ test.each([
   ['first-request-is-charged', [duplicates([said(409)])]],
   ['other-body-refused', [first, step('another amount')([said(409)])]],
   ['every-request-answered', [killed, lateRetries([{ kind: 'unanswered' }])]],
-])('a run can break %s alone', (rule, played) => {
+])('a live run that breaks only %s reports only that rule', (rule, played) => {
   expect(findingsOf(played).violations).toMatchObject([{ rule }]);
 });
 

@@ -45,7 +45,7 @@ async function connected() {
   return { told, turns, server, session, call };
 }
 
-test('a session is DISCONNECTED from two thirds of its timeout in silence until an answer', async () => {
+test('a session disconnects after two thirds of its timeout in silence, and reconnects on an answer', async () => {
   const { told, server } = await connected();
   server.silent = true;
   await pass(1_980);
@@ -67,7 +67,7 @@ test('DISCONNECTED comes first after a long pause, and events wait for CONNECTED
   expect(told).toEqual(['DISCONNECTED', 'CONNECTION_LOSS', 'timer', 'CONNECTED', 'event']);
 });
 
-test('an answer that waited out a pause does not prove the session alive', async () => {
+test('a ping’s answer that a long pause delayed does not reconnect the session', async () => {
   const { told, server } = await connected();
   server.emit('disconnected');
   await pass(5);
