@@ -15,7 +15,7 @@ test('the glossary has the fifteen concepts, in the order of their ids', () => {
   for (const id of conceptIds) expect(conceptOf(id).id).toBe(id);
 });
 
-test('an unknown concept id is rejected at the boundary', () => {
+test('an unknown concept id is rejected', () => {
   expect(conceptId.safeParse('quorums').success).toBe(true);
   for (const other of ['Quorums', 'quorum', '', '__proto__', 'constructor', 7]) {
     expect(conceptId.safeParse(other).success).toBe(false);
@@ -57,7 +57,7 @@ describe.each(concepts)('$name', ({ id, name, definition, atWorkWhere, goesWrong
     expect(katasDrilling(id)).not.toEqual([]);
   });
 
-  test('the concept points to at most four incidents, and their keys agree', () => {
+  test('the concept lists at most four incidents, and each one’s answer key names it', () => {
     expect(shown.incidents.length).toBeLessThanOrEqual(4);
     expect(new Set(shown.incidents).size).toBe(shown.incidents.length);
     for (const slug of shown.incidents) expect(keyOf(slug)?.concepts, slug).toContain(id);

@@ -24,7 +24,7 @@ test.each([
   ['a disk partition, then a network partition', ['partitions']],
   ['idem\u00ADpotent', ['idempotency']],
   ['blast\u00A0radius', ['blast-radius']],
-])('%j names %j', (text, ids) => {
+])('the text %j mentions the concepts %j', (text, ids) => {
   expect(namedIn(text)).toEqual(ids);
 });
 
@@ -37,6 +37,6 @@ test.each([
   'After the failure, detectors of smoke went off.',
   'Two disk partitions filled up, because of one partition key.',
   'See https://example.com/replication/quorum for more.',
-])('%j names nothing', (text) => {
+])('the text %j mentions no concept', (text) => {
   expect(namedIn(text)).toEqual([]);
 });

@@ -36,7 +36,7 @@ test('a cohort sets the required katas until an instructor chooses others', () =
   expect(courseOf({ ...untouched, assignments }).katas.map(({ kata }) => kata)).toEqual([raft, etcd, payments, outage]);
 });
 
-test('a kata earns its points only with its accepted sentence, and a variant needs none', () => {
+test('a kata earns points only with an accepted explanation, but a variant needs none', () => {
   const pass = submission(attempt(raft, 'timed'));
   expect(creditFor(raft, [pass]).points).toBe(0);
   expect(creditFor(raft, [pass, explanation(raft)]).points).toBe(0);
@@ -54,7 +54,7 @@ test('only the cohort’s languages earn points, even within one attempt', () =>
   expect(creditFor(raft, [first, second, explained(raft)], python).metMs).toBe(second.at.getTime());
 });
 
-test('a learner meets clocks with the pass that completes the pair, not with a faster one later', () => {
+test('the clocks kata counts from the first pass that meets its requirement, not a faster one later', () => {
   const [one, two] = [submission(attempt(clocks, 'timed')), submission(attempt(clocks, 'timed'))];
   const remembered = submission(attempt(clocks, 'from-memory'), { part: 'process' });
   const faster = submission(attempt(clocks, 'from-memory'), { usedMs: 1 });
@@ -62,7 +62,7 @@ test('a learner meets clocks with the pass that completes the pair, not with a f
   expect(creditFor(clocks, [one, two, remembered, faster, explained(clocks)]).metMs).toBe(remembered.at.getTime());
 });
 
-test('a learner meets payments with the first long enough argument of the passing attempt', () => {
+test('the payments kata counts from the passing attempt’s first argument that is long enough', () => {
   const sitting = attempt(payments, 'timed');
   const texts = [argument(sitting, { words: 3, at: into(sitting, 12) }), argument(sitting, { at: into(sitting, 15) })];
   const work = [submission(sitting), ...texts, argument(sitting), explained(payments)];
@@ -77,7 +77,7 @@ test('the outage kata needs accepted analyses of two of the cohort’s incidents
   expect(metMs(['a', 'b'])).toBeNull();
 });
 
-test('a learner who submitted in time never becomes late through a review', () => {
+test('a learner who submitted in time is not late, even if the review is pending or returns the work', () => {
   const pass = submission(attempt(raft, 'timed'));
   const dueMs = pass.at.getTime() + dayMs;
   const revised = explanation(raft, { review: accepted, at: new Date(dueMs + 9 * dayMs) });

@@ -10,7 +10,7 @@ const valid = {
 const parse = (over: object) => ownIncidentFieldsSchema.safeParse({ ...valid, ...over });
 const refusedFields = (over: object) => parse(over).error?.issues.map(({ path }) => path[0]) ?? [];
 
-test('an incident needs a title, a key, and a link or a text', () => {
+test('an incident needs a title, an answer key, and a link or a text', () => {
   expect([refusedFields({ url: '' }), refusedFields({ text: '' })]).toEqual([[], []]);
   expect(refusedFields({ title: '\u001b[31m', url: ' ', text: '\n', key: '' })).toEqual(['title', 'key', 'url']);
 });
@@ -32,7 +32,7 @@ test('a link may lead into an intranet', () => {
   expect(parse({ url: ' HTTP://wiki:8090/störung?id=1#top ' }).data?.url).toBe('HTTP://wiki:8090/störung?id=1#top');
 });
 
-test('each field states its limit', () => {
+test('a field that is too long is refused, and the error states its limit', () => {
   for (const [name, limit] of Object.entries(ownFieldLimits)) {
     const longest = 'https://wiki.example.test/'.padEnd(limit, 'a');
     expect(refusedFields({ [name]: longest })).toEqual([]);

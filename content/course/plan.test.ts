@@ -30,7 +30,7 @@ describe('simultaneous changes to a course', () => {
     expect(mergePlans(seen, mine, theirs)).toEqual({ plan: theirs, conflicts: ['zone'] });
   });
 
-  it('two instructors both keep their ticks, and are told if both changed the same points', () => {
+  it('two instructors’ checkbox changes are merged, but changes to the same points conflict', () => {
     const mine: Plan = { ...plan({ due: friday, points: 10 }, { isSet: false }), languages: ['javascript', 'python'] };
     const theirs: Plan = {
       ...plan({ due: friday, points: 20 }, { locked: true }),

@@ -6,7 +6,7 @@ import { catalogue } from '../catalogue.ts';
 import { isVariant, kataFamily, numberOf } from '../kata-definition/variants.ts';
 import { readKataTexts } from './read-kata.ts';
 
-test('slugs are unique and every summary fits', () => {
+test('slugs are unique, and no summary exceeds 80 characters', () => {
   expect(new Set(catalogue.map(({ slug }) => slug)).size).toBe(catalogue.length);
   for (const { summary } of catalogue) expect(summary.length).toBeLessThanOrEqual(80);
 });

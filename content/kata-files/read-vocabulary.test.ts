@@ -45,13 +45,13 @@ describe.each(
     ).toEqual([]);
   });
 
-  test('the contract has every name in the table', () => {
+  test('the contract declares every name in the language’s vocabulary', () => {
     const declared = texts.contracts[language]!.match(/\w+/g);
     for (const name of Object.values(readTable(folder, language).names))
       expect(declared).toEqual(expect.arrayContaining(name.match(/\w+/g)!));
   });
 
-  test('the prompt or a hint has every phrase that the table rewords', () => {
+  test('every phrase that the vocabulary rewords occurs in the prompt or a hint', () => {
     for (const phrase of Object.keys(readTable(folder, language).texts))
       expect([texts.prompt, ...texts.hints].join('\n')).toContain(phrase);
   });

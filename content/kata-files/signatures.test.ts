@@ -44,7 +44,7 @@ test.each(katas)(
   },
 );
 
-test.each(katas)('the signatures of $slug explain nothing', async ({ slug, languages }) => {
+test.each(katas)('the signatures of $slug have no comments except type annotations', async ({ slug, languages }) => {
   const { signatures } = await readKataTexts(slug);
   for (const language of languages.filter(isFurtherLanguage)) expect(signatures[language]).not.toMatch(/#|"""|\/[/*]/);
   for (const language of languages.filter((one) => !isFurtherLanguage(one))) {

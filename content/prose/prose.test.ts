@@ -38,7 +38,7 @@ it.each([
   ['It was late, i.e. too late.', 7],
   ['node.js, at blog.example.com, says a:b', 9],
   ['From 18:03 on, 1,200 of 1.5 million', 8],
-])('%j has the same word count whether or not an engine joins words at a full stop', (text, count) => {
+])('a full stop or colon splits words but not numbers in %j', (text, count) => {
   expect(countWords(text)).toBe(count);
 });
 

@@ -55,4 +55,4 @@ test.each([
   'func Pay() { "',
   'var Pay = a\nvar a = Pay',
   `func Pay() ${'{'.repeat(60_000)}`,
-])('Go’s line counter counts text that does not compile (%#)', (source) => expect(count(source)).toBe(1));
+])('Go’s line counter copes with text that does not compile (%#)', (source) => expect(count(source)).toBe(1));

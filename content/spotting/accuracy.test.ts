@@ -35,7 +35,7 @@ test('a story’s two concepts are counted separately', () => {
   expect(of('replication', given)).toMatchObject({ asked: 1, right: 0 });
 });
 
-test('an answer with too many picks names no concept', () => {
+test('an answer with too many picks counts as wrong, even if it includes the right concept', () => {
   expect(of('quorums', answers([single, 'quorums', 'partitions']))).toMatchObject({ asked: 1, right: 0 });
   expect(of('quorums', answers([single, ...conceptIds]))).toMatchObject({ asked: 1, right: 0 });
 });

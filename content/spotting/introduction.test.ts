@@ -28,6 +28,6 @@ test('no concept repeats within seven stories among the first forty', () => {
       ).toEqual([]);
 });
 
-test('a learner cannot deduce a round’s last concept from the others', () => {
+test('the first fifteen stories omit a concept, so a learner cannot answer by elimination', () => {
   expect(new Set(introduction.slice(0, 15).flatMap(shown)).size).toBeLessThan(15);
 });

@@ -52,7 +52,7 @@ describe('stories with two concepts', () => {
   });
 });
 
-test('an unforeseen pick is told what the story would have to contain', () => {
+test('a wrong pick without an author’s reason gets a note on when that concept applies', () => {
   const { wrong } = judgeSpotting(one, ['physical-clocks']);
   expect(wrong).toEqual([
     {

@@ -86,7 +86,7 @@ describe('Fluent', () => {
     const rest = [...everyKataTwice, ...inPython].filter(({ kata }) => kata !== 'idempotent-payments');
     expect(distinction('fluent', ...rest, ...katas.map((kata) => pass(kata))).state.kind).toBe(state);
   });
-  it('Fluent needs two attempts that count, in a catalogue that lacks no language', () => {
+  it('Fluent needs only two accepted analyses if the catalogue has no coding kata', () => {
     const prose = allOpen.filter(({ languages }) => languages.length === 0);
     expect(distinctionsOf([analysed('gitlab-2017-01-31')], prose)[0]).toMatchObject({
       id: 'fluent',
@@ -98,7 +98,7 @@ describe('Fluent', () => {
 
 describe('a bonus', () => {
   const bonus = ['partition-majority-elects'];
-  it('a bonus needs a whole pass', () => {
+  it('passing only a part of a kata earns no bonus', () => {
     expect(distinction('raft-partition', pass('raft-election', { bonus, part: 'votes' })).state.kind).toBe('open');
   });
   it('a learner earns a bonus with the first pass in time that keeps its rule', () => {
@@ -130,7 +130,7 @@ describe('a bonus', () => {
     const ids = distinctionsOf([], allOpen).map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
   });
-  it('a bonus is named as the suites name it', () => {
+  it('the suites’ bonus rules earn the Raft and payments distinctions', () => {
     const held = [
       pass('raft-election', { bonus: [partitionMajorityElects.id] }),
       pass('idempotent-payments', { bonus: [staleClaimRecovered.id] }),

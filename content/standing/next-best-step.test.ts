@@ -26,7 +26,7 @@ const explained = (...katas: string[]) => katas.map((kata) => explanation(kata, 
 const clocksMet = [pass('logical-clocks'), pass('logical-clocks', 'from-memory')];
 const everySentence = explained(...allOpen.map(({ slug }) => slug));
 
-it('the next step begins with the first kata, without a clock', () => {
+it('a new learner’s next step is to practise the first kata', () => {
   expect(next()).toEqual({
     kind: 'begin',
     kata: 'logical-clocks',
@@ -37,7 +37,7 @@ it('the next step begins with the first kata, without a clock', () => {
   });
 });
 
-it('the next step offers the clock only after a first pass that was not given up', () => {
+it('the next step offers a timed attempt only after a pass that was not given up', () => {
   const failed = submission(attempt('logical-clocks', 'timed'), { outcome: 'failed' });
   const givenUp = submission(attempt('logical-clocks', 'timed', { end: 'abandoned' }));
   expect(next(failed, givenUp).href).toBe('/katas/logical-clocks?start=practice');
@@ -123,7 +123,7 @@ it('assessing an argument comes after every step that the standard needs', () =>
   expect(next(...rest, ...clocksMet).kind).toBe('complete');
 });
 
-it('the next step asks for no revision that would add nothing', () => {
+it('the next step asks to revise a returned analysis only if the requirement still needs it', () => {
   const unread = analysed('a', { kind: 'waiting', for: 'instructor' });
   expect(next(analysed('a'), analysed('b', returned)).kind).toBe('revise');
   expect(next(analysed('a'), analysed('a', returned)).kind).toBe('begin');

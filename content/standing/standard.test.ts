@@ -137,7 +137,7 @@ describe('requirement 1: clocks twice, once from memory', () => {
     const whole = passed(clocks);
     expect(requirement(1, part(), whole)).toMatchObject({ state: 'met', evidence: [{ submission: whole }, {}] });
   });
-  it('two whole passes from memory, as released versions gave, meet the clocks requirement', () => {
+  it('two passes of the whole kata from memory meet the clocks requirement', () => {
     expect(state(1, passed(clocks, 'from-memory'), passed(clocks, 'from-memory'))).toBe('met, 2 of 2');
   });
   it('no number of timed passes replaces the pass from memory', () => {
@@ -307,7 +307,7 @@ describe('requirement 5: explanations', () => {
 });
 
 describe('self-assessment', () => {
-  it('a learner’s own acceptance counts, and is marked as their own', () => {
+  it('a self-assessed explanation counts for the learner’s own standing, and is marked so', () => {
     const own = requirement(5, explanation(clocks!, { review: selfAssessed }));
     expect(own.have).toBe(1);
     expect(own.evidence[0]).toMatchObject({ writing: { review: { by: { kind: 'writer' } } } });
@@ -333,7 +333,7 @@ it('a standing does not depend on the order of the learner’s work', () => {
 });
 
 it.each(['passed', 'failed', 'queued'] as const)(
-  'a given-up attempt is shown as given up, although it %s',
+  'a given-up attempt is shown as given up, even with a %s submission',
   (outcome) => {
     const givenUp = submission(attempt('raft-election', 'timed', { end: 'abandoned' }), { outcome });
     expect(standingOf([givenUp]).requirements[1]!.evidence).toMatchObject([{ counting: { why: 'given-up' } }]);

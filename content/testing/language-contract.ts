@@ -22,7 +22,7 @@ export async function testLanguageOf(kata: Kata, language: Language, expected: E
   const twins = await findTwins(slug, engine);
   const { contracts, signatures } = await readKataTexts(slug);
 
-  test(`the kata has three solutions and ten mutants in ${name}, and the twin of a JavaScript solution`, () => {
+  test(`the kata has at least three solutions and ten mutants in ${name}, and one mirrors a JavaScript solution`, () => {
     expect(solutions.length).toBeGreaterThanOrEqual(3);
     expect(mutants.length).toBeGreaterThanOrEqual(10);
     expect(twins, 'Name the twin in solutions.json, with twinOf').toBeDefined();

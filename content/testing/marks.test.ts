@@ -25,11 +25,11 @@ test.each([
   ['Node 4 never led (the start of one run is shown^).', [3], []],
   ['Node 4 led at 10.5 ms^.', [7], ['mark 1 points at no event']],
   ['Node 4 led at 10.5 ms.', [0], ['the sentence does not place every mark']],
-])('“%s”, citing %j, has the faults %j', (sentence, causes, expected) => {
+])('the citation check on “%s” with the events %j reports %j', (sentence, causes, expected) => {
   expect(faults('raft-election', sentence, causes, cluster)).toEqual(expected);
 });
 
-test('a long time may be rounded, and a request’s call counts when the store takes it', () => {
+test('a citation may round a long time, and may point to the store’s receipt of a request’s call', () => {
   const taken: TraceEvent = { ...event(125_400, 2), kind: 'receive', message: { id: 0, from: 1, to: 2 } };
   const trace = { nodes: 3, lanes: ['Request A', 'Request B', 'Store'], events: [taken] };
   const inPayments = (sentence: string) => faults('idempotent-payments', sentence, [0], trace);
@@ -38,7 +38,7 @@ test('a long time may be rounded, and a request’s call counts when the store t
   expect(inPayments('Request A took over at 2 min 5 s^.')).toEqual(['mark 1 points at an event of Store, not of A']);
 });
 
-test('an event’s number must survive the trimming of idle timers', () => {
+test('the citation check reports an event number that shifts once idle timers are trimmed', () => {
   const trace = { nodes: 1, events: [event(0, 0, 1), event(1, 0, 1), event(2, 0, 2)] };
   expect(faults('raft-election', 'It broke at event 2^.', [2], trace)).toEqual([
     'once trimmed, mark 1 points at event 1',

@@ -5,7 +5,7 @@ import type { Try } from './stuck.ts';
 const failed = (...rules: string[]): Try => ({ outcome: 'failed', rules });
 const crashed: Try = { outcome: 'crashed', rules: [] };
 
-it('a rule counts each submission that broke it, and is mended once a later one keeps it', () => {
+it('a rule counts each submission that broke it, and counts as fixed once a later one keeps it', () => {
   expect(brokenRulesOf([failed('a', 'b'), failed('b'), failed('b', 'c')])).toMatchObject([
     { rule: 'a', tries: 1, mended: true },
     { rule: 'b', tries: 3, mended: false },
@@ -19,12 +19,12 @@ it('a crash is no sign that a rule holds', () => {
   expect(brokenRulesOf([crashed])).toEqual([]);
 });
 
-it('a rule is not mended just because a verdict had no room for it', () => {
+it('a rule does not count as fixed just because a verdict had no room to list it', () => {
   const [first] = brokenRulesOf([failed('a'), failed('b', 'c', 'd', 'e', 'f')]);
   expect(first).toMatchObject({ rule: 'a', tries: 1, mended: false });
 });
 
-it('an unwritten part neither breaks nor mends a rule', () => {
+it('an unwritten part neither breaks nor fixes a rule', () => {
   const tries = ['a,b', 'not-started'].map((column) => failed(...rulesIn(column)));
   expect(brokenRulesOf(tries)).toMatchObject([
     { rule: 'a', tries: 1, mended: false },
@@ -32,7 +32,7 @@ it('an unwritten part neither breaks nor mends a rule', () => {
   ]);
 });
 
-it('a verdict that skips stages mends a rule only if the rule held in it', () => {
+it('a verdict that skips stages marks a rule as fixed only if the rule held in it', () => {
   const progress = { unfinished: false, stages: 4, started: 2, held: 1, heldRules: ['a'] };
   const partial: Try[] = [
     { ...crashed, progress: { ...progress, unfinished: true } },

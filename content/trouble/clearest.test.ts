@@ -17,11 +17,11 @@ const twoLeaders = 'Node 1 became leader at 311 ms, and so did node 0 at 312 ms.
 const stray = violation(twoLeaders, on(0, 0), on(0, 309.8), on(0, 312));
 const drawn = violation(twoLeaders, on(0, 0), on(1, 0), on(0, 200), on(1, 311), on(0, 312));
 
-test('a class gets a longer execution if the shortest has a mark that contradicts its sentence', () => {
+test('a longer example is chosen if the shortest cites an event that contradicts its sentence', () => {
   expect(clearestOf([stray, drawn])).toEqual(drawn);
 });
 
-test('a mark that contradicts its sentence is dropped if there is no better example', () => {
+test('a citation that contradicts its sentence is dropped if there is no better example', () => {
   expect(clearestOf([stray])!.counterexample).toMatchObject({ causes: [2], cited: [twoLeaders.length - 1] });
 });
 

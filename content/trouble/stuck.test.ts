@@ -43,7 +43,7 @@ describe('stuck learners', () => {
     expect(marksOf({ katas: [raft(tries.slice(2))] })).toEqual([]);
   });
 
-  it('a learner is stuck when the code ends in the same way each time', () => {
+  it('a learner is stuck when four tries in a row hit a runtime error', () => {
     const tries = [failed(50, 'a'), ...[40, 30, 20, 10].map((at) => ended(at, 'crashed'))];
     expect(marksOf({ katas: [raft(tries)] })).toEqual(['4 tries, an error each time']);
     const [stuck] = stuckOn({ left: true, katas: [raft(tries)], open: [], seenAt: ago(1) }, now);
@@ -74,7 +74,7 @@ describe('stuck learners', () => {
     expect(marksOf({ katas: [raft(tries)] })).toEqual(['6 tries, 6 rules']);
   });
 
-  it('a learner is stuck when time runs out and nothing has passed in this attempt', () => {
+  it('a learner is stuck when time is nearly up and nothing has passed in this attempt', () => {
     const soon = open({ deadlineAt: ago(-3.5) });
     expect(marksOf({ open: [soon], katas: [raft([ended(day, 'passed')])] })).toEqual(['4 min left']);
     expect(marksOf({ open: [soon], katas: [raft([ended(20, 'passed')])] })).toEqual([]);
@@ -83,7 +83,7 @@ describe('stuck learners', () => {
     expect(marksOf({ open: [{ ...soon, kata: 'outage-postmortem' }] })).toEqual([]);
   });
 
-  it('a learner who stops after a failure is soon stuck in an attempt, and otherwise in two days', () => {
+  it('a learner who stops after a failure is stuck after minutes in an attempt, or days outside one', () => {
     const tries = [failed(15, 'a')];
     expect(marksOf({ katas: [raft(tries)], open: [open({ workedAt: ago(12) })] })).toEqual([
       'inactive 12 min after a failure',

@@ -11,7 +11,7 @@ const wordingOf = (slug: string) => readWording(join(import.meta.dirname, '../ka
 test.each([
   ['raft-election', twoLeaders, 'voted_for'],
   ['idempotent-payments', paidTwice, 'None'],
-])('the viewer tells a Python trace of %s without JavaScript’s names', (slug, trace, expected) => {
+])('the viewer describes a Python trace of %s without JavaScript’s names', (slug, trace, expected) => {
   const javaScript = /\b(?:[a-z]+[A-Z]\w*|[A-Z]+_[A-Z]+|null|true|false)\b/g;
   const words = viewerWords({ ...trace, spelling: wordingOf(slug).spelling });
   expect(viewerWords(trace)).toMatch(javaScript);

@@ -94,7 +94,7 @@ test('a new kata’s words tell the story', () => {
   expect(story).toContain('→ 9 ms  Anchor    Grabs the baton; holds a second baton (2)');
 });
 
-test('a kata that only names its lanes gets the generic table, even for a trace like another’s', () => {
+test('a kata that only names its lanes gets the generic table, even if its trace resembles another kata’s', () => {
   expect(tableOf('sprint')[0]).toEqual(['Time', 'Sprinter', 'Event', 'Message', 'Baton']);
 });
 

@@ -15,7 +15,7 @@ describe('printed text', () => {
     expect(visibleText('a\u0000b\u0008c\u007f\u001b')).toBe('a␀b␈c␡␛');
   });
 
-  it('printed text shows characters that turn or hide text by their code point', () => {
+  it('printed text shows bidirectional and zero-width characters as code points', () => {
     expect(visibleText('user\u202e\u2066// admin\u2069')).toBe('user⟨U+202E⟩⟨U+2066⟩// admin⟨U+2069⟩');
     expect(visibleText('pass\u200bed\ufeff')).toBe('pass⟨U+200B⟩ed⟨U+FEFF⟩');
   });
@@ -25,7 +25,7 @@ describe('printed text', () => {
     expect(visibleText('pass\u200ded')).toBe('pass⟨U+200D⟩ed');
   });
 
-  it('printed text has no half characters and no towers of accents', () => {
+  it('printed text replaces lone surrogates and limits stacked accents', () => {
     expect(visibleText('\ud800x')).toBe('\ufffdx');
     expect([...visibleText(`e${'\u0301'.repeat(200)}`)].length).toBe(5);
   });

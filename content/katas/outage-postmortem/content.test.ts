@@ -48,7 +48,7 @@ test('the incidents include the course module’s own outages', () => {
     expect(findIncident(slug)?.slug).toBe(slug);
 });
 
-test('informal names in common use are explained', () => {
+test('an incident with a misleading informal name has a note that explains it', () => {
   const labels = (slug: string) => (findIncident(slug)?.labels ?? []).join(' ');
   expect(labels('aws-2021-12-07')).toContain('another year');
   for (const slug of ['cloudflare-2023-10-30', 'cloudflare-2023-11-02'])
@@ -99,7 +99,7 @@ describe.each(incidents)('$slug', (incident: Incident) => {
     }
   });
 
-  test('each rubric line of the key is short and makes its own claim', () => {
+  test('the answer key has short rubric lines, reasoned answers and at least two concepts', () => {
     const lines = key.questions.flatMap(({ lookFor }) => lookFor);
     expect(new Set(lines).size).toBeGreaterThan(6);
     for (const line of lines) {
@@ -128,14 +128,14 @@ test('time causes at least two incidents, and consensus or an election at least 
   expect(keys.filter(({ about }) => about.consensus === 'cause').length).toBeGreaterThanOrEqual(3);
 });
 
-test('every question is a yes for some incidents and a no for others', () => {
+test('time, failure detectors and consensus are each a cause, a factor and absent in some incident', () => {
   for (const theme of ['time', 'detector', 'consensus'] as const) {
     const shares = new Set(keys.map(({ about }) => about[theme]));
     expect([...shares].sort()).toEqual(['cause', 'no', 'part']);
   }
 });
 
-test('the six questions come with guidance that answers none of them', () => {
+test('each of the six questions has a suggested length, and guidance that names no publisher', () => {
   expect(questions.length).toBe(6);
   expect(new Set(questions.map(({ id }) => id)).size).toBe(6);
   const publishers = new RegExp(incidents.map(({ publisher }) => publisher).join('|'));

@@ -157,7 +157,7 @@ test('a hostile quotation is searched for as plain text', () => {
   expect(standsIn('nul\u0000led', 'it was nulled')).toBe(true);
 });
 
-test('a quotation and a report made only of marks take about as long as plain ones', () => {
+test('searching texts full of punctuation takes under 200 times as long as searching plain ones', () => {
   const processorTimeOf = (quotation: string, text: string): number => {
     const before = process.cpuUsage();
     for (let time = 0; time < 5; time += 1) expect(standsIn(quotation, text)).toBe(false);

@@ -137,7 +137,7 @@ describe('hostile input', () => {
     ['the incident', { incident: hundredKilobytes }, 'The incident’s name has 100,000 characters; the limit is 100.'],
     ['a concept', { concepts: [hundredKilobytes] }, 'The name of a concept has 100,000 characters; the limit is 100.'],
     ['a list of concepts', { concepts: Array<string>(51).fill('quorums') }, 'You can only cite the fifteen concepts.'],
-  ])('a text of 100 kB in %s is refused with a clear message', (_where, overlay, message) => {
+  ])('oversized input in %s is refused with a clear message', (_where, overlay, message) => {
     const parsed = analysisSchema.safeParse({ ...good, ...overlay });
     expect(parsed.error?.issues.map((issue) => issue.message)).toEqual([message]);
     const found = checkAnalysis({ ...good, ...overlay });

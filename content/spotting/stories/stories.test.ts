@@ -83,7 +83,7 @@ describe.each(stories)('$id', ({ id, text, concepts, tempting, why }) => {
     expect(words(why)).toBeLessThanOrEqual(70);
   });
 
-  test('the story’s question reveals nothing of its answer', () => {
+  test('the story’s question holds only its id, its text and the number of picks', () => {
     expect(questionFor(id)).toEqual({ id, text, picks: concepts.length });
   });
 });

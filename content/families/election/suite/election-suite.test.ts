@@ -90,7 +90,7 @@ test('the verdict says so if a candidate has no stop method', async () => {
   expect(await judge.grade(request)).toMatchObject({ kind: 'crashed', error: 'Candidate has no stop() method.' });
 });
 
-test('a node fails if it assumes the election’s name', async () => {
+test('a node fails if it hard-codes the election’s name', async () => {
   const { request } = startingWith('(this as any).env = { ...this.env, election: "jobs" };');
   const verdict = await judge.grade(request);
   expect(verdict.kind === 'failed' && verdict.violations[0]!.invariant).toBe('only-its-own');

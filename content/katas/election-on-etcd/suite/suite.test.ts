@@ -15,7 +15,7 @@ async function judge(source: string, schedules: number, seed = 7301) {
   return inTime(session.concluding!(), suite);
 }
 
-test('the same seed always gives the same bytes', async () => {
+test('the same seed always gives the same result and trace hash', async () => {
   const { source } = solutions.find(({ file }) => file === 'queue.ts')!;
   const result = await judge(source, 20);
   expect(result).toMatchObject({ kind: 'explored', schedules: 20, violations: [] });
@@ -31,7 +31,7 @@ test('the same seed always gives the same bytes', async () => {
 test.each([
   ['key-without-a-lease', /^Node A sent a put without a lease at \d+ ms\. It created the key `jobs` at \d+ ms/],
   ['announces-itself-without-the-lease', /That took the key `jobs\/\d+` off its lease at \d+ ms/],
-])('%s is told what its put did', async (name, sentence) => {
+])('the verdict on %s says what its put did', async (name, sentence) => {
   const result = await judge((await mutantOf('election-on-etcd', name)).source, 2);
   const violations = result.kind === 'explored' ? result.violations : [];
   expect(violations.find(({ invariant }) => invariant === 'every-key-has-a-lease')?.message).toMatch(sentence);

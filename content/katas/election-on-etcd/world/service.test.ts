@@ -122,11 +122,14 @@ test.each([
   ['>', [true, false, false]],
   ['=', [false, true, false]],
   ['!=', [true, false, true]],
-] as const)('%s compares a key’s revision with one below it, itself and one above it', (result, expected) => {
-  const server = serverAt(emptyStore(9), 0);
-  server.call({ name: 'put', key: 'a', value: '' });
-  const answers = [9, 10, 11].map((value) =>
-    server.call({ name: 'txn', compare: [{ key: 'a', target: 'modRevision', result, value }] }),
-  );
-  expect(answers).toMatchObject(expected.map((succeeded) => ({ succeeded })));
-});
+] as const)(
+  'a transaction’s %s compares a key’s revision correctly with lower, equal and higher values',
+  (result, expected) => {
+    const server = serverAt(emptyStore(9), 0);
+    server.call({ name: 'put', key: 'a', value: '' });
+    const answers = [9, 10, 11].map((value) =>
+      server.call({ name: 'txn', compare: [{ key: 'a', target: 'modRevision', result, value }] }),
+    );
+    expect(answers).toMatchObject(expected.map((succeeded) => ({ succeeded })));
+  },
+);

@@ -16,7 +16,7 @@ async function judge(source: string, schedules: number) {
   return inTime(session.concluding!(), suite);
 }
 
-test('the same seed always gives the same bytes', async () => {
+test('the same seed always gives the same result', async () => {
   const { source } = solutions.find(({ file }) => file === 'callbacks.js')!;
   const result = await judge(source, 20);
   expect(result).toMatchObject({ kind: 'explored', schedules: 20, violations: [] });
@@ -30,7 +30,7 @@ test.each([
     'no-herd',
     /^The znode of node . went at .* That woke node . at .*, node . at .* and node . at/,
   ],
-])('%s is told how it broke %s', async (name, rule, sentence) => {
+])('the verdict on %s says how it broke %s', async (name, rule, sentence) => {
   const result = await judge((await mutantOf(slug, name)).source, 3);
   const violations = result.kind === 'explored' ? result.violations : [];
   expect(violations.find(({ invariant }) => invariant === rule)?.message).toMatch(sentence);

@@ -52,7 +52,7 @@ describe.each(set.levels)('level $id', (level) => {
     expect(await rulesBrokenBy(source)).toContain(ruleFor[level.goal]);
   });
 
-  test('pressing Enter alone does not win', async () => {
+  test('a player cannot win by letting every call succeed', async () => {
     expect(await play(['effect A', 'effect A', 'effect A'])).toMatchObject({ flights: [], breaches: [] });
   });
 

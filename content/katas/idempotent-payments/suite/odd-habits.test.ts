@@ -52,10 +52,13 @@ test.each([
   ['now() + 0.02', true],
   ['now() + 1', false],
   ['now() - 1', false],
-])('the judge decides whether a createdAt of %s came from the clock (%s)', async (createdAt, counts) => {
-  const history = await inTime(playSchedule(table, schedule([request(at0)]), plain(createdAt, 0), silent));
-  expect(callsAsAgreed.check(history) === null).toBe(counts);
-});
+])(
+  'a createdAt counts only if it is within a fraction of a millisecond of the clock (%s: %s)',
+  async (createdAt, counts) => {
+    const history = await inTime(playSchedule(table, schedule([request(at0)]), plain(createdAt, 0), silent));
+    expect(callsAsAgreed.check(history) === null).toBe(counts);
+  },
+);
 
 test.each([2, 9, 11])('a late retry finds its key alive although each answer takes %i minutes', async (minutes) => {
   const retries = schedule([request(at0), request(stale), request(nearlyADay)]);
@@ -85,7 +88,7 @@ test('a claim, three charges and a last write take at most the prompt’s 117 se
   expect(Math.max(...totalsMs)).toBe(116_008);
 });
 
-test('a request that is late after 25,000 calls is told of that limit', async () => {
+test('the verdict mentions the limit of 25,000 calls if a late request exceeded it', async () => {
   const source = longWaiters['counts 12,000 polls, 10 ms apart']!.replace('12_000', '13_000');
   const crash = { ...catalogue['crash-after-charge'], timed: true } as const;
   const history = await inTime(playSchedule(table, crash, subjectOf(inProcessProgram(source)), silent));

@@ -17,11 +17,11 @@ test.each(['starter.js', 'starter.ts', 'memory.js', 'memory.ts'])('%s has starte
   expect(await run(read(file))).toMatchObject({ unfinished: true });
 });
 
-test('a handler earns its stage before the table and the failure modes are written', async () => {
+test('the handler’s stage holds before the table and the failure modes are written', async () => {
   expect(await outcomesOf(handler + noTable + noModes)).toEqual(['held', 'not-started', 'not-started']);
 });
 
-test('failure modes wait for a handler to test them on', async () => {
+test('failure modes are not judged until the handler is started', async () => {
   expect(await outcomesOf(noHandler + table + modes)).toEqual(['not-started', 'held', 'not-reached']);
 });
 

@@ -101,7 +101,7 @@ describe('a hostile or broken handler', () => {
       'charged-with-a-claim',
     ],
   };
-  test.each(Object.entries(cases))('a handler %s is told so', async (_, [handler, rule]) => {
+  test.each(Object.entries(cases))('a handler %s breaks the expected rule', async (_, [handler, rule]) => {
     const broken = await brokenBy(submission(`export const handlePayment = ${handler};`), { schedules: 60 });
     expect(broken.map((one) => one.split(':')[0])).toContain(rule);
   });
@@ -111,7 +111,7 @@ describe('a hostile or broken handler', () => {
     ['throws when it is read', "[{ get fault() { throw new Error('mine'); } }]"],
     ['names another fault', "[{ fault: 'toString', response: 1, retryResponse: 1, charges: 1, because: 'x' }]"],
     ['has a billion rows', 'new Array(1e9)'],
-  ])('a table that %s is refused', async (_, text) => {
+  ])('a list of failure modes that %s is refused', async (_, text) => {
     const code = unusualHandlers['answers 503 where the answer could not be saved']!;
     const source = `${helpers}${code}\n${rows}export const failureModes = ${text};`;
     const [first] = await brokenBy(source);
@@ -147,7 +147,7 @@ describe('a finding', () => {
     ['gives-up-on-a-slow-read', 'answered while that call was pending'],
     ['second-claim-skips-the-hash', 'Compare the hash on every read'],
     ['stores-key-reused', 'with a different amount (45.00 EUR, not 19.99 EUR), was refused with KEY_REUSED'],
-  ])('a finding about %s begins with the cause', async (name, words) => {
+  ])('the first finding about %s names the cause', async (name, words) => {
     const [first] = await brokenBy((await mutantOf('idempotent-payments', name)).source, { schedules: 540 });
     expect(first).toContain(words);
   });
@@ -159,7 +159,7 @@ describe('a finding', () => {
     expect(result.violations.find(({ harm }) => harm)?.invariant).toBe('money-moves-once-per-key');
   });
 
-  test('a finding says why a response that the diagram shows counts as none', async () => {
+  test('a finding explains that a response after more than 60 seconds counts as none', async () => {
     const waits = readFileSync(join(folder, 'solutions/waits-with-sleep.ts'), 'utf8');
     const [late] = await brokenBy(waits.replace('retryResponse: null', 'retryResponse: 409'), { schedules: 540 });
     expect(late).toMatch(/got 409 at .*, but that took more than 60 seconds, so the row must say null/);
@@ -170,7 +170,7 @@ describe('a finding', () => {
     expect(JSON.stringify(await judge(source))).toBe(JSON.stringify(await judge(source)));
   });
 
-  test('the visible scenario shows a payment, its duplicate and its retry', async () => {
+  test('a run shows a payment, its duplicate and its retry', async () => {
     const report = await run(plain);
     expect(report).toMatchObject({ kind: 'ran', complaints: [] });
     const answers = report.kind === 'ran' ? report.trace.events.flatMap(({ state }) => state.answer ?? []) : [];

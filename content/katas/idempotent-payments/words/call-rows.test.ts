@@ -22,4 +22,4 @@ test('the answer to a killed handler’s call shows as “not received”', () =
   expect(callRowsOf({ ...paidTwice, events }).at(-1)?.answer).toBe('not received');
 });
 
-test('an election has no calls', () => expect(callRowsOf(twoLeaders)).toEqual([]));
+test('the table of calls is empty for an election’s trace', () => expect(callRowsOf(twoLeaders)).toEqual([]));

@@ -75,7 +75,7 @@ describe('Run @go', { timeout }, () => {
     );
   });
 
-  test.runIf(isFull)('Run draws the same trace and pairs as the TypeScript twin', async () => {
+  test.runIf(isFull)('Run draws the same trace and pairs for Go as for TypeScript', async () => {
     const twin = await judge.run({ ...request(textOf('solutions/class-and-loops.ts')), language: 'typescript' });
     if (twin.kind !== 'ran') throw new Error(twin.kind);
     expect(await run(solution)).toMatchObject({ trace: { events: twin.trace.events }, pairs: twin.pairs });
@@ -120,7 +120,7 @@ describe('a wrong program @go', { timeout }, () => {
     ],
   };
   test.each(sample(Object.keys(crashes), ['sends on a channel that nobody reads']))(
-    'a wrong program is shown the line on which it %s',
+    'the verdict names the line on which a program %s',
     async (name) => {
       const [edit, error, imports = []] = crashes[name]!;
       const verdict = await grade(importing(imports, applied([edit], solution)));
@@ -160,7 +160,7 @@ describe('a wrong program @go', { timeout }, () => {
       /^A package-level variable keeps state from an earlier call/,
     ],
   };
-  test.each(sample(Object.keys(wrong), []))('a wrong program is told if it %s', async (name) => {
+  test.each(sample(Object.keys(wrong), []))('the verdict names the mistake of a program that %s', async (name) => {
     const [edit, sentence] = wrong[name]!;
     expect(said(await grade(applied([edit], solution) + variables))).toMatch(sentence);
   });

@@ -76,7 +76,7 @@ describe('Run', { timeout }, () => {
     );
   });
 
-  test('Run draws the same trace and pairs as the TypeScript twin', async () => {
+  test('Run draws the same trace and pairs for Python as for TypeScript', async () => {
     const twin = await judge.run({ ...request(textOf('solutions/class-and-loops.ts')), language: 'typescript' });
     if (twin.kind !== 'ran') throw new Error(twin.kind);
     expect(await run(solution)).toMatchObject({ trace: { events: twin.trace.events }, pairs: twin.pairs });
@@ -175,10 +175,13 @@ describe('a Process', { timeout }, () => {
     ],
   };
   const quick = ['modifies a message as it receives it', 'modifies a message at a later event', 'lacks a method'];
-  test.each(sample(Object.keys(wrong), [...quick, 'returns a dict']))('a Process that %s is told so', async (name) => {
-    const [edits, sentence] = wrong[name]!;
-    expect(said(await gradeProcess(...edits))).toMatch(sentence);
-  });
+  test.each(sample(Object.keys(wrong), [...quick, 'returns a dict']))(
+    'the verdict names the mistake of a Process that %s',
+    async (name) => {
+      const [edits, sentence] = wrong[name]!;
+      expect(said(await gradeProcess(...edits))).toMatch(sentence);
+    },
+  );
 
   test('a Process whose vector is a class attribute fails the part, and fails its replay too', async () => {
     const edits: Edit[] = [

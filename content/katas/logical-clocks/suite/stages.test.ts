@@ -86,7 +86,7 @@ describe('Submit', { timeout: 60_000 }, () => {
     ['two methods', process.slice(0, 2), `\`Process.receive\`, \`simulate\`, ${rest}`, 'not-started not-started'],
     ['one kind of event in simulate', [...process, onlyLocal], `The rest of \`simulate\`, ${rest}`, 'held not-started'],
     ['simulate before Process', [simulate], `\`Process\`, ${rest}`, 'not-started not-reached'],
-  ])('the judge calmly names what is left after %s', async (_, edits, error, outcomes) => {
+  ])('the verdict lists the unwritten functions after %s', async (_, edits, error, outcomes) => {
     const verdict = await grade(starterWith(...edits));
     expect(verdict).toMatchObject({ kind: 'crashed', unfinished: true, error });
     expect(outcomesOf(verdict)).toBe(`${outcomes} not-started not-started`);
@@ -129,11 +129,11 @@ describe('Submit', { timeout: 60_000 }, () => {
 describe('Run', { timeout: 60_000 }, () => {
   const run = (...edits: Edit[]) => judge.run(request(starterWith(...edits)));
 
-  test('Run has nothing to show of the starter', async () => {
+  test('Run reports the untouched starter as unfinished', async () => {
     expect(await run()).toMatchObject({ kind: 'crashed', unfinished: true });
   });
 
-  test('Run waits for the whole Process, even if simulate is written', async () => {
+  test('Run reports a partial Process as unfinished, even if simulate is written', async () => {
     const error = expect.stringMatching(/^`Process.receive`, /) as string;
     expect(await run(...process.slice(0, 2), simulate)).toMatchObject({ kind: 'crashed', unfinished: true, error });
   });

@@ -256,11 +256,11 @@ describe('the sentence', () => {
       /corrupted 1 stamp on purpose\. verify\(\) returned \[\], but the judge expected \[\[0,1\]\]/,
     ],
     ['verify-wants-lost-messages', /corrupted nothing\. verify\(\) returned \[\[0,0\]\], but the judge expected \[\]/],
-  ])('the sentence for %s names the mistake', async (name, words) => {
+  ])('the verdict on %s names the mistake', async (name, words) => {
     expect(sentenceOf((await mutantOf('logical-clocks', name)).source)).toMatch(words);
   });
 
-  test('the sentence blames leftover state if only a later call throws', () => {
+  test('the verdict blames leftover state if only a later call throws', () => {
     const source = altered('const queues: { id: number; message: Message }[][] = [];', '')
       .replace('queues.push([]);', 'if (isFirst) queues.push([]); else queues[id].length = 0;')
       .replace('const nodes:', 'const isFirst = queues.length === 0; const nodes:');
@@ -269,7 +269,7 @@ describe('the sentence', () => {
     );
   });
 
-  test('the sentence allows for a vector that was changed after it entered the trace', () => {
+  test('the verdict suggests that a later event changed a vector already in the trace', () => {
     const source = altered('vector: message.vector.slice() }', 'vector: message.vector }').replace(
       'trace.push({ process, kind, message: id,',
       'message.vector[process] = nodes[process].vector[process];\n$&',

@@ -27,7 +27,7 @@ test('a stale read says what it missed', async () => {
   ]);
 });
 
-test('an expired item stays in sight until the table deletes it', async () => {
+test('the diagram shows an expired item until DynamoDB deletes it', async () => {
   const lines = `${claim()} await sleep(90000); await table.getItem('k');`;
   const late = await shown(dynamodb, lines);
   expect(late.strokes).toEqual(['dashed', 'expired']);

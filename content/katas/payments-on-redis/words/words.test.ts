@@ -18,7 +18,7 @@ test('calls read as commands, and name their key if there are several', async ()
   ]);
 });
 
-test('a lock beside the entry leaves room for the labels of both', async () => {
+test('the diagram labels both the lock and the claim if a handler writes two keys', async () => {
   const { labels } = await shown(redis, `await redis.set('lock', 'x', { PX: 30000 }); ${claim}`);
   expect(labels).toEqual(expect.arrayContaining(['A’s claim expires in 30 s', 'A’s claim k']));
 });
@@ -46,7 +46,7 @@ test('a write that fails shows whether it took effect', async () => {
   });
 });
 
-test('a key without a time to live stands out', async () => {
+test('the viewer points out a key that never expires', async () => {
   const { legend, held, notes } = await shown(redis, `${claim} await redis.set('k', '{"id":"ch_1"}');`);
   expect(legend).toContain('never expires');
   expect(held).toEqual(['value: {"id":"ch_1"}', 'written by: A', 'expires: never']);

@@ -13,16 +13,19 @@ test('the judge passes the fixed program', async () => {
   expect(await verdictOn(set.program)).toBe('passed');
 });
 
-test.each(sample(set.levels, ['vote-not-saved'], ({ id }) => id))('the judge fails $id', async (level) => {
-  expect(await verdictOn(wrongProgram(set, level))).toBe('failed');
-});
+test.each(sample(set.levels, ['vote-not-saved'], ({ id }) => id))(
+  'the judge fails the program of level $id',
+  async (level) => {
+    expect(await verdictOn(wrongProgram(set, level))).toBe('failed');
+  },
+);
 
 /** Moves at different nodes commute, so their order does not tell games apart. */
 const keyOf = (moves: string[]): string => moves.toSorted((a, b) => nodeOf(a) - nodeOf(b)).join();
 const nodeOf = (move: string): number => Number(/[ >](\d)(?: |$)/.exec(move)![1]);
 
 test.each(set.levels.filter(({ shortest }) => shortest.length <= byDepth(4, Infinity)))(
-  'no game wins $id under par',
+  'level $id cannot be won in fewer moves than its par',
   { timeout: 900_000 },
   async (level) => {
     const play = playerOf(set.steer, wrongProgram(set, level));

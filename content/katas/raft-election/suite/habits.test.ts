@@ -105,7 +105,7 @@ test.each(except(habits, repeats, ([habit]) => habit))('a node passes if it %s',
   expect(session.conclude()).toMatchObject({ kind: 'explored', violations: [] });
 });
 
-test('a random cluster ends after 1,000 idle ticks, but one in sixteen is played in full', () => {
+test('a random schedule ends after 1,000 idle ticks, unless its seed is a multiple of sixteen', () => {
   const subject = subjectOf(inProcessProgram(edited('ticker.ts', [['TICK_MS = 10', 'TICK_MS = 1']])));
   const clusters = range(64).map((seed) => seededCluster(randomOf(seed)));
   const ticks = clusters.map((schedule) => {

@@ -121,7 +121,7 @@ test('a leader without a majority may step down, whether it counts by peer or by
 });
 
 describe('nodes that fall silent', () => {
-  test('a silent follower’s counterexample ends where its election was due', () => {
+  test('a node that stops its election timer gets a counterexample of at most 20 events', () => {
     const { message, counterexample } = violationOf(
       altered(
         '    this.resetElectionTimer();\n    if (',
@@ -204,7 +204,7 @@ describe('hostile or careless nodes', () => {
     ],
     ['has no start', altered(start, '  begin(): void {\n'), 'Node has no start() method'],
     ['throws in a timer', altered(election, `    throw new Error("boom");\n${election}`), 'Error: boom'],
-  ] as const)('a node that %s is told so', (_, source, expected) => {
+  ] as const)('a node that %s crashes with a clear error', (_, source, expected) => {
     const result = judge(source, { schedules: 60 });
     expect(result.kind === 'crashed' ? result.error : result).toContain(expected);
   });
@@ -217,7 +217,7 @@ describe('hostile or careless nodes', () => {
       '  log: LogEntry[];\n',
       "  get log(): any { return new Proxy([], { get: (_, key) => (key === 'length' ? { valueOf: () => 0 } : undefined) }); }\n  set log(_: any) {}\n",
     ],
-  ])('a node that reports a malformed %s is told so', (_, part, replacement) => {
+  ])('the verdict reports a malformed %s as a breach of the contract', (_, part, replacement) => {
     expect(violationOf(altered(part, replacement), 'state-well-formed').message).toMatch(
       /^Node \d+ broke the contract at 0 ms: its (state|currentTerm|length of the log) is /,
     );

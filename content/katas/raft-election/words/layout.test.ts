@@ -58,12 +58,12 @@ describe('messages sent within events', () => {
     for (const { from, to } of messages) expect(to.y).toBeGreaterThan(from.y);
   });
 
-  test('a message is lit if its receive is in the causal cone', () => {
+  test('the diagram highlights a message if it was received in the violation’s causal past', () => {
     const lit = messages.filter((one) => one.lit).map(({ id }) => id);
     expect(lit.toSorted((a, b) => a - b)).toEqual([1, 2, 3, 4, 6]);
   });
 
-  test('a message is lost if it is out longer than any other, but in flight if just sent', () => {
+  test('an undelivered message is drawn as lost if it is overdue, and as in flight if just sent', () => {
     const quick = {
       ...twoLeaders,
       events: twoLeaders.events.map((one) => (one.at > 173 ? { ...one, at: one.at + 400 } : one)),
@@ -140,7 +140,7 @@ describe('nodes that the judge plays', () => {
     expect(layout.events).toHaveLength(3);
   });
 
-  test('a node that the judge plays sends from just above the arrival, and takes its replies', () => {
+  test('the diagram draws messages to and from a node that the judge plays', () => {
     const [asked, voted] = layout.messages;
     expect(asked).toMatchObject({ fate: 'received', receive: 1, lit: true });
     expect(asked!.send).toBeUndefined();
@@ -151,7 +151,7 @@ describe('nodes that the judge plays', () => {
   });
 });
 
-test('only the events and messages in the causal cone get labels', () => {
+test('the diagram labels only the violation’s causal past and lost messages', () => {
   const { labels, messages, events } = layoutSpaceTime(twoLeaders, { ...violated, size: 'full', width: 806 });
   const said = labels.map(({ text }) => text.join(' '));
   expect(said).toEqual(expect.arrayContaining(['still leader of term 1', 'RequestVote, term 1', 'granted']));

@@ -20,7 +20,7 @@ test('the story says which messages were lost, late and duplicated', () => {
   ]);
 });
 
-test('the story says when a partition begins and ends, and no fold hides that', () => {
+test('the story says when a partition begins and ends, even among collapsed events', () => {
   const cuts = [0, 1].map((from) => ({ from, to: 1 - from, since: 55, until: 120 }));
   const trace = { nodes: 2, cuts, events: Array.from({ length: 20 }, (_, index) => timer(index * 10)) };
   const told = linesOf(trace, new Set()).flatMap((line) => (line.kind === 'event' ? outcomes(trace)[line.index] : []));

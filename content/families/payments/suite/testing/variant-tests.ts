@@ -45,7 +45,7 @@ export function testVariant({ slug, suite, store, directed, pinned, sentences, c
     return { ...result, violations: result.violations.filter(({ bonus }) => !bonus) };
   }
 
-  test('the same seed always gives the same bytes', async () => {
+  test('a fixed seed always gives the same trace hash', async () => {
     expect(await judge(plain)).toMatchObject({ violations: [], traceHash: pinned });
   });
 
@@ -69,10 +69,13 @@ export function testVariant({ slug, suite, store, directed, pinned, sentences, c
     expect(violations[0]?.message).toContain(words);
   });
 
-  test.each(Object.entries(changes))('a handler that %s gets its verdict', async (_, [rule, ...edits]) => {
-    const { violations } = await judge(applied(edits, plain), isFull ? 1_500 : early);
-    expect(violations[0]?.invariant ?? null).toBe(rule);
-  });
+  test.each(Object.entries(changes))(
+    'the judge passes a handler that %s, or names the expected rule first',
+    async (_, [rule, ...edits]) => {
+      const { violations } = await judge(applied(edits, plain), isFull ? 1_500 : early);
+      expect(violations[0]?.invariant ?? null).toBe(rule);
+    },
+  );
 
   test.each(Object.keys(sentences).slice(0, isFull ? undefined : 1))(
     'the counterexamples of %s replay',

@@ -81,7 +81,7 @@ test('the diagram draws every poll that a player makes', async () => {
   expect(marks).toHaveLength(61);
 });
 
-test('calls keep their letters, and a flood of them waits its turn', async () => {
+test('a game shows at most twelve calls of a request at once, and each keeps its label', async () => {
   const after = gameOf(`await Promise.all(Array.from({ length: 500 }, () => store.get('k')))`);
   const letters = (await after('effect A2')).flights.map(({ letter }) => letter);
   expect(letters.join(' ')).toBe('A A3 A4 A5 A6 A7 A8 A9 A10 A11 A12 A2');

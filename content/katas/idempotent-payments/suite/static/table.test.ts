@@ -130,7 +130,7 @@ test.each([
     ),
     'a CHECK refuses that row',
   ],
-])('a table that cannot hold what the handler writes is rejected: %#', async (schema, why) => {
+])('table %# is rejected because it cannot hold what the handler writes', async (schema, why) => {
   expect(await tableProblem(schema, claim)).toContain(why);
 });
 
@@ -186,7 +186,7 @@ test.each([
   table({}, ", CHECK ((status = 'completed') = (response IS NOT NULL))"),
   table({}, ", CHECK (status <> 'completed' OR response IS NOT NULL)"),
   table({}, `, CHECK (${'NOT '.repeat(1_001)}status = 'in_progress')`),
-])('a table that can hold what the handler writes is accepted: %#', async (schema) => {
+])('table %# is accepted because it can hold what the handler writes', async (schema) => {
   expect(await tableProblem(schema, claim)).toBeNull();
 });
 
@@ -204,7 +204,7 @@ test.each([
   expect(await tableProblem(table({ [column]: '' }))).toContain(name);
 });
 
-test('a schema that PostgreSQL would refuse is rejected, with its message if it has one', async () => {
+test('an invalid or empty schema is rejected with the reason', async () => {
   expect(await tableProblem('CREATE TABLE keys (key text')).toBe(
     'PostgreSQL cannot parse the schema: syntax error at end of input, at character 28.',
   );
@@ -215,7 +215,7 @@ test('a schema that PostgreSQL would refuse is rejected, with its message if it 
   expect(await tableProblem(' ')).toContain('empty');
 });
 
-test('the parser stays sound after forty texts that are nested too deeply', async () => {
+test('the SQL parser still works after forty texts that are nested too deeply', async () => {
   for (let count = 0; count < 40; count++)
     expect(await tableProblem(`SELECT 1${'+1'.repeat(9_900)}`)).toContain('cannot parse');
   expect(parserIsSound()).toBe(true);
@@ -229,7 +229,7 @@ test('the parser counts as unsound after a failure that PostgreSQL does not repo
   expect(parserIsSound()).toBe(false);
 });
 
-test('hostile text is refused like any other', async () => {
+test('hostile SQL is rejected, and a valid table is still accepted afterwards', async () => {
   for (const text of ['(', "'", '\u0000', '$$', '/*', `SELECT ${'('.repeat(9_000)}1`, '\ud800', 'x'.repeat(20_000)])
     expect(await tableProblem(text)).not.toBeNull();
   expect(await tableProblem(table())).toBeNull();

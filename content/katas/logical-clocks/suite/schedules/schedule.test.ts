@@ -12,7 +12,7 @@ const overtaken = diagram(
   '. . a f . | c',
 );
 
-test('a delivery is a receive that knows its send, even if it was overtaken', () => {
+test('each receive event points to its send, even if the message was overtaken', () => {
   expect(historyOf(overtaken)).toEqual([
     { kind: 'send', process: 0, message: 5, peer: 1 },
     { kind: 'send', process: 0, message: 0, peer: 1 },

@@ -14,7 +14,7 @@ const seeded = Array.from({ length: 30 }, (_, label) =>
   seededSchedule(randomOf(8).split(label), { processes: [3, 6], events: [25, 40] }),
 );
 
-test('the shrinker first tries the schedule written out', () => {
+test('the shrinker first replaces a seeded schedule with its explicit moves', () => {
   for (const schedule of seeded) expect([...smallerSchedules(schedule)]).toEqual([writtenOut(schedule)]);
 });
 

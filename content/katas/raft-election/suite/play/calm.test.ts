@@ -45,7 +45,7 @@ test('a leader without peers may stay idle, whether it won before the calm or du
   expect(found('after(900, this.lead);')).toEqual({});
 });
 
-test('the very first event of the calm may break the rule', () => {
+test('the judge catches a leader that steps down in the first event after the faults end', () => {
   expect(found('after(200, this.lead); after(3_000, this.follow); after(3_200, this.lead);')).toEqual({
     'leader-stays':
       'Node 4 became leader of term 1 at 200 ms, and everyone followed it by 385 ms. Nothing failed after that, but node 4 became a follower at 3000 ms.',

@@ -53,7 +53,7 @@ function foundIn(player: Player, schedule: RaftSchedule, program: Program): unkn
   }
 }
 
-test('checking a rule only on the turns that it asks for misses no violation', () => {
+test('the judge misses no violation by skipping events that a rule ignores', () => {
   const sparing = new Player(rules);
   const thorough = new Player(shownEverything);
   let broken = 0;

@@ -28,13 +28,16 @@ test.each(sample)('the counterexamples of %s replay', async (name) => {
   await expectToReplay(suite, inProcessProgram(source), mended);
 });
 
-test.each(['from === 2', 'this.id > 0 && this.state === "Leader"'])('a crash if %s replays', (condition) => {
-  const receive = '  receive(from: number, message: Message): void {';
-  const source = solution.replace(receive, `${receive} if (${condition}) throw new Error('boom');`);
-  return expectToReplay(suite, inProcessProgram(source), mended);
-});
+test.each(['from === 2', 'this.id > 0 && this.state === "Leader"'])(
+  'the judge can replay the crash of a node that throws if %s',
+  (condition) => {
+    const receive = '  receive(from: number, message: Message): void {';
+    const source = solution.replace(receive, `${receive} if (${condition}) throw new Error('boom');`);
+    return expectToReplay(suite, inProcessProgram(source), mended);
+  },
+);
 
-test('a schedule that was never written out gets its scripted moves back from the seeds', async () => {
+test('a replay rebuilds the scripted peers’ messages from the seeds if the schedule omits them', async () => {
   const seed = randomOf(verdictSeed).split(3).uint32();
   const result = await judged(suite, mended, { seed, schedule: asData(directedNodes[3]!) });
   const events = result.kind === 'explored' ? result.sample.events : [];

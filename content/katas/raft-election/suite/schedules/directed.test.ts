@@ -45,7 +45,7 @@ test.each([
   'votes-for-everyone',
   'votes-kept-across-candidacies',
   'votes-of-older-terms-counted',
-])('%s elects two leaders', async (name) => {
+])('the directed schedules make the mutant %s elect two leaders', async (name) => {
   expect(electsTwoLeaders((await mutantOf('raft-election', name)).source)).toBe(true);
 });
 
@@ -78,7 +78,7 @@ test.each([
   'lonely-leader-retires',
   'lonely-leader-stands-at-once',
   'silent-peer-given-up',
-])('%s breaks its rule', async (name) => {
+])('the directed schedules alone catch the mutant %s', async (name) => {
   const { source, killedBy } = await mutantOf('raft-election', name);
   const rules = [electionNotLate, timeoutDrawnAnew, leaderLeadsOn, heartbeatInterval];
   expect(
@@ -110,7 +110,7 @@ test.each(['this.environment', 'Math'])('the draws from %s are well spread where
     }
 });
 
-test('timeouts are compared only where the draws are known', () => {
+test('the judge checks for fixed timeouts only in schedules whose random draws are well spread', () => {
   const fixed = solution.replace('150 * this.environment.random()', '50');
   const schedules = [...directedNodes, ...directedTimers];
   const observed = played(fixed, [timeoutDrawnAnew], schedules);

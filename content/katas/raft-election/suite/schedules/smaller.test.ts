@@ -34,7 +34,7 @@ test('reducing a cluster to one node’s view keeps that node’s events, times 
   }
 });
 
-test('a later start keeps terms and logs, frees the votes, and counts messages and time from there', () => {
+test('cutting off a schedule’s start keeps the term, clears votes, and rebases times and messages', () => {
   const { happened, written } = play(atMost(900));
   const win = happened.findIndex(({ wins }) => wins);
   expect(win).toBeGreaterThan(0);

@@ -25,7 +25,7 @@ const isScripted = ({ schedule }: Counterexample) => schedule[0]!.scripted === t
 const names = ['votes-for-everyone', 'vote-forgotten-at-restart', 'vote-cleared-in-a-save-of-its-own'];
 
 test.each(sample(await mutantsOf('raft-election'), names, ({ file }) => parse(file).name))(
-  'the author of $file takes over in the state that each step shows',
+  'a game opens in the state of each step of a counterexample of $file, unless it is scripted',
   async ({ source }) => {
     const play = playerOf(steer, source);
     for (const counterexample of await counterexamplesOf(source)) {
