@@ -30,7 +30,7 @@ async function someWork(database: PrismaClient, owner: TestAccount, cohort: stri
   const waiting = await written(database, accountId, 'explanation', 1);
   const returned = await returnedAnalysis(database, owner);
   const prose = Buffer.from(JSON.stringify({ sentence: 'Not sent yet.' }));
-  await database.leisureDraft.create({ data: { accountId, text: `again/${returned}`, prose, ...draft } });
+  await database.standaloneDraft.create({ data: { accountId, text: `again/${returned}`, prose, ...draft } });
   const token = randomUUID().replaceAll('-', '').slice(0, 22);
   const record = { accountId, token, name: owner.name, evidence: {}, issuedAt: new Date(), withdrawnAt: new Date() };
   await database.completionRecord.create({ data: record });

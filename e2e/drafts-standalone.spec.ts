@@ -136,7 +136,7 @@ test('a learner revises a returned analysis in two browsers, and submits it @ful
     await other.keyboard.press('Control+Enter');
     await other.waitForURL(/\/writings\/[^/]+$/);
     await expect(other.locator('#answer-2')).toContainText('Later at work.');
-    expect(await database.leisureDraft.count({ where: { accountId: account.id } })).toBe(0);
+    expect(await database.standaloneDraft.count({ where: { accountId: account.id } })).toBe(0);
   });
 
   await test.step('a browser that is still open reports the submission, and revives no draft', async () => {
@@ -148,7 +148,7 @@ test('a learner revises a returned analysis in two browsers, and submits it @ful
     await takeScreenshots(page, 'writing-again-over', expectAccessible);
     await page.getByRole('link', { name: 'View status' }).click();
     await expect(page.getByText('View newer version')).toBeVisible();
-    expect(await database.leisureDraft.count({ where: { accountId: account.id } })).toBe(0);
+    expect(await database.standaloneDraft.count({ where: { accountId: account.id } })).toBe(0);
   });
   await elsewhere.close();
 });

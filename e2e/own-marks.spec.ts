@@ -57,7 +57,7 @@ test('a self-assessment continues in another browser, and conflicts merge mark b
   await page.getByRole('radiogroup', { name: 'Mark for line 3' }).getByText('Met').click();
   await page.getByRole('button', { name: 'Submit marks' }).click();
   await expect(page.getByText('Accepted, self-assessed')).toBeVisible();
-  expect(await database.leisureDraft.count({ where: { accountId: account.id } })).toBe(0);
+  expect(await database.standaloneDraft.count({ where: { accountId: account.id } })).toBe(0);
 
   await other.getByRole('radiogroup', { name: 'Mark for line 3' }).getByText('Partly').click();
   await expect(other.locator('[data-over]')).toContainText('This self-assessment is closed');

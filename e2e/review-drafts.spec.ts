@@ -20,7 +20,7 @@ test('an instructor writes a review in two browsers, and it stays private until 
   const id = await written(database, other.id, 'explanation', 90);
   const path = `/reviews/${id}`;
   const remark = (of: Page) => of.getByLabel('Remark on line 2');
-  const drafts = () => database.leisureDraft.count({ where: { accountId: account.id } });
+  const drafts = () => database.standaloneDraft.count({ where: { accountId: account.id } });
   await page.goto(path);
   await expect(page.locator('.decide [data-saved=clean]')).toContainText('No changes');
   await page.keyboard.press('2');

@@ -83,7 +83,7 @@ test('the drill stops after the day’s new stories, and a learner may go on', a
   database,
 }) => {
   const answered = { accountId: account.id, picked: ['quorums'], right: true, answeredAt: new Date() };
-  const met = introduction.slice(0, newPerDay).map((id) => ({ ...answered, vignette: id }));
+  const met = introduction.slice(0, newPerDay).map((id) => ({ ...answered, story: id }));
   await database.spotting.createMany({ data: met });
   await page.goto('/spotting');
   await expect(page.getByText('up to 8 new stories a day')).toBeVisible();
@@ -106,7 +106,7 @@ test('a learner returns from the glossary to their story as they left it', async
   const missed = introduction.at(-1)!;
   const ago = (minutes: number) => new Date(Date.now() - minutes * 60_000);
   await database.spotting.create({
-    data: { accountId: account.id, vignette: missed, picked: [], right: false, answeredAt: ago(1) },
+    data: { accountId: account.id, story: missed, picked: [], right: false, answeredAt: ago(1) },
   });
   await page.goto('/spotting');
   await page.waitForLoadState('networkidle');

@@ -9,7 +9,7 @@ const single = 'room-b';
 const pair = 'any-two-of-five';
 
 const answers = (...given: [string, ...string[]][]): PickedAnswer[] =>
-  given.map(([vignette, ...picked], index) => ({ vignette, picked, answeredAt: index }));
+  given.map(([story, ...picked], index) => ({ story, picked, answeredAt: index }));
 const of = (id: string, given: PickedAnswer[]) => accuracyByConcept(given).find(({ concept }) => concept === id);
 
 test('the stories in these tests show the expected concepts', () => {

@@ -5,8 +5,8 @@ import { findStory } from './stories/stories.ts';
 
 /** The parts of an answer that accuracy needs. */
 export interface PickedAnswer {
-  /** The story's id, under the name of its column. */
-  vignette: string;
+  /** The story's id. */
+  story: string;
   picked: readonly string[];
   /** ms since 1970. */
   answeredAt: number;
@@ -18,8 +18,8 @@ export interface PickedAnswer {
  */
 export function accuracyByConcept(answers: readonly PickedAnswer[]): ConceptAccuracy[] {
   const tried = new Map<ConceptId, boolean[]>(conceptIds.map((id) => [id, []]));
-  for (const { vignette, picked } of [...answers].sort((a, b) => a.answeredAt - b.answeredAt)) {
-    const shown = findStory(vignette)?.concepts ?? [];
+  for (const { story, picked } of [...answers].sort((a, b) => a.answeredAt - b.answeredAt)) {
+    const shown = findStory(story)?.concepts ?? [];
     for (const id of shown) tried.get(id)?.push(picked.includes(id) && new Set(picked).size <= shown.length);
   }
   return [...tried].map(([concept, named]) => ({

@@ -5,8 +5,8 @@ import { findStory } from './stories/stories.ts';
 
 /** One answer to one story, with how often it was given and by which learners. */
 export interface AlikeAnswers {
-  /** The story's id, under the name of its column. */
-  vignette: string;
+  /** The story's id. */
+  story: string;
   picked: readonly string[];
   answers: number;
   /** Account ids, without duplicates. */
@@ -22,8 +22,8 @@ export function missedConcepts(alike: readonly AlikeAnswers[]): MissedConcept[] 
     ConceptId,
     { answers: number; missed: number; by: Set<string>; for: Map<ConceptId, number> }
   >();
-  for (const { vignette, picked, answers, learners } of alike) {
-    const shown: readonly ConceptId[] = findStory(vignette)?.concepts ?? [];
+  for (const { story, picked, answers, learners } of alike) {
+    const shown: readonly ConceptId[] = findStory(story)?.concepts ?? [];
     const others = [...new Set(picked)].filter(isConceptId).filter((id) => !shown.includes(id));
     for (const concept of shown) {
       const count = counts.get(concept) ?? { answers: 0, missed: 0, by: new Set(), for: new Map() };

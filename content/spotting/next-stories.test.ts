@@ -7,8 +7,8 @@ const dayMs = 1440 * minuteMs;
 const start = Date.UTC(2026, 10, 23, 9);
 const [first, second, third] = introduction as [string, string, string];
 
-const answer = (vignette: string, right: boolean, minutes = 0): SpottingAnswer => ({
-  vignette,
+const answer = (story: string, right: boolean, minutes = 0): SpottingAnswer => ({
+  story,
   right,
   answeredAt: start + minutes * minuteMs,
 });

@@ -5,8 +5,8 @@ import { stories } from './stories/stories.ts';
 
 /** The parts of an answer that repetition needs. */
 export interface SpottingAnswer {
-  /** The story's id, under the name of its column. */
-  vignette: string;
+  /** The story's id. */
+  story: string;
   right: boolean;
   /** ms since 1970. */
   answeredAt: number;
@@ -28,7 +28,7 @@ const dayMs = 24 * 3_600_000;
  * used up.
  */
 export function newToday(answers: readonly SpottingAnswer[], now: number): { left: number; moreAt?: number } {
-  const met = [...Map.groupBy(answers, ({ vignette }) => vignette).values()]
+  const met = [...Map.groupBy(answers, ({ story }) => story).values()]
     .map((own) => Math.min(...own.map(({ answeredAt }) => answeredAt)))
     .filter((firstAt) => firstAt > now - dayMs)
     .sort((a, b) => a - b);
@@ -51,7 +51,7 @@ export function nextStories(answers: readonly SpottingAnswer[], now: number): Ne
   const due: Extract<NextStory, { kind: 'due' }>[] = [];
   for (const [id, plan] of plans(answers, now))
     if (plan.kind === 'scheduled' && plan.due) due.push({ kind: 'due', id, dueAt: plan.dueAt });
-  const answered = new Set(answers.map(({ vignette }) => vignette));
+  const answered = new Set(answers.map(({ story }) => story));
   return [
     // Sorting is stable, so stories due at the same moment stay in order of introduction.
     ...due.sort((a, b) => a.dueAt - b.dueAt),
@@ -71,8 +71,8 @@ export function nextReturn(answers: readonly SpottingAnswer[], now: number): num
 function plans(answers: readonly SpottingAnswer[], now: number): Map<string, Repetition> {
   const known = new Set(stories.map(({ id }) => id));
   const byStory = Map.groupBy(
-    answers.filter(({ vignette }) => known.has(vignette)),
-    ({ vignette }) => vignette,
+    answers.filter(({ story }) => known.has(story)),
+    ({ story }) => story,
   );
   return new Map(
     introduction.map((id) => [

@@ -86,7 +86,7 @@ it.each([
   [31, ['x', 'newcomer']],
 ])('a learner whose last job began %i s ago gives way to newcomers only for 30 s', async (seconds, order) => {
   const [x, newcomer] = [await learner('x'), await learner('newcomer')];
-  await database.judgingShare.create({
+  await database.jobShare.create({
     data: { accountId: x.accountId, begunAt: new Date(Date.now() - seconds * 1000) },
   });
   await send(x);
@@ -210,12 +210,12 @@ describe('a learner’s CPU budget', () => {
     await flood(y, 2);
     expect(await next(3)).toEqual(['y', 'x', 'y']);
     await spend(x, 1);
-    expect(await database.judgingShare.findUnique({ where: { accountId: x.accountId } })).toMatchObject({ usedMs: 1 });
+    expect(await database.jobShare.findUnique({ where: { accountId: x.accountId } })).toMatchObject({ usedMs: 1 });
   });
 
   it('a job that used no CPU time is not charged to the learner’s budget', async () => {
     const x = await learner('x');
     await spend(x, 0);
-    expect(await database.judgingShare.count({ where: { accountId: x.accountId } })).toBe(0);
+    expect(await database.jobShare.count({ where: { accountId: x.accountId } })).toBe(0);
   });
 });

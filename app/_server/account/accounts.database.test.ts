@@ -112,7 +112,7 @@ describe('an account', () => {
     expect(rows).toMatchObject([{ id, submissions: 1, removedAt: expect.any(Date) }]);
     // A save that was in flight when the account was removed restores nothing.
     expect(await save()).toMatchObject({ kind: 'refused', because: 'unknown' });
-    expect(await database().leisureDraft.count({ where: { accountId: id } })).toBe(0);
+    expect(await database().standaloneDraft.count({ where: { accountId: id } })).toBe(0);
   });
 
   it('a restored account accepts its old password, but none of its old sessions', async () => {

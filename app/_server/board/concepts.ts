@@ -7,7 +7,7 @@ import type { SharingLearner } from '../cohort/managed.ts';
 /** Most missed first. The query returns one row per distinct answer, regardless of how many learners gave it. */
 export async function listMissedConcepts(learners: readonly SharingLearner[]): Promise<MissedConcept[]> {
   const rows = await database().$queryRaw<AlikeAnswers[]>`
-    select vignette, picked, sum(answers)::int as answers, array_agg("accountId"::text) as learners
+    select vignette as story, picked, sum(answers)::int as answers, array_agg("accountId"::text) as learners
     from (
       select vignette, picked, "accountId", count(*) as answers
       from "Spotting"

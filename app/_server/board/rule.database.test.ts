@@ -173,7 +173,7 @@ it('the concepts page lists the concepts that sharing learners miss', async () =
   const { id, concepts, tempting } = stories.find((one) => one.concepts.length === 1)!;
   const picked = [tempting[0]!.id];
   const answer = async (accountId: string) =>
-    database().spotting.create({ data: { accountId, vignette: id, picked, right: false, answeredAt: new Date() } });
+    database().spotting.create({ data: { accountId, story: id, picked, right: false, answeredAt: new Date() } });
   for (const accountId of [await learns([]), await learns([], { sharesSince: null })])
     for (let times = 0; times < 2; times += 1) await answer(accountId);
   const { cohort: managed } = (await asked(instructor))!;

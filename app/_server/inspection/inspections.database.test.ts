@@ -84,8 +84,8 @@ test('an inspection takes any text to a worker and back, and leaves no trace', a
     });
   expect(overheard).toEqual([]);
   expect(await database().inspection.findMany()).toMatchObject([{ source: null, answer: null }]);
-  const [own, { run, attempt, judgingShare }] = [{ where: { accountId: actor.id } }, database()];
-  expect([await run.count(own), await attempt.count(own), await judgingShare.count(own)]).toEqual([0, 0, 0]);
+  const [own, { run, attempt, jobShare }] = [{ where: { accountId: actor.id } }, database()];
+  expect([await run.count(own), await attempt.count(own), await jobShare.count(own)]).toEqual([0, 0, 0]);
   expect(await database().$queryRaw`select id from pgboss.job where name = 'judging'`).toEqual([]);
   expect(await sweepInspections(database())).toBe(0);
   await database().inspection.updateMany({ data: { busyUntil: new Date(0) } });

@@ -37,7 +37,7 @@ it('the queue’s figures tell a normal wait from one behind a learner’s own j
       { ...work, accountId: patient.id, createdAt: ago(1000) },
     ],
   });
-  await database().judgingShare.create({ data: { accountId: greedy.id, begunAt: ago(8000), usedMs: 30_000 } });
+  await database().jobShare.create({ data: { accountId: greedy.id, begunAt: ago(8000), usedMs: 30_000 } });
   expect((await read()).queue).toEqual({
     waiting: { submissions: 0, runs: 3 },
     people: 3,

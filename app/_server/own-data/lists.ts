@@ -61,7 +61,7 @@ export const ownLists: Readonly<Record<string, (accountId: string) => Rows>> = {
   writings,
   conversations,
   unsentTexts: async (accountId) =>
-    (await database().leisureDraft.findMany({ where: { accountId } })).map(({ text, savedAt, prose }) => ({
+    (await database().standaloneDraft.findMany({ where: { accountId } })).map(({ text, savedAt, prose }) => ({
       of: text,
       savedAt,
       prose: jsonOf(prose),
@@ -72,12 +72,15 @@ export const ownLists: Readonly<Record<string, (accountId: string) => Rows>> = {
       orderBy: { savedAt: 'asc' },
       select: { text: true, savedAt: true },
     }),
-  spottingAnswers: (accountId) =>
-    database().spotting.findMany({
-      where: { accountId },
-      orderBy: { answeredAt: 'asc' },
-      select: { vignette: true, picked: true, right: true, answeredAt: true },
-    }),
+  // `vignette` is the released key for the story.
+  spottingAnswers: async (accountId) =>
+    (
+      await database().spotting.findMany({
+        where: { accountId },
+        orderBy: { answeredAt: 'asc' },
+        select: { story: true, picked: true, right: true, answeredAt: true },
+      })
+    ).map(({ story, ...answer }) => ({ vignette: story, ...answer })),
   wins: (accountId) =>
     database().win.findMany({
       where: { accountId },

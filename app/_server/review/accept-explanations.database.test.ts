@@ -68,7 +68,7 @@ it('accepting a page skips and reports texts that were reviewed, replaced or beg
   await sendBack(colleague, ids[1]!);
   const newer = await writtenBy(learners[1]!);
   const draft = { revision: 1, tab: randomUUID(), prose: new Uint8Array(), savedAt: new Date() };
-  await database().leisureDraft.create({ data: { accountId: instructor.id, text: `review/${ids[2]}`, ...draft } });
+  await database().standaloneDraft.create({ data: { accountId: instructor.id, text: `review/${ids[2]}`, ...draft } });
   expect(await accept(instructor, page)).toMatchObject({
     accepted: 1,
     passedOver: [

@@ -16,7 +16,7 @@ export async function readExplanations(from: Prisma.TransactionClient, actor: Ac
     orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
     include: { ...withReviews, account: { select: { name: true } } },
   });
-  const drafts = await from.leisureDraft.findMany({ where: { accountId: actor.id }, select: { text: true } });
+  const drafts = await from.standaloneDraft.findMany({ where: { accountId: actor.id }, select: { text: true } });
   return ids.flatMap((id) => {
     const row = rows.find((each) => each.id === id);
     if (row === undefined) return [];

@@ -57,7 +57,7 @@ const kept = async (actor: Actor, text: StandaloneText) =>
   (await selectOptionalStandaloneDraft(actor, text))?.prose ?? null;
 const reviewOf = (writing: string): StandaloneText => ({ kind: 'review', writing });
 const assessmentOf = (writing: string): StandaloneText => ({ kind: 'assessment', writing });
-const rows = (actor: Actor) => database().leisureDraft.count({ where: { accountId: actor.id } });
+const rows = (actor: Actor) => database().standaloneDraft.count({ where: { accountId: actor.id } });
 const review = (writing: string, more: object = {}) => ({
   ...{ writing, outcome: 'accepted', marks: allMet, remarks: [], reasons: '', seen: null },
   ...more,

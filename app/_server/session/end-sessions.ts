@@ -50,7 +50,7 @@ export async function removeAndEndSessions(
       where: { accountId, withdrawnAt: null },
       data: { withdrawnAt: at },
     });
-    await transaction.leisureDraft.deleteMany({ where: { accountId } });
+    await transaction.standaloneDraft.deleteMany({ where: { accountId } });
     await transaction.personalToken.deleteMany({ where: { accountId } });
     await keepChange(transaction, { kind: 'account-removed', detail: {}, by, about: accountId });
     return true;

@@ -34,7 +34,7 @@ export interface SpottingResult {
 export type Answered = SpottingResult | Refused;
 
 const answerSchema = z.object({
-  /** The story's id, named as its column is. */
+  /** The story's id, under its released name. */
   vignette: z.string().max(100),
   picked: z
     .array(conceptId)
@@ -48,7 +48,7 @@ export const answerStory = (learner: Actor | null, given: unknown): Promise<Answ
     {
       schema: answerSchema,
       invalid: 'Invalid answer.',
-      find: { subject: (_learner, { vignette }) => findStory(vignette), orSay: 'Story not found.' },
+      find: { subject: (_learner, { vignette: id }) => findStory(id), orSay: 'Story not found.' },
       may: (_learner, { picked }, story) => mayPick(story, picked),
       limit: 'spottings',
       act: (learner, { picked }, story) => recordAnswer(learner, story, picked),
@@ -70,11 +70,11 @@ function recordAnswer(learner: Actor, story: SpottingStory, picked: ConceptId[])
     const answers = await listAnswers(learner, transaction);
     const at = now();
     if (!nextStories(answers, at.getTime()).some(({ id }) => id === story.id)) {
-      const before = answers.findLast((answer) => answer.vignette === story.id)!;
+      const before = answers.findLast((answer) => answer.story === story.id)!;
       return resultOf(story, before.picked, answers, at.getTime(), true);
     }
     const { right } = judgeSpotting(story, picked);
-    const answer = { vignette: story.id, picked, right };
+    const answer = { story: story.id, picked, right };
     await transaction.spotting.create({ data: { ...answer, accountId: learner.id, answeredAt: at } });
     return resultOf(story, picked, [...answers, { ...answer, answeredAt: at.getTime() }], at.getTime(), false);
   });
@@ -89,7 +89,7 @@ function resultOf(
 ): SpottingResult {
   const { right, wrong } = judgeSpotting(story, given);
   const isConcept = (id: string): id is ConceptId => conceptId.safeParse(id).success;
-  const own = answers.filter((answer) => answer.vignette === story.id);
+  const own = answers.filter((answer) => answer.story === story.id);
   return {
     kind: 'answered',
     earlier,

@@ -65,7 +65,7 @@ export async function listAnswers(
   const rows = await from.spotting.findMany({
     where: { accountId },
     orderBy: [{ answeredAt: 'asc' }, { id: 'asc' }],
-    select: { vignette: true, picked: true, right: true, answeredAt: true },
+    select: { story: true, picked: true, right: true, answeredAt: true },
   });
   return rows.map((row) => ({ ...row, answeredAt: row.answeredAt.getTime() }));
 }

@@ -4,7 +4,7 @@ import type { SubmissionRow } from '#contract/job/submit.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { decodeText } from '#contract/text/codec.ts';
-import { Prisma, type HandedInBy } from '#prisma/generated/client.ts';
+import { Prisma, type SubmittedBy } from '#prisma/generated/client.ts';
 import type { Actor } from '../session/actor.ts';
 import { withInstructorNotes } from '../announcement/instructor-notes.ts';
 import { listHidings } from '../visibility/hiding.ts';
@@ -27,7 +27,7 @@ export type SubmissionDetail = {
   source: string;
   createdAt: Date;
   /** Whether the learner or the deadline submitted it. */
-  by: HandedInBy;
+  by: SubmittedBy;
   /** How much of it arrived at once; null if that was not recorded. */
   pastedPercent: number | null;
   /** Its attempt, and whether it arrived within that attempt's limit. */

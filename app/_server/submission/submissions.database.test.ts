@@ -148,7 +148,7 @@ describe('a submission', () => {
     await database().$executeRaw`update pgboss.job set state = 'completed' where id = ${ids[0]}::uuid`;
     expect(await stateOf(ids[1]!)).toEqual({ kind: 'queued', ahead: 4 });
     const share = { accountId: actor.id, begunAt: new Date(), usedMs: budgetMs + 1 };
-    await database().judgingShare.create({ data: share });
+    await database().jobShare.create({ data: share });
     expect(await stateOf(ids[2]!)).toEqual({ kind: 'queued', ahead: 4, overBudget: true });
   });
 

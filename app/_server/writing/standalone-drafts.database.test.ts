@@ -55,7 +55,7 @@ describe('a standalone draft', () => {
       prose: { sentence: 'A leader needs' },
       savedAt: expect.any(Number),
     });
-    expect(await database().leisureDraft.count({ where: { accountId: actor.id } })).toBe(1);
+    expect(await database().standaloneDraft.count({ where: { accountId: actor.id } })).toBe(1);
     expect(await kept(actor, { kind: 'explanation', kata: 'logical-clocks' })).toBeNull();
   });
 
@@ -92,7 +92,7 @@ describe('a standalone draft', () => {
       { kind: 'again', writing: randomUUID() },
     ] as const)
       expect(await save(actor, text, 'x')).toMatchObject({ kind: 'refused', because: 'unknown' });
-    expect(await database().leisureDraft.count({ where: { accountId: actor.id } })).toBe(0);
+    expect(await database().standaloneDraft.count({ where: { accountId: actor.id } })).toBe(0);
   });
 });
 
@@ -103,7 +103,7 @@ describe('a standalone text’s submission', () => {
     expect(await receiveExplanation(actor, { kata, sentence, revision: 1 })).toMatchObject({ kind: 'accepted' });
     expect(await kept(actor, first)).toBeNull();
     expect(await save(actor, first, 'late', 1)).toEqual({ kind: 'ended', end: null, endedAt: null, current: null });
-    expect(await database().leisureDraft.count({ where: { accountId: actor.id } })).toBe(0);
+    expect(await database().standaloneDraft.count({ where: { accountId: actor.id } })).toBe(0);
   });
 
   it('the site refuses a text if another machine has saved its draft since', async () => {
@@ -171,7 +171,7 @@ it('an explanation’s page opens with the next text’s draft, or none while a 
     text: first,
     draft: { prose: { sentence: 'A leader' } },
   });
-  await database().leisureDraft.deleteMany({ where: { accountId: actor.id } });
+  await database().standaloneDraft.deleteMany({ where: { accountId: actor.id } });
   const text = await returned(actor);
   expect((await selectExplanationPage(actor, kata)).now).toEqual({ kind: 'open', text, draft: null });
   await save(actor, text, again);

@@ -44,7 +44,7 @@ export async function findStandaloneRow(
   accountId: string,
   text: StandaloneText,
 ): Promise<StoredDraft | null> {
-  const row = await transaction.leisureDraft.findUnique({ where: { accountId_text: keyOf(accountId, text) } });
+  const row = await transaction.standaloneDraft.findUnique({ where: { accountId_text: keyOf(accountId, text) } });
   return row && { ...row, language: null, source: new Uint8Array() };
 }
 
@@ -59,7 +59,7 @@ export async function putStandaloneRow(
   if (prose === null) throw new TypeError('A standalone draft must hold prose.');
   const key = keyOf(accountId, text);
   const row = { ...key, revision, tab, prose, savedAt };
-  await transaction.leisureDraft.upsert({ where: { accountId_text: key }, create: row, update: row });
+  await transaction.standaloneDraft.upsert({ where: { accountId_text: key }, create: row, update: row });
 }
 
 export type StandaloneDraftNow =
@@ -94,7 +94,7 @@ export async function standaloneRevision(
   accountId: string,
   text: StandaloneText,
 ): Promise<number> {
-  const row = await transaction.leisureDraft.findUnique({
+  const row = await transaction.standaloneDraft.findUnique({
     where: { accountId_text: keyOf(accountId, text) },
     select: { revision: true },
   });
@@ -107,7 +107,7 @@ export async function dropStandaloneDraft(
   accountId: string,
   text: StandaloneText,
 ): Promise<void> {
-  await transaction.leisureDraft.deleteMany({ where: keyOf(accountId, text) });
+  await transaction.standaloneDraft.deleteMany({ where: keyOf(accountId, text) });
 }
 
 /** The review that the actor would send next, and its draft. An actor who may not review gets no draft. */

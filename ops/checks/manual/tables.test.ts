@@ -138,6 +138,7 @@ test('the manual words the requirements and the signs of being stuck as the site
 });
 
 test('the manual describes every database table', () => {
-  const models = captures(textOf('prisma/schema.prisma'), /^model (\w+)/gm);
-  expect(namesOf('docs/formats.md', 'Tables').toSorted()).toEqual(models.toSorted());
+  const models = captures(textOf('prisma/schema.prisma'), /^model (.+?)^\}/gms);
+  const tables = models.map((model) => (/@@map\("(\w+)"\)/.exec(model) ?? /(\w+)/.exec(model))![1]!);
+  expect(namesOf('docs/formats.md', 'Tables').toSorted()).toEqual(tables.toSorted());
 });

@@ -4,7 +4,7 @@ import { minuteMs } from './calendar.ts';
 import type { Step } from './learner.ts';
 import { idAt } from './rows.ts';
 import { analyses } from './texts.ts';
-import { handInText } from './writing.ts';
+import { submitText } from './writing.ts';
 
 const kata = 'outage-postmortem';
 
@@ -47,5 +47,5 @@ export const analyse =
         savedAt: after((share * answered) / 6.1),
       });
     }
-    handInText(learner, { kind: 'analysis', kata, incident, attemptId: id }, texts, endedAt);
+    submitText(learner, { kind: 'analysis', kata, incident, attemptId: id }, texts, endedAt);
   };

@@ -11,13 +11,13 @@ import {
   breaksManyRules,
   breaksOneRule,
   failsTwice,
-  handsInUnfinished,
+  submitsUnfinished,
   isSilentAfterFailure,
   runsOutOfTime,
   writesElection,
   writesPayments,
 } from './trouble.ts';
-import { handInText } from './writing.ts';
+import { submitText } from './writing.ts';
 import { minuteMs } from './calendar.ts';
 import { idAt } from './rows.ts';
 import { judgeSpotting } from '#content/spotting/judge-spotting.ts';
@@ -57,8 +57,8 @@ const spot: Step = ({ id: accountId, random, rows, spotted }, startedAt) => {
     const picked = random.chance(0.7) ? [first, ...others] : [random.pick(story.tempting).id, ...others];
     const { right } = judgeSpotting(story, picked);
     const answeredAt = new Date(at);
-    rows.spottings.push({ id: idAt(random, answeredAt), accountId, vignette: id, picked, right, answeredAt });
-    spotted.push({ vignette: id, right, answeredAt: at });
+    rows.spottings.push({ id: idAt(random, answeredAt), accountId, story: id, picked, right, answeredAt });
+    spotted.push({ story: id, right, answeredAt: at });
   }
 };
 
@@ -80,7 +80,7 @@ export interface Character {
 const explain =
   (kata: string): Step =>
   (learner, at) =>
-    handInText(learner, { kind: 'explanation', kata, incident: null, attemptId: null }, explanations[kata]!, at);
+    submitText(learner, { kind: 'explanation', kata, incident: null, attemptId: null }, explanations[kata]!, at);
 
 /** The way to the completion standard. */
 export const path: readonly Step[] = [
@@ -137,7 +137,7 @@ export const characters: readonly (readonly Character[])[] = [
     { steps: 11 },
     { steps: beforeElection, daysAgo: 0, last: gotHelp },
     { steps: beforePayments, daysAgo: 3, last: failsTwice },
-    { steps: beforeElection, daysAgo: 0, last: handsInUnfinished },
+    { steps: beforeElection, daysAgo: 0, last: submitsUnfinished },
     { steps: 10, daysAgo: 8 },
   ],
 ];

@@ -100,7 +100,7 @@ it('removing the demo leaves no trace, even after real people have used it', asy
   const { id } = await review(first!.id, instructor.id);
   const draft = { accountId: instructor.id, revision: 1, tab: own.id, prose: Buffer.from('{}'), savedAt: new Date() };
   for (const name of [`review/${second!.id}`, `review-again/${id}`])
-    await database().leisureDraft.create({ data: { ...draft, text: name } });
+    await database().standaloneDraft.create({ data: { ...draft, text: name } });
   expect(await everything()).not.toEqual(before);
 
   expect(await removeDemo(database())).toBe(11);

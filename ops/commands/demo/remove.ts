@@ -18,7 +18,7 @@ export async function removeDemo(database: PrismaClient): Promise<number> {
           or d.text in (select 'review-again/' || r.id from "Review" r where r."writingId" = w.id))`;
       await transaction.$executeRaw`
         delete from pgboss.job j using "Submission" s join "Account" a on a.id = s."accountId" where a.demo and j.id = s.id`;
-      await transaction.leisureDraft.deleteMany(owned);
+      await transaction.standaloneDraft.deleteMany(owned);
       await transaction.review.deleteMany({ where: { OR: [{ reviewer: demo }, { writing: { account: demo } }] } });
       await transaction.writing.deleteMany(owned);
       // A demo instructor may have commented in a real cohort, and a conversation cannot be left without comments.

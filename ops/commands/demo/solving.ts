@@ -7,7 +7,7 @@ import type { Learner, Step } from './learner.ts';
 import type { Approach, Program } from './programs.ts';
 import { addCodeAttempt, type Try } from './attempt.ts';
 import { paymentArguments } from './texts.ts';
-import { handInText } from './writing.ts';
+import { submitText } from './writing.ts';
 
 const payments = 'idempotent-payments';
 
@@ -74,5 +74,5 @@ function pass(learner: Learner, { kata, mode, failed }: Solving, startedAt: Date
     prose: argues ? JSON.stringify(paymentArguments.good[0]) : undefined,
   });
   if (argues)
-    handInText(learner, { kind: 'argument', kata, incident: null, attemptId: id }, paymentArguments, endedAt!);
+    submitText(learner, { kind: 'argument', kata, incident: null, attemptId: id }, paymentArguments, endedAt!);
 }

@@ -46,7 +46,7 @@ const fail =
 
 export const breaksOneRule = fail(raft, (approach) => repeated(alike(approach), 6));
 export const breaksManyRules = fail(raft, (approach) => repeated(unlike(approach), 9));
-export const handsInUnfinished = fail(raft, ({ unfinished }) => repeated([unfinished], 5));
+export const submitsUnfinished = fail(raft, ({ unfinished }) => repeated([unfinished], 5));
 export const failsTwice = fail(payments, (approach, { random }) => someMistakes(random, approach, 2));
 
 /** An open attempt that began the given time ago. */

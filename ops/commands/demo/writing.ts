@@ -15,7 +15,7 @@ interface About {
 }
 
 /** If there is time, a weak first version is returned and a good one follows. */
-export function handInText(learner: Learner, about: About, texts: Texts, at: Date): void {
+export function submitText(learner: Learner, about: About, texts: Texts, at: Date): void {
   const { random, until } = learner;
   const good = random.pick(texts.good);
   if (random.chance(0.3) && at.getTime() + 6 * dayMs < until.getTime()) {

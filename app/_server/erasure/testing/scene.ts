@@ -23,7 +23,7 @@ export async function someScene() {
   const kept = await work(classmate, teacher, cohortId, 'classmates-marker');
   await belongings(learner, cohortId, 'zofias-marker');
   await belongings(teacher, cohortId, 'teachers-marker');
-  await database().leisureDraft.createMany({
+  await database().standaloneDraft.createMany({
     data: [
       unsent(colleague, `review/${own.review.writingId}`, 'zofias-marker'),
       unsent(colleague, `review-again/${own.review.id}`, 'zofias-marker'),
@@ -105,18 +105,18 @@ async function belongings(person: Actor, cohortId: string, marker: string): Prom
       tokens: { create: { ...secret, name: marker, scope: 'read' } },
       identities: { create: { issuer: 'provider', subject: marker, email, linkedAt: at, signedOnAt: at } },
       mails: { create: { kind: 'review', email, createdAt: at, dueAt: at } },
-      spottings: { create: { vignette: marker, right: true, answeredAt: at } },
+      spottings: { create: { story: marker, right: true, answeredAt: at } },
       wins: { create: { kata, level: marker, moveCount: 0, wonAt: at, firstWonAt: at } },
       savedRemarks: { create: { text: marker, savedAt: at } },
       excuses: { create: { cohortId, kata, excusedAt: at } },
-      judgingShare: { create: { begunAt: at } },
+      jobShare: { create: { begunAt: at } },
       erasureRequest: { create: { askedAt: at } },
     },
   });
   await database().inspection.create({
     data: { ...code, accountId, id: randomUUID(), fromMemory: false, busyUntil: at },
   });
-  await database().leisureDraft.create({ data: unsent(person, `explanation/${kata}`, marker) });
+  await database().standaloneDraft.create({ data: unsent(person, `explanation/${kata}`, marker) });
   await limits.signInsOfAccount.take(emailKey(email));
   await recordOf(person);
 }
