@@ -21,7 +21,7 @@ test('a log line is JSON with the time, level, process and context', () => {
   });
 });
 
-test('a log line is readable on a terminal, and cannot steer it', () => {
+test('a log line for a terminal is plain text without escape characters', () => {
   const { lines, log } = recorded({ readable: true });
   log.error({ requestId: 'r1', stack: ['at here'] }, 'broken\u001b[2J');
   expect(lines[0]).toMatch(/^\d\d:\d\d:\d\d ERROR site: broken \[2J requestId=r1\n {4}at here$/);
@@ -49,7 +49,7 @@ test.each([
   '/invited/SECRET.',
   '/sign-in?to=%2Fjoin%2FSECRET',
   'Bearer SECRET',
-])('a message that quotes %s loses the secret', (text) => {
+])('the log hides the secret in a message that quotes %s', (text) => {
   const { lines, log } = recorded();
   log.error(`cannot reach ${text}`);
   expect(JSON.parse(lines[0]!).msg).toContain('[hidden]');

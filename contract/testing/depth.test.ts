@@ -8,7 +8,7 @@ afterEach(() => void vi.unstubAllEnvs().resetModules());
 
 const cases = ['a', 'b', 'c'];
 
-test('npm test keeps the sample, and drops the repeats', async () => {
+test('at the default depth, sample() keeps only the named cases and except() drops them', async () => {
   const { byDepth, sample, except } = await atDepth(undefined);
   expect([byDepth(1, 5), sample(cases, ['b']), except(cases, ['b'])]).toEqual([1, ['b'], ['a', 'c']]);
 });

@@ -10,7 +10,7 @@ test('text for people shows control characters and overrides of the writing dire
   expect(printable('\u001b[2J red\u202eder\n\ttab\u0007', 100)).toBe('␛[2J red\ufffdder\n\ttab␇');
 });
 
-test('sanitising mends every string in a JSON value, including keys and __proto__', () => {
+test('sanitising replaces invalid characters throughout a JSON value, including keys and __proto__', () => {
   const value = JSON.parse('{"__proto__": {"a": "\\u0000"}, "k\\ud800": ["\\udc00", 1, null, true]}') as unknown;
   const mended = JSON.stringify(wellFormedJson(value));
   expect(mended).toBe('{"__proto__":{"a":"\ufffd"},"k\ufffd":["\ufffd",1,null,true]}');
