@@ -133,7 +133,7 @@ test('signing out everywhere ends the session of another browser at once @full',
   await elsewhere.close();
 });
 
-// sessions.database.test.ts checks the same rule.
+// session.database.test.ts checks the same rule.
 test('a new password ends every session but the one in which it was chosen @full', async ({
   signedIn,
   anotherBrowser,

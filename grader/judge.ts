@@ -36,7 +36,7 @@ export interface Judge {
    * `request.replay`. Every failure of ours is an `internal-error`.
    */
   grade(request: GradeRequest, onProgress?: OnProgress): Promise<Verdict>;
-  /** Executes the visible schedule once. */
+  /** Executes the visible scenario once. */
   run(request: RunRequest): Promise<RunReport>;
   /** Compiles and formats a source, and runs none of it. Rejects if we fail, or if the language's engine cannot. */
   inspect(request: RunRequest): Promise<Inspection>;

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { announcementSchema } from '../teaching/announcements.ts';
 
-/** A job judges a submission, which is kept, or runs the visible schedule. */
+/** A job judges a submission, which is kept, or runs the visible scenario. */
 export const jobKinds = ['submission', 'run'] as const;
 
 /** A job names only its row, and the worker reads the source from the database. The queue's job id is the same `id`. */

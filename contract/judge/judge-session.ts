@@ -41,8 +41,9 @@ export interface Crash extends CrashSite, Partial<Tally>, Staged {
 }
 
 /**
- * Which program code did what. Keys are the judge's own objects: a message sent, a state saved, an event. A value is
- * the program function that ran, or an Error that the judge created inside the program's call to its environment.
+ * Which part of the program did what. Keys are the judge's own objects: a message sent, a state saved, an event. A
+ * value is the program's function that ran, or an Error that the judge created inside the program's call to its
+ * environment.
  */
 export type Sights = Map<object, unknown>;
 
@@ -78,8 +79,9 @@ export interface Program extends ProgramRealm {
    */
   describe(thrown: unknown): CrashSite;
   /**
-   * Finds where a program function begins, or where the program called the judge code that created an Error. Undefined
-   * if that is not certain. Only a function has `within`: its name in the generated module, which may be empty.
+   * Finds where one of the program's functions begins, or where the program called the judge code that created an
+   * Error. Undefined if that is not certain. Only a function has `within`: its name in the generated module, which may
+   * be empty.
    */
   locate(seen: unknown): (Position & { within?: string }) | undefined;
   /**
@@ -133,14 +135,14 @@ export interface Suite {
    */
   reset?: (() => void) | undefined;
   /**
-   * Opens a session. No program code runs until `explore`. `effort` multiplies the work spent on shrinking, for
+   * Opens a session. The program does not run until `explore`. `effort` multiplies the work spent on shrinking, for
    * measuring how short counterexamples can get; the default is 1.
    *
    * With `replay`, the session plays that one schedule and shrinks nothing. If the suite cannot read the schedule, this
    * throws an Error whose message starts with `Cannot replay: `.
    */
   open(program: Program, options: { seed: number; schedules: number; effort?: number; replay?: Replay }): JudgeSession;
-  /** Executes the visible schedule once. Throws if the submission must be awaited. */
+  /** Executes the visible scenario once. Throws if the submission must be awaited. */
   run(program: Program, options: { seed: number }): RunResult;
   /** As `run`, in steps. */
   running?(program: Program, options: { seed: number }): Generator<void, RunResult>;

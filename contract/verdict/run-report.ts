@@ -1,5 +1,5 @@
 /**
- * The result of a run: one execution of the visible schedule, or of a counterexample's schedule. It is never recorded
+ * The result of a run: one execution of the visible scenario, or of a counterexample's schedule. It is never recorded
  * as a submission.
  */
 import { z } from 'zod';

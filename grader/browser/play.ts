@@ -1,4 +1,4 @@
-/** The runner's two jobs: a run of the visible schedule, and a steered game. */
+/** The runner's two jobs: a run of the visible scenario, and a steered game. */
 import type { RunnerRequest } from '#contract/judge/runner.ts';
 import type { Steered } from '#contract/game/steering.ts';
 import { printable, wellFormedJson } from '#contract/text/sanitise.ts';

@@ -40,7 +40,7 @@ const schedulesAfterFailure = 100;
 /** Failing schedules kept for each broken rule. */
 const breachesKept = 3;
 
-/** Opens a session, which runs no program code until it explores. Throws if `replay` cannot be rebuilt. */
+/** Opens a session, which does not run the program until it explores. Throws if `replay` cannot be rebuilt. */
 export function openSession(options: SessionOptions): Required<JudgeSession> {
   const { rules, harms, effort = 1, replay } = options;
   const replayed = replay && rebuilt(options, replay);

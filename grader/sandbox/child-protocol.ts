@@ -12,7 +12,7 @@ import type { SuiteDescription } from './realm-protocol.ts';
 export const asLine = (message: ChildRequest | ChildReply): string =>
   `${JSON.stringify(message).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')}\n`;
 
-/** What to do with a source: judge it on hidden schedules, or execute the visible schedule once. */
+/** What to do with a source: judge it on hidden schedules, or execute the visible scenario once. */
 export type Job = { kind: 'grade'; schedules: number; replay?: Replay } | { kind: 'run' };
 
 /** A judge script, sent once to each process; later named by its hash. */

@@ -53,7 +53,7 @@ export interface Broken {
   notes: string[];
 }
 
-/** A program function that never returns, and the position at which it begins. */
+/** A function in the program that never returns, and the position at which it begins. */
 export interface Endless extends Position {
   /** Empty for an anonymous function. */
   name: string;

@@ -89,7 +89,7 @@ describe('the grade command', () => {
     ['idempotent-payments', 'check-then-act', 'plain.js'],
     ['idempotent-payments', 'schema-of-an-unknown-type', 'plain.js'],
   ] as const;
-  // Each kata's from-data.test.ts replays its own schedules, and grader/replay.test.ts a static rule.
+  // Each kata's suite tests replay its own schedules, and grader/replay.test.ts a static rule.
   test.each(sample(replayed, ['receive-does-not-tick'], ([, name]) => name))(
     'a replay for %s fails again on %s, and passes on a correct solution',
     async (kata, name, right) => {

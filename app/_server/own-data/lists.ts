@@ -1,5 +1,5 @@
 /**
- * An account's data, list by list, as its owner downloads them. Fields are named one by one, so that a new column is
+ * An account's data, list by list, as its owner downloads it. Fields are named one by one, so that a new column is
  * never exported by accident.
  */
 import { decodeText } from '#contract/text/codec.ts';

@@ -9,7 +9,7 @@ export async function submitSolution(input: JobRequest): Promise<SubmitAnswer> {
   return submitJob('submission', await currentActor(), input);
 }
 
-/** Runs the source against the visible schedule. A run does not count as a submission. */
+/** Runs the source against the visible scenario. A run does not count as a submission. */
 export async function requestRun(input: JobRequest): Promise<SubmitAnswer> {
   return submitJob('run', await currentActor(), input);
 }

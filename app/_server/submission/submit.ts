@@ -37,7 +37,7 @@ export const jobRequestSchema = z.object({
    */
   attempt: z.uuid().optional(),
   unsavedMs: unsavedMsSchema,
-  /** Makes a run play this counterexample instead of the visible schedule. A submission ignores it. */
+  /** Makes a run play this counterexample instead of the visible scenario. A submission ignores it. */
   replay: replayChoiceSchema.optional(),
 });
 export type JobRequest = z.input<typeof jobRequestSchema>;

@@ -1,4 +1,4 @@
-/** Checks every story against the rules that a test can enforce without understanding the story. */
+/** Checks every story against the rules that a test can enforce without understanding it. */
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { conceptIds, type ConceptId } from '#content/concepts/concept.ts';

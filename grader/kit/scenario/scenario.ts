@@ -32,7 +32,9 @@ export interface Plan<Schedule, Observed> {
   /** This scenario's weight among the seeded schedules. 0 if it has only directed ones. */
   share: number;
   seeded(random: Random): Schedule;
-  /** The seed of the program's `Math.random`, if this schedule needs particular draws. Default: the session picks one. */
+  /**
+   * The seed of the program's `Math.random`, if this schedule needs particular draws. Default: the session picks one.
+   */
   programSeed?(schedule: Schedule): number | undefined;
   /**
    * Plays one schedule. It must touch the program only through the subject, and throw nothing but a `Crash`. For an
@@ -41,8 +43,8 @@ export interface Plan<Schedule, Observed> {
   play(schedule: Schedule, subject: Subject, log: Log): Observed | Steps<Observed>;
   rules: readonly Rule<Observed>[];
   /**
-   * If the scenario observes only one program function's answer, returns that function. It is blamed for every broken
-   * rule.
+   * If the scenario observes the answer of only one of the program's functions, returns that function. It is blamed for
+   * every broken rule.
    */
   asked?(observed: Observed): unknown;
   /** Smaller schedules that might fail in the same way, boldest first. */

@@ -1,6 +1,6 @@
 /**
- * The only way for a suite to run program code inside the isolate. Program code runs only within `touch`. Everything it
- * throws, even from a getter that the judge reads, becomes a `Crash`: an outcome, never an error of ours.
+ * The only way for a suite to run the program's code inside the isolate. That code runs only within `touch`. Everything
+ * it throws, even from a getter that the judge reads, becomes a `Crash`: an outcome, never an error of ours.
  */
 import type { Program, ProgramRealm, Sights } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
@@ -27,7 +27,7 @@ export class Crash extends Error {
 export interface Subject extends ProgramRealm {
   /** One more instance of the module, sharing no state with the others. Its exports are hostile until read. */
   load(): Readonly<Record<string, unknown>>;
-  /** Runs program code: a call or a property read. The action must do nothing else. */
+  /** Runs the program's code: a call or a property read. The action must do nothing else. */
   touch<T>(action: () => T): T;
   /** Converts a value that the program threw. For hot paths, which use their own `try` instead of `touch`. */
   crash(thrown: unknown): Crash;
@@ -37,7 +37,10 @@ export interface Subject extends ProgramRealm {
   misuse(message: string, by: unknown): Crash;
   /** Whether the program may leave work in promises, so that the suite must wait after each handler. */
   readonly promising: boolean;
-  /** Collects which program code did what. Null except in the one execution that looks for the line of a violation. */
+  /**
+   * Collects which part of the program did what. Null except in the one execution that looks for the line of a
+   * violation.
+   */
   sights: Sights | null;
   /** See `Program.escaped`. */
   escaped: NonNullable<Program['escaped']>;
@@ -85,8 +88,8 @@ export function subjectOf(program: Program): Subject {
 }
 
 /**
- * Wraps a program object so that each method call records which function ran. Looks the method up once per call, as a
- * plain call does.
+ * Wraps one of the program's objects so that each method call records which function ran. Looks the method up once per
+ * call, as a plain call does.
  */
 export function seen<Name extends string>(
   sights: Sights,

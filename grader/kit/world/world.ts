@@ -16,7 +16,7 @@ export interface WorldDefinition {
   /** In the order in which a learner writes them. */
   stages?: readonly WorldStage[];
   /**
-   * Plays the visible schedule, and checks no rule. It may throw a `Crash`, and returns steps for an asynchronous
+   * Plays the visible scenario, and checks no rule. It may throw a `Crash`, and returns steps for an asynchronous
    * program. `started` takes a stage's id. Returns null if there is nothing to show until a stage is started.
    */
   visible(
@@ -29,7 +29,7 @@ export interface WorldDefinition {
 /** A world built by the kit. It keeps its definition, so that a suite can spread it into its own. */
 export type KitWorld = WorldDefinition & Required<KataWorld>;
 
-/** Builds a world. No program code runs until `run` or `running`. */
+/** Builds a world. The program does not run until `run` or `running`. */
 export const defineWorld = (definition: WorldDefinition): KitWorld => ({
   ...definition,
   instead: definition.instead ?? {},

@@ -78,7 +78,7 @@ function watchHosted(transport: ivm.Reference): Watcher {
   };
 }
 
-/** The innermost program function that is on the stack in all of the last samples. */
+/** The program's innermost function that is on the stack in all of the last samples. */
 function innermostOf({ nodes, samples: taken }: ivm.CpuProfile, suspectOf: SuspectOf): Suspect | undefined {
   const suspects = new Map(nodes.map(({ id, callFrame }) => [id, suspectOf(callFrame as CallFrame)]));
   const parents = new Map(nodes.flatMap(({ id, children = [] }) => children.map((child) => [child, id] as const)));
@@ -88,7 +88,7 @@ function innermostOf({ nodes, samples: taken }: ivm.CpuProfile, suspectOf: Suspe
     return path;
   };
   const isOurs = (id: number) => suspects.get(id) !== undefined;
-  // The engine's own work, such as garbage collection, has no program frame.
+  // The engine's own work, such as garbage collection, has none of the program's frames.
   const lastPaths = taken.slice(-samples).map(pathTo);
   const paths = lastPaths.filter((path) => path.some(isOurs));
   const common = paths.reduce((one, other) => one.filter((id, index) => other[index] === id), paths[0] ?? []);

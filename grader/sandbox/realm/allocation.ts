@@ -5,7 +5,7 @@
  */
 
 export interface Allocation {
-  /** Whether any allocation has failed so far. Call it only while no program code is running. */
+  /** Whether any allocation has failed so far. Call it only while the program is not running. */
   failed(): boolean;
   forget(): void;
 }

@@ -8,7 +8,7 @@ import { programFile } from '../module-wrapper.ts';
 const describedUnitsMax = 500;
 const frameNameUnitsMax = 60;
 
-/** The first program frame of a stack. */
+/** The program's first frame in a stack. */
 interface Origin extends Position {
   /** The function was not running, but awaiting the one that was. */
   waited: boolean;
@@ -31,7 +31,7 @@ export function installErrors(): Errors {
   const nameOf = namesByPrototype();
 
   // While this runs, the engine formats any other stack in its default way, with the judge's frames. So nothing in here
-  // may run program code, such as a getter or a proxy trap. (`error` is never a proxy: the engine captures no stack for
+  // may run the program's code, such as a getter or a proxy trap. (`error` is never a proxy: the engine captures no stack for
   // one.)
   const prepareStackTrace = (error: object, sites: readonly NodeJS.CallSite[]): string => {
     const frames: string[] = [];
@@ -91,7 +91,7 @@ export const namesByPrototype = (): ReadonlyMap<object | null, string> =>
     ].map(({ prototype }) => [prototype, prototype.name]),
   );
 
-/** Reads an ordinary object's own data property if it is a string. Runs no program code. */
+/** Reads an ordinary object's own data property if it is a string. Runs none of the program's code. */
 const ownData = (holder: object, key: string): string | undefined => {
   const value = Reflect.getOwnPropertyDescriptor(holder, key)?.value as unknown;
   return typeof value === 'string' ? value.slice(0, describedUnitsMax) : undefined;

@@ -20,8 +20,8 @@ export function formatValue(value: unknown): string {
 }
 
 /**
- * Like `formatValue`, but undetectable: no program code runs unless there is a proxy, and nothing changes, not even an
- * error's stack, which the engine builds on first read. Adds its cost to `work`.
+ * Like `formatValue`, but undetectable: none of the program's code runs unless there is a proxy, and nothing changes,
+ * not even an error's stack, which the engine builds on first read. Adds its cost to `work`.
  */
 export function formatQuietly(value: unknown, units: number, work: { done: number }): string {
   const budget = { units, keys: 0, quiet: true };
@@ -61,7 +61,7 @@ function formatFreely(value: unknown, depth: number, above: readonly object[], b
   const inside = [...above, value];
   const show = (one: unknown): string => survive(() => format(one, depth + 1, inside, budget));
 
-  // Do not go by the name: a program class may be called Array.
+  // Do not go by the name: the program may call its own class Array.
   if (Array.isArray(value)) return list('[', arrayEntries(value as unknown[], show), ']');
   if (isTypedArray(value))
     return `${kind} ${list('[', arrayEntries(value as unknown as unknown[], show, typedArrayLength.call(value) as number), ']')}`;

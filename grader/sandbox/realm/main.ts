@@ -1,6 +1,6 @@
 /**
  * The judge's side of the isolate. Only one function crosses the wall: it takes a command and returns a string that the
- * judge built. So no program value is ever copied out, and a later microtask cannot change the reply.
+ * judge built. So none of the program's values is ever copied out, and a later microtask cannot change the reply.
  */
 import type { Facade, Transport } from '#contract/judge/program-protocol.ts';
 import type { CrashSite, Program, JudgeSession, LocatedRemark, Suite } from '#contract/judge/judge-session.ts';

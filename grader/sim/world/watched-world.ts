@@ -1,6 +1,6 @@
 /**
- * A world that records which program code did what, to find the line that broke a rule. It records a call only after
- * reading its message or state, so that nodes run with the same stack as usual.
+ * A world that records which part of the program did what, to find the line that broke a rule. It records a call only
+ * after reading its message or state, so that nodes run with the same stack as usual.
  */
 import type { Sights } from '#contract/judge/judge-session.ts';
 import type { Observer, Protocol } from './schedule.ts';

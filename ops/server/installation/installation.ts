@@ -1,6 +1,5 @@
 /**
- * What `npm start`, `npm run dev` and the browser tests share: a database with its data, the site and a worker, up
- * and down in order.
+ * Starts and stops a database, the site and a worker in order, for `npm start`, `npm run dev` and the browser tests.
  */
 import { availableParallelism, totalmem } from 'node:os';
 import { createLog } from '#contract/log/log.ts';

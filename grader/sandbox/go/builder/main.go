@@ -2,7 +2,7 @@
 // compile and link: the go command would bring modules, cgo and the network.
 //
 // It reads an order from stdin. It writes an answer as one line of JSON, followed by the module if there is one.
-// ../build.ts is its only caller. Any other ending is our own failure.
+// ../run-builder.ts is its only caller. Any other ending is our own failure.
 package main
 
 import (

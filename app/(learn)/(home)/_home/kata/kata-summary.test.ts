@@ -9,7 +9,7 @@ const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
 const daysAfter = ({ startedAt }: AttemptItem, days: number) => new Date(startedAt.getTime() + days * dayMs);
 
-/** Includes the work's own attempts, plus any extra attempts without work. */
+/** Includes the attempts that hold this work, plus empty ones. */
 const summary = (work: WorkItem[], now = new Date(), attempts: AttemptItem[] = [], kata = clocks) =>
   summariseKata(
     kata,

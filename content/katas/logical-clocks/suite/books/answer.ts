@@ -8,7 +8,7 @@ export interface Answer {
   given: Given;
   /** The function's name as messages show it, such as `verify()`. */
   asked: string;
-  /** The program function itself. */
+  /** The program's function itself. */
   function: unknown;
   right: readonly Pair[];
   /** The results of a first call, and of a second call on the same module with an equal trace. */

@@ -26,7 +26,7 @@ export interface Difference {
 }
 
 interface Repeated {
-  /** The program function that was called first. */
+  /** The program's function that was called first. */
   simulate: unknown;
   trace: ReadTrace;
   difference: Difference | null;

@@ -6,7 +6,7 @@ import type { ScriptedTick } from './scripted-tick.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 
 export interface Runs {
-  /** The program function that was called. */
+  /** The program's function that was called. */
   simulate: unknown;
   ticks: number;
   processes: number;

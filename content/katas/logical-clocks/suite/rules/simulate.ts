@@ -8,7 +8,7 @@ import type { Difference } from '../books/repeated.ts';
 import { defineRule, type Rule } from '#grader/kit/scenario/rule.ts';
 
 export interface Simulated {
-  /** The program function that was called. */
+  /** The program's function that was called. */
   simulate: unknown;
   processes: number;
   ticks: number;

@@ -67,7 +67,7 @@ function Effects({ addresses, deleted, unnamed, untouched, invitations, untaught
         <Counts title="Kept, without their name" lines={unnamed}>
           {unnamed.length > 0
             ? 'Nobody else’s standing or grades change.'
-            : 'Only a line in the log of changes, which says that you erased an account.'}
+            : 'Only a line in the change log, which says that you erased an account.'}
         </Counts>
       </div>
       {invitations.length > 0 && <RosterEntries invitations={invitations} />}
