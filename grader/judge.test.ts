@@ -262,7 +262,7 @@ describe('a run', () => {
   });
 });
 
-test('every wall that this machine allows holds', async () => {
+test('every sandbox protection that this machine supports is in force', async () => {
   const walls = await judge.walls();
   expect(walls.map(({ name }) => name)).toEqual([
     'Hardened realm',

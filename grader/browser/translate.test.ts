@@ -31,7 +31,7 @@ test.each([
 });
 
 test.each(['(process) => typeof process', '"a".localeCompare("b")', 'Date.parse("1 May 2020")', '"\u2028"'])(
-  '%j may play differently on the server',
+  'the browser flags %j as code that may run differently on the server',
   (source) => {
     expect(translate(source, 'js').isCertain).toBe(false);
   },
@@ -42,6 +42,6 @@ test.each([
   ['enum R { A = "a", B = A }', false],
   ['enum R { A = `a` }', false],
   ['const enum R { A }', false],
-])('the browser knows whether it plays %j as the judge does (%s)', (source, isCertain) => {
+])('the browser trusts its translation of an enum unless it is const or computed (%j: %s)', (source, isCertain) => {
   expect(translate(source, 'ts').isCertain).toBe(isCertain);
 });

@@ -56,7 +56,7 @@ const mutants = [
   [clocks, 'verify-says-fine'],
 ] as const;
 
-test.runIf(isFull).each(mutants)('%s’s mutant %s gets JavaScript’s counterexample', async (kata, name) => {
+test.runIf(isFull).each(mutants)('%s’s mutant %s also breaks its rule as an external program', async (kata, name) => {
   const { source, killedBy } = await mutantOf(kata, name);
   const { verdict, javascript } = await both(kata, source);
   expect(examplesOf(verdict).map((one) => one.invariant)).toContain(killedBy);
@@ -97,7 +97,7 @@ describe('a Raft node', () => {
     });
   });
 
-  test.runIf(isFull)('a node whose lives share a counter does not pass, although it keeps every rule', async () => {
+  test.runIf(isFull)('a node that keeps a counter across restarts is refused for sharing state', async () => {
     const source = `let timers = 0;\n${plain.replace('150 * this.#env.random()', '149 * this.#env.random() + (timers++ % 1009) / 1009')}`;
     const { verdict } = await grade({ kata: raft, command: wrapped(raft, source), schedules: 6 });
     expect(verdict).toMatchObject({ kind: 'crashed', error: expect.stringContaining('share state between lives') });
@@ -107,7 +107,7 @@ describe('a Raft node', () => {
 describe.runIf(isFull)('logical clocks', () => {
   const right = sourceOf(clocks, 'solutions/draw-again.js');
 
-  test('the judge leaves out a clocks function that is not written', async () => {
+  test('the verdict names an unwritten clocks function as not started', async () => {
     const source = right.replace(/(function verify\(.*\{)/, "$1 throw new Error('verify is not written yet');");
     const { verdict } = await grade({ kata: clocks, command: wrapped(clocks, source), schedules: 40 });
     expect(verdict).toMatchObject({ unfinished: true, error: '`verify` is not started.' });

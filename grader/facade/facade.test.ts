@@ -63,7 +63,7 @@ test('a program crashes if it does not end its event', () => {
   expect(programOf(() => undefined).crash()).toEqual({ error: 'Your program did not finish an event.' });
 });
 
-test('a line belongs to the next call only', () => {
+test('a source line that a program reports applies only to its next call', () => {
   const seen: object[] = [];
   const calls: Frame[] = [['line', 4], ['send'], ['send'], ['done']];
   const { program, poke } = programOf((_, call) => calls.forEach((one) => call(one)), {
@@ -85,7 +85,7 @@ test('a timer comes back under the id that the program chose, and names its func
   expect(program.locate(timers[0])?.within).toBe('beat');
 });
 
-test('a life is watched only if it starts while the judge listens', () => {
+test('the start frame tells a program whether the judge is recording its output', () => {
   const { program, events, poke } = programOf((_, call) => call(['done']));
   for (const on of [false, true, false]) {
     program.listen(on);

@@ -38,14 +38,14 @@ function judge(harms: (number: number) => boolean) {
   return result;
 }
 
-test('a full verdict still finds, shrinks and marks a harm, which readers see first', () => {
+test('a full verdict still finds and shrinks the violation that does harm, and readers see it first', () => {
   const { violations } = judge((number) => number >= 95);
   expect(violations.map(({ invariant }) => invariant)).toEqual(['a', 'b', 'c', 'd', 'e', 'harm']);
   expect(violations.filter(({ harm }) => harm)).toMatchObject([{ invariant: 'harm', message: '95 at tick 0.' }]);
   expect(harmFirst(violations).map(({ invariant }) => invariant)).toEqual(['harm', 'a', 'b', 'c', 'd', 'e']);
 });
 
-test('the search for harm ends with the first, or after 100 further schedules', () => {
+test('the search for a harmful violation stops once it finds one, or after 100 further schedules', () => {
   expect(judge(() => true).schedules).toBe(1);
   expect(judge(() => false)).toMatchObject({ schedules: 101, violations: { length: 5 } });
 });

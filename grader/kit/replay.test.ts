@@ -83,7 +83,7 @@ test('the replayed rule is shown even if more rules are broken than a verdict ha
   expect(shown).toContain(id);
 });
 
-test('a passing replay earns only the bonuses that it tested, and is its own sample', async () => {
+test('a passing replay earns only the bonuses that it tested, and shows its own trace', async () => {
   const suite = suiteOf({ ...doubling, rules: [right, rule('bonus-tested'), rule('bonus-untested', false)] });
   expect(await judged(suite, mended, of(1, 2, 3))).toMatchObject({
     bonus: ['bonus-tested'],
@@ -91,7 +91,7 @@ test('a passing replay earns only the bonuses that it tested, and is its own sam
   });
 });
 
-test('a scenario without an inverse replays its directed schedules, and refuses others', async () => {
+test('a scenario without fromData replays its directed schedules, and refuses others', async () => {
   const suite = suiteOf({ ...doubling, fromData: undefined });
   expect(await judged(suite, mended, of(1, 2))).toMatchObject({ schedules: 1, violations: [] });
   await expect(judged(suite, mended, of(1))).rejects.toThrow('Cannot replay: this kata cannot rebuild this schedule');

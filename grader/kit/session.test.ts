@@ -79,7 +79,7 @@ function judge(
   return session.conclude();
 }
 
-test('a program that spends its events early still gets a thousand schedules', () => {
+test('a program that exhausts its budget of events still gets a thousand schedules', () => {
   const program = programOf((number) => 2 * number);
   const session = suite(false, doubles, 1).open(program, { seed: 1, schedules: 3_000 });
   expect(session.explore(3_000)).toEqual({ schedules: 1_000, broken: 0, finished: true });
@@ -124,7 +124,7 @@ test('a program that breaks a bonus first and then throws has not passed', () =>
   expect(result).toMatchObject({ kind: 'crashed', error: 'Error: later' });
 });
 
-test('a verdict reports a broken bonus apart from the rules, and the search goes on', () => {
+test('a verdict marks a broken bonus as a bonus, and credits one that held', () => {
   const result = judge((number) => (number === 3 ? 7 : 2 * number), { bonus: true });
   expect(suite(true).rules).toEqual(['doubles']);
   if (result.kind !== 'explored') throw new Error('crashed');

@@ -84,7 +84,7 @@ describe('a stage that is not started', () => {
     expect(outcomes(result)).toEqual(['not-started', 'held']);
   });
 
-  test('an unstarted stage breaks no rule, but gets a stand-in if the verdict must be a failure', () => {
+  test('an unfinished program gets a “not-started” violation if its suite must report a failure', () => {
     expect(judge(unwritten, unwritten, { unfinishedAs: 'failed' })).toMatchObject({
       kind: 'explored',
       unfinished: true,
@@ -97,7 +97,7 @@ describe('a stage that is not started', () => {
   test.each([
     ['a failure', 'return n < 90 ? 3 * n : 0', { kind: 'explored', violations: [{ invariant: 'is-right' }] }],
     ['a crash', 'throw new Error("no")', { kind: 'crashed', error: 'Error: no' }],
-  ])('an unstarted stage gives way to %s in another stage', (_, second, expected) => {
+  ])('the verdict reports %s in a started stage instead of calling the program unfinished', (_, second, expected) => {
     const result = judge(unwritten, second);
     expect(result).toMatchObject(expected);
     expect(result.unfinished).toBeUndefined();
@@ -118,7 +118,7 @@ describe('a stage that is not started', () => {
   });
 });
 
-test('a crash leaves later stages not reached, even while the judge asks what is started', () => {
+test('a crash while the judge probes for started stages leaves later stages not reached', () => {
   expect(outcomes(judge('throw new Error("no")', 'return 3 * n'))).toEqual(['broken', 'not-reached']);
 });
 

@@ -10,7 +10,7 @@ const suites = catalogue
   .map(({ slug }) => fileURLToPath(new URL(`../../content/katas/${slug}/suite/index.ts`, import.meta.url)));
 
 test.each([toyKata.suiteFile, ...suites].filter((file) => existsSync(file)))(
-  'the judge script of %s names nothing of this machine',
+  'the bundle of %s is small, and contains neither local paths nor zod',
   async (file) => {
     const { code, hash } = await bundleJudge(file);
     expect(hash).toMatch(/^[0-9a-f]{12}$/);

@@ -7,7 +7,7 @@ test('a WebAssembly module stays valid with its checksum', () => {
   expect([isIntact(marked), WebAssembly.validate(Uint8Array.from(marked))]).toEqual([true, true]);
 });
 
-test('the judge notices any changed byte and any cut', () => {
+test('the checksum detects any changed byte and any truncation', () => {
   for (let at = 0; at < marked.length; at++) {
     expect(isIntact(Buffer.from(marked.with(at, marked[at]! ^ 1)))).toBe(false);
     expect(isIntact(marked.subarray(0, at))).toBe(false);

@@ -5,26 +5,26 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { explainLoadFailure, whyNoJudge } from './why-no-judge.ts';
 
-it('the start does not complain if the judge loads', () => {
+it('the start-up check reports nothing if the judge loads', () => {
   expect(whyNoJudge()).toBeUndefined();
 });
 
 it.each([
   ["/lib/x86_64-linux-gnu/libc.so.6: version `GLIBC_2.34' not found (required by isolated-vm.node)", 'GLIBC_2.34'],
   ["/lib64/libstdc++.so.6: version `GLIBCXX_3.4.30' not found (required by isolated-vm.node)", 'GLIBCXX_3.4.30'],
-])('an older Linux is told what it lacks and what to use: %s', (complaint, library) => {
+])('on an older Linux, the error names the missing library: %s', (complaint, library) => {
   expect(explainLoadFailure(complaint)).toBe(
     `the judge needs ${library}, which this system lacks; use Debian 12, Ubuntu 22.04 or later, on the machine or in a container.`,
   );
 });
 
-it('a damaged installation is told to install again', () => {
+it('the error for a damaged installation says to delete node_modules', () => {
   expect(explainLoadFailure("Cannot find module 'isolated-vm'\nRequire stack:\n- [eval]")).toBe(
     "the judge does not load (Cannot find module 'isolated-vm'); delete node_modules and try again.",
   );
 });
 
-it('the start ends with one line on a system that the judge has no build for', () => {
+it('start-up fails with a one-line error on a system that the judge has no build for', () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-no-judge-'));
   // The loader then looks for its builds in this folder, which has none.
   writeFileSync(join(folder, 'package.json'), '{}');

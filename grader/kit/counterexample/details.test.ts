@@ -7,7 +7,7 @@ const events = Array.from({ length: 20 }, (_, at): TraceEvent => ({ at, node: 0,
 const trace: Trace = { nodes: 2, events };
 
 describe('the detail from an observed execution', () => {
-  test('a counterexample gains details if the observed execution has the same events', () => {
+  test('a counterexample gains timers and output if a second, observed run has the same events', () => {
     const closer = { ...trace, events: events.map((event) => ({ ...event, timers: [30], console: 'tick' })) };
     expect(withDetails(trace, closer)).toEqual(closer);
   });

@@ -38,7 +38,7 @@ test('an answer above its limit never reaches the parent process', async () => {
   await expect(judged(solution, limits)).resolves.toEqual({ kind: 'exhausted', resource: 'output', limit: 1 });
 });
 
-test('the parent hears of every slow execution, so that none counts against the next one’s time', async () => {
+test('the sandbox sends its parent a pulse for every slow execution, but fewer progress reports', async () => {
   // Each look at the clock finds a second gone.
   let now = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 1_000));

@@ -61,7 +61,7 @@ describe('ordinary code', () => {
     expect(await judge.grade(toy(toySolution(more)))).toMatchObject({ route, verdict: { kind: 'passed' } });
   });
 
-  test('a module that is expensive by its size alone passes on the per-node route', async () => {
+  test('a very large module passes, and is loaded anew for each node', async () => {
     const source = toySolution(`const many = [${'class {},'.repeat(300)}];`);
     expect(await judge.grade(toy(source))).toMatchObject({ route: 'per-node', verdict: { kind: 'passed' } });
   });
@@ -115,7 +115,7 @@ describe('the real katas', () => {
     expect(JSON.stringify(verdict)).toContain('[function setTimer]');
   });
 
-  test('a throw voids a warm isolate’s answer, even after a broken rule', async () => {
+  test('the judge discards a warm isolate’s result if the program throws, even after a broken rule', async () => {
     const source = raft(
       `constructor(environment) { super(environment); if (environment.peers.length > 3) null.x; } receive() {}`,
     );
@@ -123,7 +123,7 @@ describe('the real katas', () => {
   });
 
   test.each(['logical-clocks', 'raft-election'])(
-    'mutants of %s get a fresh isolate’s counterexamples and lines',
+    'mutants of %s get the same verdicts in warm and fresh isolates',
     async (kata) => {
       const routes: string[] = [];
       // Until one has had a shared instance, take every mutant: the sample changes whenever a kata gains one.

@@ -23,12 +23,12 @@ const inEmptyRoot = step.apart === 'files';
 const startNode = (script: string, ...reads: string[]) =>
   startConfined(step, { command: [process.execPath, '--eval', script, ...reads], env: {}, reads });
 
-test('the trials find every way open if nothing confines a process', async () => {
+test('the confinement probes can connect, read, write and signal from an unconfined process', async () => {
   const found = await withTargets(undefined, (targets) => tryFrom(unconfined, targets));
   expect(found).toMatchObject({ connected: true, read: true, wrote: true, signalled: true });
 });
 
-test('an ordinary user is offered no step that needs root', () => {
+test('a non-root user is offered no confinement that needs root', () => {
   const steps = stepsFor({ root: false, mayChangeUser: false });
   expect(steps.filter(({ apart, userNamespace }) => apart !== 'nothing' && !userNamespace)).toEqual([]);
   expect(steps.at(-1)).toEqual({ apart: 'nothing', userNamespace: false, drops: 'gains' });
@@ -55,7 +55,7 @@ describe.runIf(inEmptyRoot)('a machine with namespaces', () => {
     expect(found).toMatchObject({ connected: false, read: false, wrote: false, signalled: false });
   });
 
-  test('a child reads its code below a closed folder with an odd name, and nothing beside it', async () => {
+  test('a confined process sees only its code inside a private folder with an odd name', async () => {
     const closed = mkdtempSync(join(tmpdir(), `quorum dojo's $HOME \\ #`));
     onTestFinished(() => rmSync(closed, { recursive: true }));
     const code = join(closed, 'code');
@@ -88,7 +88,7 @@ describe.runIf(inEmptyRoot)('a machine with namespaces', () => {
     expect(await text(child.stdout)).toBe('written,EFBIG,EROFS,EROFS\n');
   });
 
-  test('conda-forge’s Node.js sees its own libraries, and nothing beside them', () => {
+  test('a confined Node.js sees a library that it loads from an unusual folder, but no other file there', () => {
     const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-lib-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     const { sharedObjects } = process.report.getReport() as { sharedObjects: string[] };

@@ -10,7 +10,7 @@ import { rightNode, withRightNode } from './testing/right-node.ts';
 const raft = { kata: 'raft-election', language: 'go', seed: 1 } as const;
 const kata = suiteFiles().find(({ slug }) => slug === raft.kata)!;
 
-test('a toolchain that is missing or outdated is our failure', async () => {
+test('a missing Go toolchain gives an internal error, and the log says how to add it', async () => {
   const logged: string[] = [];
   const katas = [{ ...kata, go: { ...kata.go!, name: 'unbuilt', driverFolder: import.meta.dirname } }];
   const own = createJudge({ children: 1, katas, log: (line) => logged.push(line) });
@@ -44,7 +44,7 @@ describe('the Go engine @go', () => {
     });
   });
 
-  test('a check of Go accepts a right source, and measures it before it compiles', async () => {
+  test('a check of Go accepts a right source, and refuses one above the size limit', async () => {
     expect(await judge.inspect({ ...raft, source: rightNode })).toEqual({ problems: [], formatted: rightNode });
     expect(await judge.inspect({ ...raft, source: rightNode + ' '.repeat(65_536) })).toMatchObject({
       problems: [{ message: expect.stringContaining('the limit is 65,536') as unknown }],
@@ -153,6 +153,6 @@ test.each([
   ['simulate', undefined, undefined],
   ['solution.(*node).receive', 'receive', 3],
   ['solution.Start.func1', undefined, 3],
-])('a verdict calls %s %s, and says that it starts on line %s', (given, name, start) => {
+])('the function %s resolves to the Go name %s and the first line %s', (given, name, start) => {
   expect([positions.nameOf(given, 3, 1), positions.startOf!(given, 3)]).toEqual([name, start]);
 });

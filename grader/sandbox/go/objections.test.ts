@@ -25,7 +25,7 @@ test.each<[string, Stop['step'], string]>([
   ['a full disk', 'compile', 'compile: writing output: write solution.a: no space left on device\n'],
   ['a compiler that says nothing', 'compile', ''],
   ['any other failure of the linker', 'link', 'link: cannot open file runtime.a\n'],
-])('%s is our failure', (_, step, output) => {
+])('%s counts as the judge’s failure, not the learner’s', (_, step, output) => {
   expect(() => objections(step, output)).toThrow(`Go’s ${step} step failed`);
 });
 
@@ -37,7 +37,7 @@ test('a compiler error keeps its further lines, and names no file', () => {
   ]);
 });
 
-test('a column counts as an editor does, and a line stays within the source', () => {
+test('a compile error has the editor’s column, and a line inside the source', () => {
   const output = 'solution.go:1:11: here\nsolution.go:9:99: beyond\n';
   expect(objections('compile', output, '"é€😀x"')).toMatchObject([
     { line: 1, column: 6 },

@@ -85,7 +85,7 @@ describe('a submission at admission', () => {
   });
 });
 
-test('the parser survives a source that kills its service', async () => {
+test('the parser recovers after a source crashes esbuild', async () => {
   // Admission never lets 250 kB through, so this stands in for a smaller source that might one day do the same. It runs
   // in a separate process, which must exit by itself afterwards.
   const script = `import { sharedParser } from ${JSON.stringify(new URL('./parser.ts', import.meta.url).href)};

@@ -35,7 +35,7 @@ describe('a correct source', () => {
   );
 
   test.each(['SIGKILL', 'SIGSTOP'] as const)(
-    'two signals to the parser count as the judge’s failure, not the learner’s',
+    'a parser that is killed or frozen twice counts as the judge’s failure, not the learner’s',
     async (signal) => {
       const parser = parserOf(troubledParsers(signal, signal));
       await expect(parser.parse(honest, options)).rejects.toThrow('The parser failed');

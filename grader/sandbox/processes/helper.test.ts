@@ -46,7 +46,7 @@ describe('blame for a missing answer', () => {
     expect((await scripted(...lives).helper.ask('a')).kind).toBe(kind);
   });
 
-  test('the operator’s log explains both failed tries', async () => {
+  test('a helper that fails twice returns the reason for each try', async () => {
     expect(await scripted([exhausted], [lost]).helper.ask('a')).toEqual({
       kind: 'broken',
       notes: ['exceeded the time limit of 9', 'killed'],
@@ -61,7 +61,7 @@ describe('a helper', () => {
     expect(seen).toEqual({ started: 1, asked: ['a of 1', 'b of 1'] });
   });
 
-  test('a helper never blames a text for the one before', async () => {
+  test('an input that exhausts a helper does not affect the next input', async () => {
     const { seen, helper } = scripted([exhausted], [exhausted], [answered]);
     const outcomes = await Promise.all([helper.ask('hostile'), helper.ask('honest')]);
     expect(outcomes.map(({ kind }) => kind)).toEqual(['exhausted', 'answered']);

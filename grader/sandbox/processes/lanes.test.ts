@@ -4,7 +4,7 @@ import { createLanes } from './lanes.ts';
 /** An action that ends when the test says so. */
 const held = () => Promise.withResolvers<void>();
 
-test('a slow text holds up no other, while a lane is free', async () => {
+test('a slow task holds up no other while a lane is free', async () => {
   const lanes = createLanes(2, () => ({}));
   const slow = held();
   const first = lanes.use(() => slow.promise);
@@ -24,7 +24,7 @@ test('a lane is opened when those before it are busy, and not sooner', async () 
 test.each([
   [999, 1],
   [1000, 2],
-])('a text that may wait 1,000 ms, behind one that takes %i ms, leaves %i lanes open', async (ms, opened) => {
+])('a second lane opens only after a task has waited 1,000 ms (%i ms: %i open)', async (ms, opened) => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const lanes = createLanes(3, () => ({}), 1000);
@@ -38,7 +38,7 @@ test.each([
   expect(lanes.opened).toHaveLength(opened);
 });
 
-test('texts wait in arrival order if all lanes are busy', async () => {
+test('tasks wait in arrival order if all lanes are busy', async () => {
   const lanes = createLanes(1, () => ({}));
   const seen: number[] = [];
   await Promise.all([1, 2, 3].map((text) => lanes.use(async () => void seen.push(text))));
@@ -46,7 +46,7 @@ test('texts wait in arrival order if all lanes are busy', async () => {
   expect(lanes.opened).toHaveLength(1);
 });
 
-test('a lane whose action failed takes the next', async () => {
+test('a lane takes the next task after one fails', async () => {
   const lanes = createLanes(1, () => ({}));
   await expect(lanes.use(() => Promise.reject(new Error('broken')))).rejects.toThrow('broken');
   expect(await lanes.use(async () => 'done')).toBe('done');

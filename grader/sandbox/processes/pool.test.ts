@@ -53,7 +53,7 @@ describe('the pool', () => {
     expect(seen).toMatchObject({ started: 2, killed: 1 });
   });
 
-  test('the pool gives up after two tries, and tells only the operator why', async () => {
+  test('the pool gives up after two tries, and keeps both reasons', async () => {
     const { open } = scripted([[died]]);
     expect(await createPool(1, open).judge(script, request)).toEqual({
       kind: 'broken',
@@ -126,7 +126,7 @@ describe('the pool', () => {
     expect(seen).toMatchObject({ started: 2, killed: 1 });
   });
 
-  test('the pool never gives one process two submissions at once', async () => {
+  test('a pool of two processes judges at most two submissions at once', async () => {
     let inside = 0;
     let most = 0;
     const pool = createPool(2, async () => ({

@@ -24,6 +24,6 @@ test.each([
   ['0:01.50', 1.5],
   ['01:02:03', 3_723],
   ['2-00:00:01', 172_801],
-])('ps writes %s for %d seconds', (text, seconds) => {
+])('the judge reads the time %s from ps as %d seconds', (text, seconds) => {
   expect(parsePsTime(text)).toBe(seconds);
 });

@@ -94,7 +94,7 @@ describe('a sandbox process', () => {
     });
   });
 
-  test('a program that throws at every turn counts as crashed', async () => {
+  test('a program counts as crashed even if reading its error throws again', async () => {
     const { judge } = await openLoaded();
     const answer = await judge('(function(){ throw new Proxy({}, { get() { throw 1 } }) })');
     expect(answer).toMatchObject({ kind: 'replied', reply: { kind: 'judged', outcome: { kind: 'crashed' } } });

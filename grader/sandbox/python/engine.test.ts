@@ -50,7 +50,7 @@ const changes = {
 } as const;
 
 test.each(sample(Object.keys(changes), ['a move between lists', 'an attribute’s name', 'an iterator']))(
-  'no node finds what another did to %s',
+  'no Python node sees another node’s change to its module: %s',
   async (name) => {
     const [top, start] = changes[name as keyof typeof changes];
     // A run would prove nothing, because its nodes are watched, and each of those executes the module.
@@ -81,13 +81,13 @@ test('an endless recursion points at the call that repeats', async () => {
   expect(await judge.run(request(nodeOf(top, 'again()')))).toMatchObject({ kind: 'crashed', line: 5 });
 });
 
-test('a long error is cut, and shows it', async () => {
+test('a long error message is cut, and ends with an ellipsis', async () => {
   expect(await judge.run(request(nodeOf('', 'raise ValueError("x" * 401)')))).toMatchObject({
     error: `ValueError: ${'x'.repeat(400)}…\n  line 12, in start`,
   });
 });
 
-test('a node whose state is a plain enum’s member learns what to use', async () => {
+test('the verdict suggests StrEnum or IntEnum if a node’s state is a plain Enum', async () => {
   const top = 'from enum import Enum\nclass Role(Enum):\n    A = "Follower"';
   const verdict = await judge.grade({ ...request(nodeOf(top, 'self.state = Role.A')), schedules: 1 });
   expect(JSON.stringify(verdict)).toContain('a member of the enum Role (use StrEnum or IntEnum), not');
@@ -99,7 +99,7 @@ test('a misused call has its line, although the node catches every error', async
   expect(verdict).toMatchObject({ kind: 'crashed', line: 13, error: expect.stringContaining('the node’s own id') });
 });
 
-test('a node may extend the contract’s outline, but the outline alone is no submission', async () => {
+test('a node may subclass the contract’s Node, but merely importing it is rejected', async () => {
   const heir = nodeOf('import raft_election', 'pass').replace('class Node:', 'class Node(raft_election.Node):');
   expect(await judge.run(request(heir))).toMatchObject({ kind: 'ran' });
   expect(await judge.run(request('from raft_election import Node'))).toMatchObject({
@@ -117,7 +117,7 @@ test('a node that compares numbers with `is` fails, and the verdict names the li
   });
 });
 
-test('a copied number is an int in every way, and is identical to itself', async () => {
+test('a node id behaves like any int, but is not Python’s cached object for that number', async () => {
   const start = `import json
 for number in (self.id, *self.env.peers):
     cached, alias = number + 0, number

@@ -16,7 +16,7 @@ const solution = (file: string): string =>
 const plain = 'class Node:\n    def start(self):\n        pass\n';
 const fence = '```';
 
-test('a file with a mark, a coding line, tabs and CRLF passes', async () => {
+test('a file with a byte order mark, a coding line, tabs and CRLF passes', async () => {
   const saved = `\uFEFF# coding: cp1252\n${solution('figure-two.py')}`.replaceAll('    ', '\t');
   expect(await grade(saved.replaceAll('\n', '\r\n'))).toMatchObject({ kind: 'passed' });
 });

@@ -78,7 +78,7 @@ describe('a fallen guard', () => {
     (_, file) => expectFiled(judge, file, renamed(honest)),
   );
 
-  test.runIf(isFull)('only the replays would catch nodes that share a counter', async () => {
+  test.runIf(isFull)('nodes that share a counter pass if both the guard and the isolated replays are off', async () => {
     const sharing = `${renamed(honest)}\n${read(corpus, 'guard-fallen/crashed/shares-a-counter.py')}`;
     expect(await grade(withoutReplays, sharing)).toMatchObject({ kind: 'passed' });
   });

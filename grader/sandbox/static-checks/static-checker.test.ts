@@ -29,12 +29,15 @@ describe('static checks', () => {
   test.each([
     ['loops', 'time', 300],
     ['grows', 'memory', 256],
-  ])('only a text that %s hits the static checks’ %s limit', async (source, resource, limit) => {
-    const cpuMs = resource === 'time' ? limit : Infinity;
-    const { check } = checkerOf((file) => openStaticProcess(file, { ...staticAllowance, cpuMs }));
-    expect(await check(source)).toEqual({ kind: 'exhausted', resource, limit });
-    expect(await check('quiet')).toEqual(quiet);
-  });
+  ])(
+    'a source that %s hits the static checks’ %s limit, and the next is checked as usual',
+    async (source, resource, limit) => {
+      const cpuMs = resource === 'time' ? limit : Infinity;
+      const { check } = checkerOf((file) => openStaticProcess(file, { ...staticAllowance, cpuMs }));
+      expect(await check(source)).toEqual({ kind: 'exhausted', resource, limit });
+      expect(await check('quiet')).toEqual(quiet);
+    },
+  );
 
   test.each(['SIGKILL', 'SIGSTOP'] as const)(
     'static checks find the same after their process gets a %s',

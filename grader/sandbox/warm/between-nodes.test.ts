@@ -15,7 +15,7 @@ const judge = routedJudge({ katas: [toyKata] });
 afterAll(() => judge.close());
 
 test.each(files.map((file) => [basename(file), readFileSync(file, 'utf8')]))(
-  'one node tells another nothing by %s',
+  '%s passes nothing from one node to another',
   async (_, program) => {
     const unguarded = `(function () { 'use strict';\n${program}\nconst before = read(); write(); return !before && !!read(); })()`;
     expect(runInNewContext(unguarded), 'the channel works where nothing guards it').toBe(true);

@@ -51,7 +51,7 @@ afterAll(() => fresh.close());
 /** Many programs are followed by the same plain node. */
 const standardOf = memoise((source) => fresh.grade({ ...submission(), source }));
 
-test('a submission that heard something would show it in its verdict', async () => {
+test('a leak between submissions would show in the second one’s verdict', async () => {
   const { verdict } = await fresh.grade(listener('const hear = () => true;'));
   expect(JSON.stringify(verdict)).toContain('"heard"');
 });

@@ -18,7 +18,7 @@ test('a warm isolate’s 16 MiB nursery does not change later fresh isolates', (
   expect(youngMib(new ivm.Isolate({ memoryLimit: 64 }))).toBe(usual);
 });
 
-test('asking about protectors leaves the engine’s own functions out of reach', () => {
+test('checking V8’s protectors does not expose its native functions to a program', () => {
   const isolate = new ivm.Isolate();
   const context = isolate.createContextSync();
   expect(protectorsHold(context)).toBe(true);

@@ -24,7 +24,7 @@ test.each<[Fate['kind'], string, number[], number]>([
   ['slow-answer', '0 at 310: 1', [1, 0], 310],
   ['lost-call', '0 at 300: LOST', [], 300],
   ['lost-answer', '0 at 310: LOST', [1, 0], 310],
-])('a %s has its effect, and the fault lasts until it is over or known', async (kind, outcome, counts, until) => {
+])('a %s delays or fails the call, and the outage’s end is recorded', async (kind, outcome, counts, until) => {
   expect(await play([adds], { fates: [{ kind, ms: 300 }] })).toMatchObject({
     heard: [outcome],
     counts,
@@ -36,7 +36,7 @@ test('a call that hangs fails within the library’s timeout', async () => {
   expect((await play([adds], { fates: [{ kind: 'lost-answer', ms: 9_000 }] })).heard).toEqual(['0 at 500: LOST']);
 });
 
-test('a call that was rejected never takes effect', async () => {
+test('a slow call that a network cut has already failed never takes effect', async () => {
   const { heard, counts } = await play([adds], {
     fates: [{ kind: 'slow-call', ms: 400 }],
     prepare: (world) => world.at(50, () => world.cut(0, 'both', 100, 0)),
@@ -44,7 +44,7 @@ test('a call that was rejected never takes effect', async () => {
   expect([heard, counts]).toEqual([['0 at 61: LOST'], []]);
 });
 
-test('a slow notice holds up the later ones on its line', async () => {
+test('a slow notification holds up later ones on the same connection', async () => {
   const fates = [undefined, undefined, undefined, { kind: 'slow-answer', ms: 200 } as const];
   const { heard } = await play([watches, adds, adds], { fates });
   expect(heard.filter((line) => line.startsWith('0')).slice(0, 2)).toEqual(['0 at 210: told 1', '0 at 210: told 2']);
@@ -80,7 +80,7 @@ test('a crashed client’s call still takes effect, but it hears nothing and lea
   expect(events.find(({ kind }) => kind === 'expired')).toMatchObject({ state: { watchers: [] } });
 });
 
-test('a call without a line takes effect at once, and watchers hear of it', async () => {
+test('a call that the judge applies directly takes effect at once, and watchers hear of it', async () => {
   const answers: number[] = [];
   const { heard } = await play([watches], {
     prepare: (world) => world.at(50, () => answers.push(world.apply(3, 0), world.state.count)),

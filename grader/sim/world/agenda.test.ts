@@ -29,7 +29,7 @@ function taken(agenda: Agenda): string[] {
   return lines;
 }
 
-test('starts come first, then events by time, with faults before moments on a tie', () => {
+test('the agenda starts the nodes first, then orders events by time, with faults first on a tie', () => {
   const agenda = new Agenda();
   agenda.reset(schedule, [false, true, false]);
   expect(taken(agenda)).toEqual([

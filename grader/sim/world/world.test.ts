@@ -101,7 +101,7 @@ describe('the network', () => {
     expect(play(counting, { network, fates: found.fates, endAt: 400 }).lines).toEqual(found.lines);
   });
 
-  test('a calm network harms no message', () => {
+  test('the network loses no message once the faults have ended', () => {
     const network = { ...calm, loss: 1 };
     expect(play(counting, { network, calmAt: 0, endAt: 30 }).lines).toHaveLength(3);
   });
@@ -270,7 +270,7 @@ describe('misuse of the environment', () => {
   );
   refuses('endless timers', flooding, 'More than 60,000 events within 0 virtual ms: your code sets timers too often.');
 
-  test('a steady ticker is no flood, however long the schedule', () => {
+  test('a 1 ms ticker that runs for a minute does not count as a flood of events', () => {
     let ticks = 0;
     const ticking: Make = ({ setTimer }) => ({
       start() {

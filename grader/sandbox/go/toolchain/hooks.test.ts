@@ -11,13 +11,13 @@ test.each(['go1.25.9', 'go1.27.0', 'go1.260', 'go1.2'])('the judge refuses %s, a
   );
 });
 
-test('a hook keeps the runtime’s line numbers', () => {
+test('patching Go’s runtime keeps its line numbers', () => {
   expect(hooked('go1.26.3', 'runtime/proc.go', 'func doInit1(t *initTask) {\n}\n')).toBe(
     'func doInit1(t *initTask) { if dojoDefer(t) { return };\n}\n',
   );
 });
 
-test.each([0, 2])('the judge refuses a runtime that has a hook’s place %i times', (times) => {
+test.each([0, 2])('the judge refuses a Go runtime in which the text to patch occurs %i times', (times) => {
   expect(() => hooked('go1.26.9', 'runtime/select.go', 'j := cheaprandn(1)\n'.repeat(times))).toThrow(
     'The judge’s hooks do not fit the runtime of this go1.26.9: runtime/select.go does not have “j := cheaprandn(” exactly once.',
   );

@@ -55,7 +55,7 @@ test('the judge describes any other value', () => {
   expect(described).toEqual(['the float 3.0', 'a set', 'a dict', 'a bytes']);
 });
 
-test('a few lists that stand for a billion values exhaust the memory, and not the judge', () => {
+test('nested lists of a billion values end as out of memory', () => {
   expect(read('[[[0] * 1000] * 1000] * 1000')).toEqual({ kind: 'exhausted', resource: 'memory', limit: 64 });
 });
 
