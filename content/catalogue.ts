@@ -1,4 +1,7 @@
-/** Every kata, in learning order. This is a list rather than a directory scan, because adding a kata is a decision. */
+/**
+ * Every kata, in learning order, and the ways to look one up. This is a list rather than a directory scan, because
+ * adding a kata is a decision.
+ */
 import type { ConceptId } from './concepts/concept.ts';
 import type { ExplanationTask, Kata, LineLimit } from './kata-definition/kata.ts';
 import { kata as electionOnEtcd } from './katas/election-on-etcd/kata.ts';

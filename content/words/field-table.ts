@@ -1,4 +1,7 @@
-/** The default table of a trace: one row per event, and one column per field that the submission reported. */
+/**
+ * The default table of a trace: one row per event, and one column per field that the submission reported. A field may
+ * hold any JSON.
+ */
 import type { TraceEvent, Trace } from '#contract/verdict/trace.ts';
 import type { Scene } from './scene.ts';
 import type { TableCell, TableColumn, TraceTable } from './tables.ts';
@@ -36,9 +39,6 @@ function fieldCell(event: TraceEvent, field: string): TableCell {
   if (judge === undefined) return { text };
   return { text, versus: { kind: 'expected', spoken: ', the judge expected ', text: judge } };
 }
-
-// Reads a trace's state fields for a table: its columns and their cells. States are as the submission reported them, so
-// any JSON.
 
 /** One observable field. `judge` is the judge's own value, if it differs. */
 export interface Cell {

@@ -39,8 +39,7 @@ export function playedByJudge({ nodes, lanes, events }: Trace): ReadonlySet<numb
   return new Set(started.size === 0 ? [] : [...Array(nodes).keys()].filter((node) => !started.has(node)));
 }
 
-// Each lane's latest event at a moment, and the one before it: the input for a table with a column per node.
-
+/** A lane's latest event at a moment, and the one before it: the input for a table with a column per node. */
 export type LaneState =
   | { kind: 'up'; lane: number; event: TraceEvent; earlier: TraceEvent | undefined; acted: boolean }
   /** Its memory is gone; its disk is not. */

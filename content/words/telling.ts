@@ -1,5 +1,6 @@
 /**
- * The words for an execution's events and messages, at the lengths that the list, the diagram and a screen reader need.
+ * The words for an execution's events, messages and broken rules, at the lengths that the list, the diagram and a
+ * screen reader need.
  */
 import type { TraceMessage } from '#contract/verdict/trace.ts';
 

@@ -1,4 +1,4 @@
-/** What passes between the site and the workers: jobs through pg-boss, and news through NOTIFY. */
+/** What passes between the site and the workers: jobs and deadlines through pg-boss, and news through NOTIFY. */
 import { z } from 'zod';
 import { announcementSchema } from '../teaching/announcements.ts';
 

@@ -1,6 +1,6 @@
 /**
  * The program protocol (docs/engines.md): how the judge talks to a program that is not JavaScript. A kata's facade
- * knows no language, an engine's transport knows no kata, and these types are all that they share.
+ * knows no language, an engine's transport knows no kata, and this file is all that they share.
  */
 import type { ExportKind, Program, LocatedRemark } from './judge-session.ts';
 
@@ -47,7 +47,9 @@ export interface Transport {
 
 /** The default export of a kata's `facade/index.ts`, made by `defineFacade`. */
 export interface Facade {
-  /** `realm` supplies the console and the seeded randomness. `watchAll` asks for lines and output in every execution. */
+  /**
+   * `realm` supplies the console and the seeded randomness. `watchAll` asks for lines and output in every execution.
+   */
   programOf(transport: Transport, realm: Program, watchAll: boolean): Program;
 }
 

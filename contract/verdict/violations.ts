@@ -1,4 +1,7 @@
-/** Apart from verdict.ts, because the judge's script includes this and must not carry zod. */
+/**
+ * What the judge needs to report violations. It is apart from verdict.ts, because the judge's script includes this and
+ * must not carry zod.
+ */
 import type { TraceEvent } from './trace.ts';
 import type { Violation } from './verdict.ts';
 

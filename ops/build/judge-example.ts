@@ -1,4 +1,4 @@
-/** Asks the judge to play the front door's example: one pinned schedule, on a wrong Raft node and on its fix. */
+/** Makes the front door's example. The judge plays one pinned schedule, on a wrong Raft node and on its fix. */
 import { join } from 'node:path';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Example } from '#content/front-door/example.ts';

@@ -1,4 +1,4 @@
-/** Judges a job that this worker has taken, and writes the outcome. */
+/** Judges a job that this worker has taken, and writes its progress and outcome. */
 import pRetry from 'p-retry';
 import { languageSchema } from '#contract/language/languages.ts';
 import type { GradeRequest } from '#contract/judge/request.ts';

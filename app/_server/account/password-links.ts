@@ -1,4 +1,7 @@
-/** Requests for a password link. Their answers depend on the settings alone, so they tell nothing about an account. */
+/**
+ * Takes requests for a password link, and words the advice on getting one. A request's answer depends on the settings
+ * alone, so it tells nothing about an account.
+ */
 import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
 import type { ShutLink } from '#domain/account/password-link.ts';
@@ -22,7 +25,7 @@ export const requestPassword = (database: PrismaClient, email: string): Promise<
 /** Whether people other than operators can have a link mailed. */
 export const mailsLinks = (): boolean => mailIsOn() && !passwordsAreOff();
 
-/** Before and after they ask for a link. */
+/** What a person reads before and after asking for a link. */
 export function requestWords(): { before: string; after: string } {
   if (mailsLinks())
     return {
@@ -38,7 +41,7 @@ export function requestWords(): { before: string; after: string } {
   };
 }
 
-/** When their link does not work. */
+/** Why a link does not work, and what to do next. */
 export function shutLinkWords(kind: ShutLink['kind']): { what: string; advice: string } {
   const from = mailsLinks() ? 'for' : 'the operator for';
   return {

@@ -1,4 +1,4 @@
-/** The initial content of an editor that has no local copy. */
+/** The initial content and language of an editor that has no local copy. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { KataTexts } from '#content/kata-files/read-kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';

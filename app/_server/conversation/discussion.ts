@@ -1,4 +1,4 @@
-/** The conversations on a submission, as one reader gets them. */
+/** The conversations on a submission, as one reader gets them: on a page, or as an event stream. */
 import type { Conversation, Discussion } from '#contract/teaching/conversation.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { actorOf, type Actor } from '../session/actor.ts';

@@ -1,6 +1,6 @@
 /**
- * Streams one object's state as server-sent events until it is done. Every message holds the whole state, so missing
- * one does no harm.
+ * Streams one object's state as server-sent events until it is done, or its account has too many streams. Every message
+ * holds the whole state, so missing one does no harm.
  */
 import { encodeText } from '#contract/text/codec.ts';
 import type { PieceOfNews } from '#contract/job/queue.ts';

@@ -1,4 +1,7 @@
-/** Counts tries in PostgreSQL, so that all site processes share the counts and a restart keeps them. */
+/**
+ * Counts tries in PostgreSQL, so that all site processes share the counts and a restart keeps them. Only a local
+ * limiter counts in memory.
+ */
 import {
   RateLimiterMemory,
   RateLimiterPostgres,

@@ -1,4 +1,4 @@
-/** The exit codes of `grade`, `submit` and `live`. */
+/** The exit codes of `grade`, `submit` and `live`, and the error for wrong usage. */
 import type { Verdict } from '#contract/verdict/verdict.ts';
 
 /** The internal error's code comes from sysexits.h. */

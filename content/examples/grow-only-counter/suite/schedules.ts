@@ -43,11 +43,12 @@ export function* smaller({ nodes, steps }: Schedule): Iterable<Schedule> {
   for (const fewer of withoutChunks(steps)) yield { nodes, steps: fewer };
 }
 
-// Reads a counterexample's schedule back, for a replay. The data comes from a user's file, so each field has a range.
-
 const stepsMax = 1_000;
 
-/** The inverse of the scenario's `asData`. Null if the data is not this scenario's. */
+/**
+ * The inverse of the scenario's `asData`, for a replay. Null if the data is not this scenario's. It comes from a user's
+ * file, so each field has a range.
+ */
 export function fromData([head, ...entries]: readonly Entry[]): Schedule | null {
   if (head?.kind !== 'cluster') return null;
   const nodes = head.integer('nodes', [2, 16]);

@@ -1,4 +1,4 @@
-/** Reads a node's term, vote and role as its submission reports them, and what its disk holds. */
+/** Reads a node's term, vote and role as its submission reports them, what its disk holds, and where its log ends. */
 import { inLine, isObject, numberIn } from '#content/words/reading.ts';
 import type { TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 
@@ -45,8 +45,7 @@ export function unsaved(event: TraceEvent): { vote: boolean; term: boolean } {
   return { term, vote: typeof memory.vote === 'number' && (term || memory.vote !== disk.vote) };
 }
 
-// Where nodes' logs end: a vote goes only to a candidate whose log is at least as up to date as the voter's own.
-
+/** A vote goes only to a candidate whose log is at least as up to date as the voter's own. */
 interface LogEnd {
   index: number;
   term: number;

@@ -71,11 +71,10 @@ function contextOf(trace: Trace) {
   return contexts.get(trace)!;
 }
 
-// Labels for broken rules that go by what handlers do, because the judge cannot read their entries.
-
 const calls = ({ scene }: PaymentMoment, call: TraceMessage | undefined): string =>
   call ? `calls ${callWords(scene, call).name}` : 'makes a call';
 
+/** Labels for broken rules. They go by what handlers do, because the judge cannot read their entries. */
 export const brokenInOwnFormat: Breaches<PaymentMoment> = {
   // The key may well have had another body, but on an earlier day.
   'answers-fit-what-happened': (moment) =>

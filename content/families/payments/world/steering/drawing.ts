@@ -131,12 +131,13 @@ export class Drawing {
   }
 }
 
-// Chooses the part of a long opening that the diagram only counts, so that a handler that polls cannot fill it.
-
 /** How many of each request's last calls stay, and how many of the first charges. */
 const keptMax = 4;
 
-/** The middle of each request's calls, among those that settled before the happening at index `handedOver`. */
+/**
+ * The middle of each request's calls, among those that settled before the happening at index `handedOver`. The diagram
+ * only counts these, so that a handler that polls cannot fill it.
+ */
 export function foldedCalls({ runs, ledger }: History, handedOver: number): Set<Call> {
   const charges = ledger.slice(0, keptMax);
   const middles = runs.flatMap(({ calls }) =>

@@ -1,8 +1,6 @@
 /** Finds queues that are emptied by design, not by chance. */
 import { badLuckMax, type Sample, type ScriptedTick } from './scripted-tick.ts';
 
-// Finds runs that end by emptying their queues, even if they leave a little to chance while they do.
-
 /**
  * Every receive needs a send, so steady odds make at most half of all events receives, however uneven they are. The
  * rest is room for odds that drift.
@@ -12,7 +10,10 @@ const receivesMax = 0.6;
 /** How many last ticks are pooled. The more messages wait, the earlier a program starts to deliver them. */
 const endings = [1, 2, 4, 8, 16];
 
-/** The last tick, if bad luck cannot explain how many receives lead up to it, or null. */
+/**
+ * Finds runs that end by emptying their queues, even if they leave a little to chance while they do. Returns the last
+ * tick, if bad luck cannot explain how many receives lead up to it, or null.
+ */
 export function drainedEndingIn({ runs }: Sample, luckMax = badLuckMax): ScriptedTick | null {
   const example = runs.find((lines) => lines.at(-1)?.kind === 'receive');
   if (!example) return null;
@@ -35,8 +36,6 @@ function luckOf(receives: number, events: number): number {
   return Math.exp(-events * (surprise(share, receivesMax) + surprise(1 - share, 1 - receivesMax)));
 }
 
-// Finds a process that, once it receives, keeps the following ticks until its queue is empty.
-
 /**
  * The least chance that a receive is followed by anything but another receive of the same process. Equal odds give 5 in
  * 6, and half of them 5 in 12. It takes 197 such receives and no exception to accuse a simulation, so a false alarm has
@@ -44,7 +43,10 @@ function luckOf(receives: number, events: number): number {
  */
 const breakChanceMin = 0.1;
 
-/** The earliest receive that follows another, if every receive that leaves a message queued is followed so, or null. */
+/**
+ * Finds a process that, once it receives, keeps the following ticks until its queue is empty. Returns the earliest
+ * receive that follows another, if every receive that leaves a message queued is followed so, or null.
+ */
 export function emptiedQueueIn({ processes, runs }: Sample, luckMax = badLuckMax): ScriptedTick | null {
   // Only with two processes does a trace reveal the receiver of a message that never arrives.
   if (processes !== 2) return null;

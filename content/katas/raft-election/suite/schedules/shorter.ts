@@ -73,10 +73,10 @@ function* otherDraws(schedule: RaftSchedule): Generator<RaftSchedule> {
       for (let seed = 1; seed <= drawsTried; seed++) yield withWorld(schedule, { seed, commonDraws });
 }
 
-// Cuts off a schedule's beginning. All nodes start with the terms and logs that they had on disk by then, and are free
-// to vote.
-
-/** Starts at event `from`. Crashed and paused nodes are up, messages in flight are lost, and cut links stay cut. */
+/**
+ * Cuts off everything before event `from`. All nodes start with the terms and logs that they had on disk by then, and
+ * are free to vote. Crashed and paused nodes are up, messages in flight are lost, and cut links stay cut.
+ */
 export function laterStart(schedule: RaftSchedule, happened: readonly Turn[], from: number): RaftSchedule {
   const { world, peers } = schedule;
   const start = (happened[from] as Turn).at;

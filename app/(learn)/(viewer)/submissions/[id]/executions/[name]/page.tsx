@@ -91,7 +91,6 @@ export default async function ExecutionPage({ params, searchParams }: ExecutionP
  * Breadcrumbs for an execution. They start at the workbench for its author, and at the learner's page for an
  * instructor.
  */
-
 function crumbsOf({ id, kata, attempt }: SubmissionDetail, learner: WorkOwner | null): Crumb[] {
   const title = findKata(kata)?.title ?? kata;
   const submission = { title: 'Submission', href: `/submissions/${id}` };
