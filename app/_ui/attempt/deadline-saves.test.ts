@@ -3,7 +3,7 @@ import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { saveAtDeadline } from './deadline-saves.ts';
 import { createDraftStore } from '../draft/draft-store.ts';
 import { FakeStorage } from '../draft/testing/fake-storage.ts';
-import type { SaveAnswer } from '../draft/save-draft.ts';
+import type { SaveAnswer } from '../draft/send-draft.ts';
 
 const deadline = Date.UTC(2026, 10, 25, 19, 0);
 
@@ -84,7 +84,7 @@ async function typeThrough(answerOf: (sent: number) => SaveAnswer): Promise<stri
     restoreCopies: () => Promise.resolve(),
     livingTabs: { canTell: () => false, join: () => () => {}, list: () => Promise.resolve(new Set()) },
     askNewest: () => Promise.resolve({ kind: 'nothing', attempt: null }),
-    async saveDraft(_, { content: { source } }) {
+    async sendDraft(_, { content: { source } }) {
       const answer = answerOf(sends.push(source));
       await new Promise((arrive) => setTimeout(arrive, 100));
       if (answer.kind !== 'saved') return answer;

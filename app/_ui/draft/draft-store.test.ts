@@ -3,7 +3,7 @@ import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import type { Newest } from './ask-newest.ts';
 import { createDraftStore } from './draft-store.ts';
 import { keepCopy, readCopies, type LocalCopy } from './local-copy.ts';
-import type { SaveAnswer, SentDraft } from './save-draft.ts';
+import type { SaveAnswer, SentDraft } from './send-draft.ts';
 import { FakeStorage } from './testing/fake-storage.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -40,7 +40,7 @@ function openingEditor(left?: LocalCopy, hasLocks = true) {
       join: (tab) => (living.add(tab), () => living.delete(tab)),
       list: () => Promise.resolve(new Set(living)),
     },
-    saveDraft: (_, save) => new Promise((answer) => sent.push({ ...save, source: save.content.source, answer })),
+    sendDraft: (_, save) => new Promise((answer) => sent.push({ ...save, source: save.content.source, answer })),
     askNewest: () => new Promise((tell) => asked.push(tell)),
   });
   void store.open();

@@ -1,6 +1,6 @@
 /**
  * One editor's draft: its text, and how much of that is safe. Every change goes into this browser's copy at once
- * (local-copy.ts), and to the server (save-draft.ts) when the state machine in draft-sync.ts says so. The store knows
+ * (local-copy.ts), and to the server (send-draft.ts) when the state machine in draft-sync.ts says so. The store knows
  * nothing of React: use-draft.ts subscribes to it.
  */
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
@@ -27,7 +27,7 @@ import { newTabName, type LivingTabs } from './living-tabs.ts';
 import { dropCopy, keepCopy, readCopies, sameContent, type CopyOwner, type DraftStorage } from './local-copy.ts';
 import { newestHere, savedNow, type SavedWork } from './newest-known.ts';
 import { openDraft } from './open-draft.ts';
-import { answerTimeoutMs, draftAddress, type saveDraft } from './save-draft.ts';
+import { answerTimeoutMs, draftAddress, type sendDraft } from './send-draft.ts';
 import { afterSave, nextUnsaved, takeIn, unsavedIn, writeIn, type EditorWork } from './unsaved-languages.ts';
 
 export interface DraftState {
@@ -52,7 +52,7 @@ export interface DraftPorts {
   /** Brings back the copies that a killed browser lost. */
   restoreCopies(): Promise<unknown>;
   livingTabs: LivingTabs;
-  saveDraft: typeof saveDraft;
+  sendDraft: typeof sendDraft;
   askNewest: typeof askNewest;
 }
 
@@ -144,7 +144,7 @@ export function createDraftStore(owner: CopyOwner, rendered: SavedWork, ports: D
     heldUntil = -Infinity;
     dispatch({ kind: 'sent', at: sentAt });
     const content = nextUnsaved(state.work);
-    const answer = await ports.saveDraft(address, { tab, base: state.sync.known.revision, content, unsavedMs });
+    const answer = await ports.sendDraft(address, { tab, base: state.sync.known.revision, content, unsavedMs });
     const at = performance.now();
     if (answer.kind === 'saved') {
       const more = markSaved(content);
@@ -221,7 +221,7 @@ export function createDraftStore(owner: CopyOwner, rendered: SavedWork, ports: D
     for (const content of unsavedIn(state.work)) {
       // Use a fresh tab name, or the server would merge this revision into the editor's next save.
       const sent = { tab: newTabName(), content, unsavedMs: unsavedFor(sync, performance.now()) };
-      const answer = await ports.saveDraft(address, { ...sent, base: base.revision });
+      const answer = await ports.sendDraft(address, { ...sent, base: base.revision });
       if (answer.kind === 'diverged') {
         dispatch(answer);
         return 'This draft was changed again elsewhere. Compare with the latest version.';

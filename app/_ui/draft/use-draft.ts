@@ -7,12 +7,12 @@ import { createDraftStore, type DraftState, type DraftStore } from './draft-stor
 import { livingTabs } from './living-tabs.ts';
 import { savedElsewhere, type CopyOwner } from './local-copy.ts';
 import type { SavedWork } from './newest-known.ts';
-import { saveDraft } from './save-draft.ts';
+import { sendDraft } from './send-draft.ts';
 
 /** The state as of this render, and the store's functions, which never change. */
 export type EditorDraft = DraftState & DraftStore;
 
-const browser = { copyStorage, restoreCopies, livingTabs, saveDraft, askNewest };
+const browser = { copyStorage, restoreCopies, livingTabs, sendDraft, askNewest };
 
 /** Reads its arguments once, so a component needs a new `key` for another draft. */
 export function useDraft(owner: CopyOwner, rendered: SavedWork): EditorDraft {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { StandaloneText } from '#contract/attempt/draft.ts';
-import { draftAddress, readAnswer } from './save-draft.ts';
+import { draftAddress, readAnswer } from './send-draft.ts';
 
 const savedAt = Date.UTC(2026, 10, 23, 18, 42, 7);
 const attempt = '01999999-0000-7000-8000-000000000000';
