@@ -27,7 +27,7 @@ async function sealed(content: string): Promise<string> {
   return file;
 }
 
-test('the backup of db15bef is intact', async () => {
+test('the backup made by release db15bef is intact', async () => {
   expect(await verifyBackup(releasedBackup)).toMatchObject({ accounts: 5, submissions: 14, rows: 143 });
 });
 
@@ -64,7 +64,7 @@ test.each([
   ['a backup that was gzipped again', gzipSync(readFileSync(releasedBackup)), 'is gzipped twice; unpack it'],
   ['an unpacked backup of a later format', 'Quorum Dojo backup, format 2\n', 'from a newer version'],
   ['a later format', gzipSync('Quorum Dojo backup, format 2\n'), 'from a newer version'],
-])('an operator who gives %s as a backup is told what it is', async (_, content, message) => {
+])('the check says what is wrong with %s', async (_, content, message) => {
   const file = join(scratchFolder(), 'file');
   writeFileSync(file, content);
   await expect(verifyBackup(file)).rejects.toThrow(message);
@@ -93,7 +93,7 @@ describe.each([
     await expect(verify(file, withoutRow, true)).rejects.toThrow('is damaged: its checksum does not match');
   });
 
-  test('the check explains what happened to a backup from 418128f, and reads a complete one on request', async () => {
+  test('a backup from release 418128f needs --without-checksum, and is refused if it is cut short', async () => {
     const [file, old] = [join(scratchFolder(), 'backup'), gunzipSync(readFileSync(backupOfRelease('418128f')))];
     await expect(verify(file, old)).rejects.toThrow(/older backup that was unpacked.* add --without-checksum\.$/);
     expect(await verify(file, old, true)).toMatchObject({ rows: 163, checked: false });

@@ -61,7 +61,7 @@ describe.each([...new Set([process.platform, 'darwin'])])('a start after a crash
     expect([await ending(), isFileThere()]).toEqual(['SIGKILL', false]);
   });
 
-  it('a start spares a server that it reaches through a shared link', async () => {
+  it('a start refuses a data folder that links to a running database, and spares its server', async () => {
     const ending = await leaveBehind('postgres', directory);
     symlinkSync(directory, join(folder, 'link'));
     await expect(stopOrphan(join(folder, 'link'), platform)).rejects.toThrow('is a link to a database that is running');

@@ -34,7 +34,7 @@ test('a plain copy of the data opens, although it belongs to the user who made i
   expect(copy.created).toBe(false);
 });
 
-test('the data depends on nothing that only some builds have', async () => {
+test('the database uses no feature that only some PostgreSQL builds have', async () => {
   const [found] = await query(
     await scratchDatabase('migrated'),
     `select (select datlocprovider from pg_database where datname = current_database()) as locale,

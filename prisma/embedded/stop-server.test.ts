@@ -26,6 +26,6 @@ test.each([
   expect(await requestsUntil(obeyed, 'cleanly')).toEqual(requests);
 });
 
-test('an abandoned server gets no time for a checkpoint', async () => {
+test('an immediate stop skips the clean shutdown', async () => {
   expect((await requestsUntil('SIGQUIT', 'at once'))[0]).toBe('SIGQUIT');
 });

@@ -7,7 +7,7 @@ import { withConnection } from '../connect.ts';
 import { scratchDatabase, scratchFolder } from '../testing/scratch.ts';
 import { releasedBackup } from '../testing/tables.ts';
 
-test('another program’s BACKUP_DIR does not stop an upgrade: the backup goes to the spare folder', async () => {
+test('an upgrade writes its backup to the spare folder if BACKUP_DIR is unusable', async () => {
   const [url, spareDir, backupDir] = [await scratchDatabase('empty'), scratchFolder(), join(scratchFolder(), 'file')];
   await restoreBackup(url, releasedBackup);
   writeFileSync(backupDir, ''); // Not even root can use it as a folder.

@@ -24,7 +24,7 @@ test('the server’s time advances by the monotonic clock, not by the system tim
   expect(clock.uncertaintyMs).toBe(20);
 });
 
-test('a second counts until it has passed, and overtime counts up', () => {
+test('the timer rounds the time left up to a second, and counts up in overtime', () => {
   expect(timerText(at(38 * minute + 11_001))).toBe('38:12');
   expect(timerText(at(60 * minute))).toBe('60:00');
   expect(timerText(at(1))).toBe('0:01');
@@ -62,7 +62,7 @@ test('setting the system time back returns only the time that an earlier jump to
   expect(sleptAfter(0, -600_000)).toBe(0);
 });
 
-test('a slow answer does not replace a quick one, unless the quick one may be wrong by now', () => {
+test('the clock prefers the server’s quicker answer, unless that answer may be outdated', () => {
   const quick = clockFrom(deadline, 0, 40);
   const slow = clockFrom(deadline + 9_000, 5_000, 9_000);
   expect(betterClock(null, slow, false)).toBe(slow);

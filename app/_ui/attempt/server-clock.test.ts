@@ -59,7 +59,7 @@ test('changing the system time does not move the clock', async () => {
   expect(clock.now()).toBe(start + 1_000);
 });
 
-test('without an answer the clock keeps counting, and sends one request at a time', async () => {
+test('the clock keeps counting while the server is unreachable, and corrects itself afterwards', async () => {
   const { at, clock, pass } = machine();
   at.reachable = false;
   await Promise.all([clock.sync(), clock.sync()]);

@@ -29,12 +29,12 @@ test('an attempt’s newest draft comes with its state and the work in every lan
   expect(read(200, { draft: null, work, attempt })).toEqual({ kind: 'nothing', attempt });
 });
 
-test('a standalone text is either a bare draft or already submitted', () => {
+test('the editor recognises a standalone draft, and a text that was already submitted', () => {
   expect(read(200, draft)).toMatchObject({ kind: 'known', work: { prose: { sentence: 'One.' } }, attempt: null });
   expect(read(410, null)).toEqual({ kind: 'ended' });
 });
 
-test('the editor asks again after a server error, but not after a refusal', () => {
+test('a server error leaves the request for the newest draft unanswered, but a refusal settles it', () => {
   for (const status of [429, 500, 502, 503]) expect(read(status, null)).toEqual({ kind: 'unanswered' });
   expect(read(200, { a: 'captive portal' })).toEqual({ kind: 'unanswered' });
   for (const status of [401, 403, 404]) expect(read(status, null)).toEqual({ kind: 'nothing', attempt: null });

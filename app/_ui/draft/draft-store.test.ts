@@ -266,7 +266,7 @@ test('the editor waits as long as a busy server asks, but keeps every change in 
   expect(sent).toHaveLength(3);
 });
 
-test('the editor waits 10 s at most, and not at all when the learner submits or leaves', async () => {
+test('a busy server delays a save by 10 s at most, and never delays a flush', async () => {
   const { store, type, sent, answer } = await openEditor();
   type('a');
   pass(1000);
@@ -391,7 +391,7 @@ describe('a closing editor', () => {
     expect(stored()).toEqual([]);
   });
 
-  test('the browser remembers a look at another language, and saves nothing for it', async () => {
+  test('viewing another language is remembered in the browser, and sends no save', async () => {
     const { store, sent, stored } = await openEditor();
     store.show('python');
     pass(60_000);
@@ -400,7 +400,7 @@ describe('a closing editor', () => {
 });
 
 describe('conflicts', () => {
-  test('a browser without locks treats a save by its copy’s author as a conflict', async () => {
+  test('without Web Locks, a save by the tab that wrote a recovered copy counts as a conflict', async () => {
     const { store, answer } = await openEditor(crashed, false);
     pass(1000);
     await answer(theirs('still typing', crashed.tab));

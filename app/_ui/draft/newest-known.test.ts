@@ -52,7 +52,7 @@ test('neither an unsaved copy nor an older revision overrules the page', () => {
   expect(newestHere(page, [copy(8, { unsaved: true }), copy(3), copy(2)])).toBe(page);
 });
 
-test('an attempt without a draft opens as its page has it, but a hidden draft may still exist', () => {
+test('the page’s draft counts as stale only if the server returns neither a draft nor the attempt', () => {
   const empty = { ...page, server: null };
   expect(savedNow({ kind: 'nothing', attempt: open }, empty, [])).toEqual({ ...empty, stale: false });
   expect(savedNow({ kind: 'nothing', attempt: null }, page, [])).toEqual({ ...page, stale: true });

@@ -44,7 +44,7 @@ test('an editor without a copy opens with the server’s work and nothing to sav
   expect(opened).toMatchObject({ recovered: false, heirOf: null });
 });
 
-test('a killed browser’s copy is shown and saved, and stays in storage while it changes tabs', () => {
+test('a new tab takes over a killed browser’s copy, and shows it as unsaved', () => {
   const { opened, left } = open([copy()]);
   expect(opened.sources.typescript).toBe('typed before the crash');
   expect(opened).toMatchObject({ sync: { kind: 'dirty', known: { revision: 3 } }, heirOf: 'dead' });
@@ -64,7 +64,7 @@ test('a living tab’s copy is left alone', () => {
   expect(left.map(({ tab }) => tab).sort()).toEqual(['alive', 'new']);
 });
 
-test('an older dead tab’s work stays in the browser until it is recovered or saved', () => {
+test('recovering the newest copy leaves an older tab’s unsaved copy in the browser', () => {
   const older = copy({ tab: 'older', changedAt: 500, sources: { typescript: 'something else' } });
   const { opened, left } = open([copy(), older]);
   expect(opened.sources.typescript).toBe('typed before the crash');

@@ -17,11 +17,14 @@ test('a running attempt shows as open, regardless of its results', () => {
   expect(outcomeOf({ ...facts, state: { kind: 'expiring' } })).toBe('expiring');
 });
 
-test.each(['handed-in', 'expired'] as const)('an attempt that passed in time shows as passed, though it %s', (end) => {
-  expect(outcomeOf({ ...facts, state: ended(end), passed: { inTime: true, whole: true } })).toBe('passed');
-});
+test.each(['handed-in', 'expired'] as const)(
+  'an attempt that passed in time shows as passed if it ends as %s',
+  (end) => {
+    expect(outcomeOf({ ...facts, state: ended(end), passed: { inTime: true, whole: true } })).toBe('passed');
+  },
+);
 
-test('a given-up attempt never shows as passed, but practice that the clock ended does', () => {
+test('a given-up timed attempt never shows as passed, but abandoned practice keeps its pass', () => {
   const left = { ...facts, state: ended('abandoned') };
   expect(outcomeOf(left)).toBe('given-up');
   expect(outcomeOf({ ...left, passed: { inTime: true, whole: true } })).toBe('given-up');

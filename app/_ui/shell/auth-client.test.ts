@@ -28,7 +28,7 @@ test.each([
     },
   ],
   ['answers something else', () => json({})],
-])('the sign-in form keeps its text if the server %s', async (_, answer) => {
+])('signing in reports a failure, and does not throw, if the server %s', async (_, answer) => {
   answers(answer);
   expect(await signIn('a@b.c', 'x')).toMatchObject({ kind: 'refused' });
 });

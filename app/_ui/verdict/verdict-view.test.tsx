@@ -122,7 +122,7 @@ it('a verdict still shows a real error if another stage is not started', () => {
   expect(textOf(viewOf(verdict))).toMatch(/^ Runtime error .* Process broken verify not started TypeError/);
 });
 
-it('a part’s pass says that it covers only that part', () => {
+it('a partial pass says which part it covers', () => {
   const pass = passedWith([ruleThat('held', 'a')]);
   expect(textOf(viewOf({ ...pass, part: 'process' }))).toContain('This pass covers the clock rules only.');
   expect(textOf(viewOf(pass))).not.toContain('covers');

@@ -23,7 +23,7 @@ function withSources() {
   return { ...made, conda, npm, choose: async () => (await chooseBuild(made.machine)).title };
 }
 
-test('the setting comes first, then the usual folders, PATH, conda-forge and npm', async () => {
+test('PostgreSQL comes from POSTGRES_BIN, or else the usual folders, PATH, conda-forge or npm', async () => {
   const { top, store, machine, conda, npm, choose } = withSources();
   const places = ['set', 'usual', 'path'].map((name) => installPostgres(join(top, name), '18.1 (Debian 18.1-1)'));
   Object.assign(machine, { env: { POSTGRES_BIN: 'set', INIT_CWD: top, PATH: places[2] }, usualFolders: [places[1]] });
@@ -40,7 +40,7 @@ test('the setting comes first, then the usual folders, PATH, conda-forge and npm
   expect(thisMachine().sources.map(({ name }) => name)).toEqual(['conda-forge', 'npm']);
 });
 
-test('every unfit choice gets one line, and the next is tried', async () => {
+test('a command says in one line why it skips each unusable PostgreSQL, and tries the next', async () => {
   const { top, store, machine, said, conda, choose } = withSources();
   const [old, beta] = [installPostgres(join(top, 'old'), '15.18'), installPostgres(join(top, 'beta'), '18beta1')];
   const broken = writeScript(join(top, 'broken'), 'postgres', 'echo "no libssl" >&2; exit 127');
@@ -60,7 +60,7 @@ test('every unfit choice gets one line, and the next is tried', async () => {
   ]);
 });
 
-test('if nothing can be had, the error says what to do, and the next command tries again', async () => {
+test('if no PostgreSQL is available, the error says what to do, and the next command tries again', async () => {
   const { top, conda, npm, choose } = withSources();
   conda.fetch.mockRejectedValueOnce(new Error('offline'));
   npm.fetch.mockResolvedValueOnce(join(writeScript(join(top, 'other-cpu/bin'), 'postgres', 'exit 126'), '..'));
@@ -84,7 +84,7 @@ describe('a fetched build', () => {
     expect([conda.fetch.mock.calls.length, said]).toEqual([1, []]);
   });
 
-  test('npm’s build spares commands the wait for an unreachable conda-forge for one day', async () => {
+  test('after conda-forge fails, commands use npm’s build for a while before trying it again', async () => {
     const { store, conda, choose } = withSources();
     conda.fetch.mockRejectedValueOnce(new Error('offline'));
     expect([await choose(), await choose()]).toEqual(['18.7 from npm', '18.7 from npm']);
@@ -128,7 +128,7 @@ describe('a fetched build', () => {
   });
 });
 
-test('an ordinary user keeps builds at home and may use root’s, but root uses no home', () => {
+test('a user keeps builds in their home folder and may use root’s, but root ignores home folders', () => {
   const { read, write } = storesOf({ QUORUM_DOJO_HOME: '/srv/dojo', DATA_DIR: '/data' }, false);
   expect(write.slice(0, 2)).toEqual(['/srv/dojo/postgresql', join(homedir(), '.quorum-dojo/postgresql')]);
   expect(read).toEqual([...write, '/var/lib/quorum-dojo']);

@@ -27,7 +27,7 @@ const choose = (named: Parameters<typeof choicesOf>[1], others: Parameters<typeo
     [id, name.replace(/,.*/, ''), group].join(' | '),
   );
 
-test('a lone attempt offers its own work, oldest first, and earlier work that the address names', () => {
+test('a comparison offers the attempt’s drafts, oldest first, including one that the address names', () => {
   expect(choose([{ id: 'd1', at: at(1), own: true }], [])).toEqual([
     'd1 | Draft 1 | ',
     'd3 | Draft 3 | ',
@@ -35,7 +35,7 @@ test('a lone attempt offers its own work, oldest first, and earlier work that th
   ]);
 });
 
-test('the choices group other attempts’ work under their names, in order of time', () => {
+test('a comparison groups its choices by attempt, in order of time', () => {
   expect(
     choose(
       [{ id: 'one.d7', at: at(2), own: false }],
@@ -49,7 +49,7 @@ test('the choices group other attempts’ work under their names, in order of ti
   ]);
 });
 
-test('work that the address names stays a choice even if no list has it', () => {
+test('a comparison offers unlisted work from the address under “Another attempt”', () => {
   const named = [
     { id: 'old.d2', at: at(1), own: false },
     { id: 'x', at: at(1), own: false },

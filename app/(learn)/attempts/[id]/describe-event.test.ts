@@ -62,7 +62,7 @@ describe('a submission', () => {
     expect(describeIt(submission({}))).toMatchObject({ detail: 'Stamps never change', aside: '' });
   });
 
-  it('a submission that threw shows its error as words, not as a rule', () => {
+  it('a crashed submission shows its error', () => {
     expect(describeIt(submission({ shown: 'crashed', headline: 'TypeError', summary: null }))).toMatchObject({
       detail: 'TypeError',
     });
@@ -73,7 +73,7 @@ describe('a submission', () => {
     expect(describeIt(submission({}, false))).toMatchObject({ aside: 'in overtime', overtime: true });
   });
 
-  it('a passed submission says how its text arrived', () => {
+  it('a passed submission says whether it was typed, pasted or rejudged', () => {
     const passed = { shown: 'passed', headline: null, summary: null };
     expect(describeIt(submission(passed)).aside).toBe('typed');
     expect(describeIt(submission({ ...passed, pastedPercent: 94 }, false)).aside).toBe('in overtime, pasted');

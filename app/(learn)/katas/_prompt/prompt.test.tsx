@@ -71,7 +71,7 @@ test('a page carries texts only for the language families in use', async () => {
   });
 });
 
-test('a from-memory page carries only the signatures, even as the starter in overtime', async () => {
+test('a from-memory page uses the bare signatures as its starter, even once the prompt is shown', async () => {
   const [kata, texts] = [findKata('raft-election')!, await readKataTexts('raft-election')];
   const { signatures } = texts;
   const needs = { languages: ['python'], fromMemory: true };

@@ -51,7 +51,7 @@ test('after an answer elsewhere, the server chooses the story', () => {
   expect(readPlace(tab, 'ada', 4)).toBeNull();
 });
 
-test('an answer stays until the next story, even if the page missed that it was counted', () => {
+test('the drill restores an answer’s result until the learner moves on', () => {
   const tab = storage();
   keepPlace(tab, 'ada', { ...open, result });
   for (const answered of [3, 4]) expect(readPlace(tab, 'ada', answered)).toEqual({ ...open, result });

@@ -35,7 +35,7 @@ function namesOf(begun: boolean, requests = [request]): Record<string, string[]>
   return Object.fromEntries(Object.entries(groups).map(([group, all]) => [group, all.map(({ name }) => name)]));
 }
 
-it('the list separates current from older trouble, and shows a learner who asked only once', () => {
+it('the list groups stuck learners by recency, and does not repeat those who asked for help', () => {
   expect(namesOf(true)).toEqual({
     asking: ['Fir'],
     now: ['Beech', 'Cedar'],

@@ -39,7 +39,7 @@ describe('time to correct', () => {
     expect(rows[0]).toMatchObject({ medianX: middle, limitX: strip.right });
   });
 
-  it('the strip has room for granted minutes, and can be empty', () => {
+  it('the chart of times has room for granted minutes, and can be empty', () => {
     expect(layoutTimes([times([70])]).ticks.at(-1)).toMatchObject({ minutes: 75, x: strip.right });
     expect(layoutTimes([times([])]).rows[0]).toMatchObject({ dots: '', medianX: null });
   });

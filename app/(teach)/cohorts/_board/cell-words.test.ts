@@ -79,7 +79,7 @@ it('the board says roughly when a learner was last seen', () => {
   expect(agoText(null, 0)).toBe('');
 });
 
-it('a phone’s line gives a variant’s time or tries, which its ring cannot show', () => {
+it('on a phone, a learner’s row spells out a variant’s time or tries, and a kata’s stages', () => {
   const cell: BoardCell = { ...blank, need: 1 };
   const cells: BoardCell[] = [cell, { ...cell, tries: 3 }, { ...cell, state: 'met', have: 1, bestMs: 664_000 }];
   const etcd = { title: 'etcd', set: 'variants' } as const;

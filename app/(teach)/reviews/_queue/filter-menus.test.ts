@@ -22,7 +22,7 @@ const shown = (filter: QueueFilter, given = facts) =>
     choices.map(({ name, count, chosen }) => `${chosen ? '*' : ''}${name} ${count}`),
   );
 
-test('each menu counts within the other’s choice, and offers only what has texts', () => {
+test('each filter menu counts the texts that match the other, and omits empty choices', () => {
   expect(shown({ cohort: 'a', kind: 'analysis' })).toEqual([
     ['All cohorts 3', '*Autumn 3', 'Spring 2'],
     ['All texts 3', '*Analyses 3', 'GitHub, 21 October 2018 2', 'Our outage 1'],

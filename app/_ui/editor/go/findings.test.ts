@@ -20,7 +20,7 @@ test('the editor’s status claims only what Go’s compiler has said', () => {
   expect(foot(offline)).toBe('Go not checked: offline');
 });
 
-test('the line meter counts gofmt’s text, and nothing without it', () => {
+test('the line meter counts the lines after gofmt, and shows nothing if gofmt gave no text', () => {
   expect(stateOf(clean, 'Handle').lines).toEqual({ kind: 'counted', lines: 3 });
   for (const finding of [unparsed('syntax error'), offline]) expect(stateOf(finding, 'Handle').lines).toBeUndefined();
 });

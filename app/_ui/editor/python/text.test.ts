@@ -4,7 +4,7 @@ import { importableModules, refusedImports, requiredNames, standardModules, tabb
 
 const contractOf = (slug: string) => readFileSync(`content/katas/${slug}/api.pyi`, 'utf8');
 
-test('a Python contract requires the names that it declares but does not offer', () => {
+test('the editor finds the names that each kata’s Python contract requires', () => {
   expect(requiredNames(contractOf('logical-clocks'))).toEqual(['Process', 'simulate', 'concurrent_pairs', 'verify']);
   expect(requiredNames(contractOf('raft-election'))).toEqual(['Node']);
   expect(requiredNames(contractOf('idempotent-payments'))).toEqual(['handle_payment', 'schema', 'failure_modes']);

@@ -34,7 +34,7 @@ const text = writeExecution(execution);
 const envelope = { format: 'quorum-dojo-execution', version: 1 };
 
 describe('an exported execution', () => {
-  it('an exported execution reads back unchanged, with every optional field', () => {
+  it('an exported execution reads back unchanged', () => {
     expect(JSON.parse(text)).toEqual({ ...envelope, ...execution });
   });
 

@@ -17,7 +17,7 @@ function open(name: string, moves: readonly string[] = []) {
   return { ...game, engine, shown, type };
 }
 
-test('keys typed ahead of the engine act on the position that each one meets', async () => {
+test('keys typed before the engine answers are played in order', async () => {
   const { moves } = await open('Raft 6').type('0 A Enter X U Enter Shift+1 Shift+1');
   expect(moves).toEqual(levelNamed('Raft 6').shortest.slice(0, 5));
 });
@@ -50,7 +50,7 @@ test('Enter does nothing to a message whose receiver is down', async () => {
   expect((await open('Raft 6').type('0 A Shift+1 Enter')).moves).toEqual(['fire 0', 'crash 1']);
 });
 
-test('a second click on a move that has gone does nothing', async () => {
+test('a double click plays a move only once', async () => {
   const { act, shown } = open('Raft 6');
   await Promise.all([1, 2].map(() => act({ kind: 'move', move: 'crash 0' })));
   expect(shown.at(-1)).toMatchObject({ state: { moves: ['crash 0'] }, trouble: null });

@@ -9,24 +9,27 @@ const desk = { width: 660, height: 560 };
 const phone = { width: 390, height: 240 };
 const raft = async (...moves: string[]) => positionIn(await levelNamed('Raft 6').play(moves));
 
-test.each(levels)('the winning position of $name has whole labels and separate letters', async ({ play, shortest }) => {
-  const position = positionIn(await play(shortest));
-  for (const box of [desk, phone]) {
-    const layout = layOut(position, box);
-    const labels = position.marks.map((mark, index) => labelOf(mark, layout.points[index]!, layout));
-    expect(labels.map(({ texts }) => texts)).toEqual(
-      position.marks.map(({ title, detail }) => [title, detail].filter(Boolean)),
-    );
-    expect(labels.filter(({ box: { x1, x2, y1 } }) => x1 < 0 || y1 < 0 || x2 > box.width)).toEqual([]);
-    expect(labels.slice(1).filter((label, above) => overlap(grown(label.box, -1), labels[above]!.box))).toEqual([]);
-    const letters = layout.lines.filter(({ fate }) => fate === 'flying').map(({ to }) => to);
-    expect(letters).toHaveLength(position.flights.length);
-    for (const one of letters) {
-      expect(letters.filter(({ x, y }) => Math.hypot(x - one.x, y - one.y) < 22)).toEqual([one]);
-      expect(one.y).toBeGreaterThan(layout.points.at(-1)!.y + 22);
+test.each(levels)(
+  'the winning diagram of $name has no clipped labels and no overlapping message letters',
+  async ({ play, shortest }) => {
+    const position = positionIn(await play(shortest));
+    for (const box of [desk, phone]) {
+      const layout = layOut(position, box);
+      const labels = position.marks.map((mark, index) => labelOf(mark, layout.points[index]!, layout));
+      expect(labels.map(({ texts }) => texts)).toEqual(
+        position.marks.map(({ title, detail }) => [title, detail].filter(Boolean)),
+      );
+      expect(labels.filter(({ box: { x1, x2, y1 } }) => x1 < 0 || y1 < 0 || x2 > box.width)).toEqual([]);
+      expect(labels.slice(1).filter((label, above) => overlap(grown(label.box, -1), labels[above]!.box))).toEqual([]);
+      const letters = layout.lines.filter(({ fate }) => fate === 'flying').map(({ to }) => to);
+      expect(letters).toHaveLength(position.flights.length);
+      for (const one of letters) {
+        expect(letters.filter(({ x, y }) => Math.hypot(x - one.x, y - one.y) < 22)).toEqual([one]);
+        expect(one.y).toBeGreaterThan(layout.points.at(-1)!.y + 22);
+      }
     }
-  }
-});
+  },
+);
 
 test('rows shrink to fit, and then the diagram grows', async () => {
   const after = async (pairs: number) =>
@@ -46,7 +49,7 @@ test('one to seven lanes fill any width', () => {
     }
 });
 
-test('a lane changes its stroke at its marks', async () => {
+test('a lane changes its line style when its node becomes a candidate or crashes', async () => {
   const { lanes, points } = layOut(await raft('fire 0', 'fire 0', 'crash 0'), desk);
   expect(lanes[0]!.strokes).toEqual([
     { stroke: 'plain', from: 0, to: points[0]!.y },
@@ -62,7 +65,7 @@ test('a dropped message ends at its mark, short of its receiver', async () => {
   expect(lanes.map(({ x }) => x < to.x)).toEqual([true, true, false]);
 });
 
-test('a cone follows lanes and delivered messages, but neither lost ones nor later marks', async () => {
+test('an event’s causal past includes delivered messages, but not lost ones or later events', async () => {
   const position = await raft(
     'fire 1',
     'fire 0',

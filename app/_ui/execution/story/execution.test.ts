@@ -54,7 +54,7 @@ it('a typical schedule has no violation', () => {
   expect(shownOf({ kind: 'sample', trace: sample })).toEqual({ trace: sample, causes: [] });
 });
 
-it('an execution with any name has an address', () => {
+it('an execution’s address names its submission and its rule', () => {
   expect(executionPath('0193', 'one-leader')).toBe('/submissions/0193/executions/one-leader');
 });
 
@@ -68,7 +68,7 @@ it('a learner can take over a replay’s crash if a browser can steer its kata a
   expect(steerableIn(crash, 'election-on-etcd', 'typescript')).toBeNull();
 });
 
-it('a learner cannot take over a static rule or a typical schedule', () => {
+it('a learner cannot take over a typical schedule, or a violation without an execution', () => {
   expect(steerableIn({ kind: 'violation', violation: unplayed }, 'idempotent-payments', 'typescript')).toBeNull();
   expect(steerableIn({ kind: 'sample', trace: played.trace }, 'raft-election', 'typescript')).toBeNull();
   expect(executionFound({ kind: 'broken', title: 'Short', violation: unplayed })).toBeNull();

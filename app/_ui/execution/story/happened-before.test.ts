@@ -43,7 +43,7 @@ test('a receive without an earlier send has only its own node’s past', () => {
   expect(causes).toEqual([[], [0], [1], []]);
 });
 
-test('every other node event is before, after or concurrent with a given one', () => {
+test('any two events agree on which came first, or that they are concurrent', () => {
   const whole = trace(send(0, 1, 1), local(2), receive(1, 0, 1), send(1, 2, 2), local(0), receive(2, 1, 2), local(2));
   const causes = causality(whole);
   whole.events.forEach((_, i) => {

@@ -132,7 +132,7 @@ test('a simulation’s message that nobody receives stays in flight', () => {
   ]);
 });
 
-test('a disk write after a send does not count as saved in time', () => {
+test('the state warns that it shows the disk after the event, not at the time of the send', () => {
   const { notes } = stateReaderOf(twoLeaders, { rule: 'durable-before-send', causes: [3] })(3);
   expect(notes).toEqual(['The table shows the disk after this event, not when node 0 sent its message.']);
 });

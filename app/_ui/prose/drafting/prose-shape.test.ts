@@ -5,7 +5,7 @@ import { analysisShape, textShape } from './prose-shape.ts';
 
 const incident = 'github-2018-10-21';
 
-it('an analysis is seven texts, and the concepts that it cites follow from them', () => {
+it('an analysis is edited as seven fields, and takes its concepts from their citations', () => {
   const shape = analysisShape(incident);
   const prose = proseOf({ ...withAnswer(emptyAnalysis(incident), 1, 'Two. [[quorums]]'), quotation: 'a line' });
   const texts = shape.read(prose);
@@ -26,7 +26,7 @@ it('malformed prose and an analysis of another incident read as empty', () => {
   for (const prose of others) expect(shape.read(prose)).toEqual(['', '', '', '', '', '', '']);
 });
 
-it('an argument and a sentence are one text each', () => {
+it('a one-field draft reads only its own field, and treats malformed prose as empty', () => {
   const shape = textShape('sentence', 'Your sentence');
   expect(shape.read({ sentence: 'A leader\u0000.' })).toEqual(['A leader\u0000.']);
   const others: (Prose | null)[] = [null, {}, { sentence: ['x'] }, { argument: 'x' }];

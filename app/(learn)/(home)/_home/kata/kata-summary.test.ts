@@ -40,7 +40,7 @@ describe('a given-up attempt', () => {
       expect(summary([practised, givenUp], now)).toEqual(summary([practised], now));
     }
   });
-  it('practice that the clock ended keeps its pass, and is no failure without one', () => {
+  it('abandoned practice keeps its pass, and does not count as a failure without one', () => {
     expect(summary([practised])).toMatchObject({ passed: 1, again: { kind: 'scheduled' } });
     expect(summary([{ ...practised, outcome: 'failed' }]).again).toEqual({ kind: 'never' });
   });
@@ -65,13 +65,13 @@ it('the summary counts timed attempts, and practice that has a submission', () =
   expect(summary(work, new Date(0), empty).attempts).toBe(3);
 });
 
-it('a whole pass opens the solutions even if a regrade put a pass of a part before it', () => {
+it('a whole pass opens the solutions even if it follows a partial pass', () => {
   const started = attempt('logical-clocks', 'from-memory');
   const late = submission(started, { at: new Date(started.deadlineAt!.getTime() + minuteMs) });
   expect(summary([submission(started, { part: 'process' }), late])).toMatchObject({ solved: true, inPart: false });
 });
 
-it('a quick pass of a part sets no best time, opens no solutions and is repeated like an ordinary pass', () => {
+it('a quick partial pass sets no best time, opens no solutions and does not delay the repetition', () => {
   const started = attempt('logical-clocks', 'from-memory');
   const part = summary([submission(started, { part: 'process', usedMs: minuteMs })], started.startedAt);
   expect(part).toMatchObject({ passed: 1, solved: false, inPart: true, bestMs: null });

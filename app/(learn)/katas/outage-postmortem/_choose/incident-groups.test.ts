@@ -18,7 +18,7 @@ test('a cohort’s own incidents come first, with no note on points if all incid
   expect(outline({ name: 'Autumn', ticked: [], own })).toEqual([['Set for Autumn', 2, false], ...outline()]);
 });
 
-test('each cohort’s choice comes first, and everything else follows once', () => {
+test('each cohort’s chosen incidents come first, and the others follow once', () => {
   const autumn = { name: 'Autumn', ticked: ['ours', 'github-2018-10-21'], own };
   const spring = { name: 'Spring', ticked: ['github-2018-10-21', 'etcd-2022-04'], own: [] };
   expect(outline(autumn, spring)).toEqual([

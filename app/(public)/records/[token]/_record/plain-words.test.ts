@@ -9,7 +9,7 @@ const accepted = (by: string | null) => ({
 });
 const said = (...readers: (string | null)[]) => whoAssessed(readers.map(accepted)).replaceAll(/[\u2068\u2069]/g, '');
 
-test('every requirement is explained without the site’s own words', () => {
+test('the record explains every requirement without the site’s jargon', () => {
   for (const { number } of standard) expect(whatWasAsked(number)!.task).not.toMatch(/kata|schedule|suite|invariant/i);
 });
 

@@ -84,7 +84,7 @@ describe('a violation', () => {
     expect(at).toMatchObject({ broken: true, badge: 2 });
   });
 
-  test('a diagram numbers the cited events, and rings the other half of a pair', () => {
+  test('a diagram numbers the cited events, and rings the one that the violation conflicts with', () => {
     expect(layout.events[0]).toMatchObject({ badge: 1, paired: true, broken: false });
     expect(layout.events[1]).toMatchObject({ badge: undefined, paired: false });
   });

@@ -17,7 +17,7 @@ test('the legend explains the signs that occur, and no others', () => {
   expect(payments).not.toContain('candidate');
 });
 
-test('the legend omits the cone if nothing led to the violation', () => {
+test('the legend omits “what led to it” if nothing led to the violation', () => {
   const trace = { nodes: 2, events: [{ at: 0, node: 0, kind: 'local', state: {} }] } as const;
   expect(
     told(layoutSpaceTime({ ...trace, events: [...trace.events] }, { ...wide, violatedAt: 0, causes: [0] })),

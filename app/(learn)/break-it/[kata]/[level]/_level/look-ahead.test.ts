@@ -21,7 +21,7 @@ test('a player who has had time to think gets each move without waiting for the 
   }
 });
 
-test('a quick player waits for one guess at most, and a failed worker gets no more', async () => {
+test('looking ahead delays a quick player by one move at most, and stops if the worker fails', async () => {
   const asked: (readonly string[])[] = [];
   const play = lookingAhead(async (moves) => (asked.push(moves), moves.length < 2 ? level.play(moves) : null));
   const [first, , third] = offers(await play([]));

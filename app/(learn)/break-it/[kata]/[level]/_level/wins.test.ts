@@ -46,7 +46,7 @@ test('a shorter win that comes while another is on its way is sent too', async (
   expect(post.mock.calls).toEqual([[['a', 'b']], [['c']]]);
 });
 
-test('a kept win that the server rejects does not cost a newer, longer one', async () => {
+test('a new win is still sent if the server rejects a shorter stored one', async () => {
   kept().write(['outdated']);
   const { add, post } = open(confirmed);
   post.mockResolvedValueOnce({ kind: 'rejected', message: '' });

@@ -46,7 +46,7 @@ test('a partial pass sets no best time and is not compared with one', () => {
   expect(passedSentence(part, [part, row('a')])).toBe('Passed in 3:00 of 20:00.');
 });
 
-test('passes in overtime and practice are kept, with a note that they don’t count', () => {
+test('a pass in overtime or in practice says so', () => {
   expect(passedSentence(row('a', passedAfter(23, false)), [])).toMatch(/^Passed in overtime, 3:00 after the deadline/);
   expect(passedSentence(row('a', { mode: 'practice', deadlineAt: null }), [])).toMatch(/^Passed in practice/);
   expect(passedSentence(row('a', { passed: null }), [])).toBeNull();

@@ -10,7 +10,7 @@ test('unticking warns only if an analysis would lose its points', () => {
   );
 });
 
-test('the first untick also ends the points for other cohorts’ incidents', () => {
+test('the first untick warns that analyses of other cohorts’ incidents lose their points', () => {
   expect(lossWords(rows(true, true, true), rows(false, true, true), 1)).toContain('1 analysis of other cohorts’');
   expect(lossWords(rows(true, true, false), rows(false, true, false), 1)).toBeNull();
 });

@@ -13,6 +13,6 @@ test('a learner has two neighbours, or one at either end of the list', () => {
   expect(around('c')).toEqual(['B', undefined, '3 of 3']);
 });
 
-test('a learner who has left the list leads on to its first entry', () => {
+test('“next” leads to the first learner if the current one has left the list', () => {
   expect(around('x')).toEqual([undefined, 'A', '3 in the list']);
 });

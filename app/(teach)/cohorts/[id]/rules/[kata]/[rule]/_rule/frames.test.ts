@@ -25,7 +25,7 @@ test('the first picture already shows the nodes’ starts', () => {
   ]);
 });
 
-test('a request that arrives and asks at once is a step of its own', () => {
+test('a start that sends a message is a step of its own', () => {
   const asks = event('start', [{ id: 0, from: 0, to: 1 }]);
   expect(kindsOf(asks, asks)).toEqual([1, 2, 'question', 'answer']);
 });

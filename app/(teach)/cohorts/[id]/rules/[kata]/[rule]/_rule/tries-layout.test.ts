@@ -24,7 +24,7 @@ test('learners who needed far more tries than others share the last column, whic
   expect(dots.filter(({ x }) => x === columns.at(-1)!.x)).toHaveLength(2);
 });
 
-test('the dots of 600 learners neither touch nor leave the chart', () => {
+test('600 learners each get their own dot inside the chart', () => {
   const { dots, radius } = layoutTries(
     learners(...Array.from({ length: 600 }, (_, index) => 1 + (index % 7) * (index % 3))),
     2,
