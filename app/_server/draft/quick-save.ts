@@ -4,7 +4,7 @@
  */
 import { draftLimitBytes, draftSaveSchema } from '#contract/attempt/draft.ts';
 import { pagesChannel } from '#contract/job/queue.ts';
-import { Prisma, type Attempt } from '#prisma/generated/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { sizeOf } from '#domain/attempt/stored-draft.ts';
 import { sessionHolds } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';

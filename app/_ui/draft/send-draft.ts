@@ -46,7 +46,7 @@ export const draftAddress = (owner: CopyOwner): string =>
  * Saves a draft at its address. Never rejects: every failure becomes an answer. A request that is small enough outlives
  * the page.
  */
-export async function saveDraft(address: string, { tab, base, content, unsavedMs }: SentDraft): Promise<SaveAnswer> {
+export async function sendDraft(address: string, { tab, base, content, unsavedMs }: SentDraft): Promise<SaveAnswer> {
   const { language, source, prose } = content;
   if (byteLength(source) > draftLimitBytes) return tooLarge;
   const body = JSON.stringify({ tab, base, language, source, prose, unsavedMs } satisfies DraftSave);

@@ -31,8 +31,8 @@ export function installErrors(): Errors {
   const nameOf = namesByPrototype();
 
   // While this runs, the engine formats any other stack in its default way, with the judge's frames. So nothing in here
-  // may run the program's code, such as a getter or a proxy trap. (`error` is never a proxy: the engine captures no stack for
-  // one.)
+  // may run the program's code, such as a getter or a proxy trap. (`error` is never a proxy: the engine captures no
+  // stack for one.)
   const prepareStackTrace = (error: object, sites: readonly NodeJS.CallSite[]): string => {
     const frames: string[] = [];
     for (const site of sites) {
