@@ -35,9 +35,14 @@ export async function findViolations(
       // Describing the elements that pass would be most of the work.
       const { violations } = await axe.run(
         { exclude },
-        { runOnly, rules, resultTypes: ['violations'], selectors: false },
+        { runOnly, rules, resultTypes: ['violations'], selectors: false, elementRef: true },
       );
-      return violations.map(({ id, nodes }) => ({ id, elements: nodes.map(({ html }) => html) }));
+      // A control's name must contain its visible label, but axe also counts the shortcut that is shown beside it.
+      const showsShortcut = ({ element }: Axe.NodeResult) => Boolean(element?.querySelector('kbd'));
+      return violations.flatMap(({ id, nodes }) => {
+        const real = id === 'label-content-name-mismatch' ? nodes.filter((node) => !showsShortcut(node)) : nodes;
+        return real.length === 0 ? [] : [{ id, elements: real.map(({ html }) => html) }];
+      });
     },
     { runOnly, exclude, rules: Object.fromEntries(without.map((rule) => [rule, { enabled: false }])) },
   );

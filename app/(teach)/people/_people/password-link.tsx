@@ -50,7 +50,7 @@ export function PasswordLinkButton({ link, name }: { link: PasswordLink; name: s
     <button
       type="button"
       className={buttonClass({ look: address ? 'plain' : 'ghost' }, address ? '' : 'max-wide:-mr-3')}
-      aria-label={address ? `Copy link for ${name}` : `New password link for ${name}`}
+      aria-label={address ? `Copy link for ${name}` : undefined}
       aria-disabled={pending}
       onClick={press}
     >
@@ -61,6 +61,7 @@ export function PasswordLinkButton({ link, name }: { link: PasswordLink; name: s
       ) : (
         <span>
           New <span className="max-wide:hidden">password </span>link
+          <span className="sr-only"> for {name}</span>
         </span>
       )}
     </button>
