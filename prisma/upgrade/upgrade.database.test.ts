@@ -71,6 +71,8 @@ test('three machines upgrade db15bef’s data at once, with one backup and no lo
   const wayBack = await scratchDatabase('empty');
   await restoreBackup(wayBack, join(folder, readdirSync(folder)[0]!));
   expect(await allRows(wayBack)).toEqual(before);
+  // The first release cannot restore a backup itself, and its pg-boss opens no other version.
+  expect(await query(wayBack, 'select version from pgboss.version')).toEqual([{ version: 46 }]);
 });
 
 test('the backup that 418128f wrote is intact, and every table keeps its rows through a restore and an upgrade', async () => {
