@@ -52,8 +52,6 @@ export default {
     'content/{katas,examples}/*/solutions/**',
     'content/{katas,examples}/*/{starter,memory}.ts',
   ],
-  // A file may export what it also uses itself, for tests and later callers.
-  ignoreExportsUsedInFile: true,
   exclude: ['duplicates'],
   ignoreDependencies: [
     '@fontsource-variable/.*', // Fonts and styles, named in CSS.

@@ -15,7 +15,7 @@ export const poolMs = 30_000;
 const probeMs = 10_000;
 
 /** How long each kind of program waits for the answer to one query. */
-export const answerMs = {
+const answerMs = {
   /** A person is waiting. */
   site: 20_000,
   /** Longer than the 30 s that pg-boss allows its own maintenance. */

@@ -39,7 +39,7 @@ const freeCpuMs = 300;
  * How long a learner must wait after a costly source. With the rate limit, this keeps each learner below about a third
  * of one core, and one who exhausts the compiler below a tenth.
  */
-export const restAfter = (cpuMs: number): number => Math.round(10 * Math.max(0, cpuMs - freeCpuMs));
+const restAfter = (cpuMs: number): number => Math.round(10 * Math.max(0, cpuMs - freeCpuMs));
 
 interface Taken {
   accountId: string;

@@ -5,7 +5,7 @@ import type { KataDates, KataTerms, Plan } from './plan.ts';
 
 export type PlannedKata = Pick<Kata, 'slug' | 'title' | 'languages' | 'variantOf'>;
 
-export const pointsMax = 1000;
+const pointsMax = 1000;
 
 /** NaN unless the text is a whole number within the limit. */
 export const readPoints = (text: string): number =>

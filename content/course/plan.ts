@@ -18,7 +18,7 @@ export interface KataTerms extends KataDates {
   locked: boolean;
 }
 
-export const termNames = ['isSet', 'points', 'opens', 'due', 'locked'] as const;
+const termNames = ['isSet', 'points', 'opens', 'due', 'locked'] as const;
 
 export interface Plan {
   zone: string;

@@ -1,7 +1,7 @@
 /** The parts of the completion standard that a kata declares in its kata.ts. */
 
 /** The evidence that meets a requirement. demands.ts evaluates each kind. */
-export type Demand = 'pass' | 'two-passes-one-from-memory' | 'pass-with-argument' | 'two-analyses' | 'explanations';
+type Demand = 'pass' | 'two-passes-one-from-memory' | 'pass-with-argument' | 'two-analyses' | 'explanations';
 
 export interface Requirement {
   /** Records of completion and export columns store it, so never change or reuse one. Numbers leave no gaps. */

@@ -11,7 +11,7 @@ export interface Section {
   text: string;
 }
 
-export interface Fold extends Section {
+interface Fold extends Section {
   /** A few words on what it holds. Empty if its heading has none. */
   inside: string;
 }

@@ -54,7 +54,7 @@ const worded = new Map<string, Worded>();
 const folderOf = (slug: string): string => join(/* turbopackIgnore: true */ process.cwd(), 'content', 'katas', slug);
 
 /** One hint per `## ` heading. */
-export const hintsOf = (markdown: string): string[] =>
+const hintsOf = (markdown: string): string[] =>
   markdown
     .split(/^(?=## )/m)
     .map((hint) => hint.trim())

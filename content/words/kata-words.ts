@@ -69,7 +69,7 @@ export interface Folding {
   inWords: (run: readonly TraceEvent[], scene: Scene) => string;
 }
 
-export interface Calls {
+interface Calls {
   /** Column heads for a row's `at`, `from`, `call` and `answer`. */
   heads: readonly [string, string, string, string];
   rows: (trace: Trace) => CallRow[];

@@ -11,7 +11,7 @@ import { playedByJudge } from './lanes.ts';
  * `taken`: it arrived without an event, as at the judge's own nodes. `down`: it reached a node that was down. `flying`:
  * it is in flight when the trace ends.
  */
-export type Fate = 'received' | 'taken' | 'down' | 'lost' | 'flying';
+type Fate = 'received' | 'taken' | 'down' | 'lost' | 'flying';
 
 export interface Passage {
   message: TraceMessage;

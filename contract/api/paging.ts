@@ -1,7 +1,7 @@
 /** Every list is paged alike. A cursor names the last item, so items that come or go shift no later page. */
 import { z } from 'zod';
 
-export const pageItemsMax = 200;
+const pageItemsMax = 200;
 
 export const unknownCursor = 'Use the `next` of this list’s previous page';
 

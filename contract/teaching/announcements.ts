@@ -14,7 +14,7 @@ export const noticeTextSchema = plainTextOrEmpty('a notice', noticeLengthMax).tr
 export const ruleNoteTextSchema = plainTextOrEmpty('a note', ruleNoteLengthMax);
 
 /** `at` is when it last changed, in ms since 1970. */
-export const noticeSchema = z.object({ text: z.string(), at: z.number() });
+const noticeSchema = z.object({ text: z.string(), at: z.number() });
 export type Notice = z.infer<typeof noticeSchema>;
 
 /** An open cohort of an attempt's learner, as the attempt's stream reports it. */

@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { nodeFaultKinds } from './faults.ts';
 
 /** A message. Its send, delivery and loss share `id`, and no other message has it. */
-export const messageSchema = z.object({
+const messageSchema = z.object({
   id: z.number().int().nonnegative(),
   from: z.number().int(),
   to: z.number().int(),
@@ -38,7 +38,7 @@ export const eventKinds = [
   ...nodeFaultKinds,
 ] as const;
 
-export const traceEventSchema = z.object({
+const traceEventSchema = z.object({
   /** Virtual milliseconds, or the tick in a kata that has only logical time. */
   at: z.number(),
   /** The index of its node's lane. */
@@ -59,7 +59,7 @@ export const traceEventSchema = z.object({
 export type TraceEvent = z.infer<typeof traceEventSchema>;
 
 /** One direction of a link that loses every message for a while. Without `until`, it lasts to the end of the trace. */
-export const cutSchema = z.object({
+const cutSchema = z.object({
   from: z.number().int().nonnegative(),
   to: z.number().int().nonnegative(),
   since: z.number(),
@@ -68,7 +68,7 @@ export const cutSchema = z.object({
 export type Cut = z.infer<typeof cutSchema>;
 
 /** Something that a node holds for a while and must renew, such as a lease. */
-export const spanSchema = z.object({
+const spanSchema = z.object({
   /** The index of its holder's lane. */
   node: z.number().int().nonnegative(),
   /** "lease A1". */
@@ -84,7 +84,7 @@ export const spanSchema = z.object({
 export type Span = z.infer<typeof spanSchema>;
 
 /** Events that the trace counts but does not describe. */
-export const omittedSchema = z.object({
+const omittedSchema = z.object({
   /** An index into `events`. They happened just before that event. */
   before: z.number().int().nonnegative(),
   /** How many. */

@@ -10,7 +10,7 @@ import { traceSchema } from './trace.ts';
  * One decision of a schedule, as data. In any kata, a counterexample's list of them replays it. `kind` is the kata's
  * word for the decision (`local`, `send`, `deliver`, `crash` …), and the other fields are its arguments.
  */
-export const scheduleEntrySchema = z
+const scheduleEntrySchema = z
   .object({ kind: z.string() })
   .catchall(z.union([z.number(), z.string(), z.boolean(), z.array(z.number())]));
 export type ScheduleEntry = z.infer<typeof scheduleEntrySchema>;

@@ -93,7 +93,7 @@ function refuse(message: string): never {
  * The declarations that Sucrase left out of a class; `code` is its translation of `source`. For `constructor(private
  * id)`, esbuild declares `id` before all other fields, but Sucrase only assigns it, which would reorder the keys.
  */
-export function parameterFields({ body }: ClassBody, code: string, source: string): string {
+function parameterFields({ body }: ClassBody, code: string, source: string): string {
   const statements = body.flatMap((member) =>
     member.type === 'MethodDefinition' && member.kind === 'constructor' ? member.value.body.body : [],
   );

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /** Descriptors, each opened by itself, so that a program cannot change the mode of ours. */
-export interface Ends {
+interface Ends {
   read: number;
   write: number;
 }

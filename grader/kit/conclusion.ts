@@ -121,7 +121,7 @@ function* evidenceOf({ evidence, program, subject, seed }: Concluding): Steps<Pi
  * The execution that a pass shows: the first typical schedule that keeps every rule and that its scenario wants to
  * show. It is played after the exploration, so it changes neither the verdict nor its trace hash.
  */
-export function* typicalSample(sampling: Concluding): Steps<Trace | null> {
+function* typicalSample(sampling: Concluding): Steps<Trace | null> {
   for (const [index, play] of sampling.scenarios.flatMap(({ typical }) => typical).entries()) {
     // Each gets its own seed, or code that draws from Math.random would do the same in all of them.
     const outcome = yield* playOnce(sampling, play, (sampling.seed + index) >>> 0, tallyLog());

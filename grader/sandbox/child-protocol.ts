@@ -16,7 +16,7 @@ export const asLine = (message: ChildRequest | ChildReply): string =>
 export type Job = { kind: 'grade'; schedules: number; replay?: Replay } | { kind: 'run' };
 
 /** A judge script, sent once to each process; later named by its hash. */
-export type LoadRequest = { kind: 'load'; hash: string; code: string; ownRealm: string };
+type LoadRequest = { kind: 'load'; hash: string; code: string; ownRealm: string };
 export type JudgeRequest = {
   kind: 'judge';
   hash: string;
@@ -26,11 +26,11 @@ export type JudgeRequest = {
   job: Job;
 };
 /** Asks which function never returned in a job that has already run out of time. */
-export type EndlessRequest = Omit<JudgeRequest, 'kind'> & { kind: 'find-endless' };
+type EndlessRequest = Omit<JudgeRequest, 'kind'> & { kind: 'find-endless' };
 /** Tries the job in the warm isolate, which retires after `submissionsMax` submissions. */
 export type WarmRequest = Omit<JudgeRequest, 'kind'> & { kind: 'judge-warm'; submissionsMax: number };
 /** The parent creates `folder`, and the process tries to write in it. */
-export type ProbeRequest = { kind: 'probe'; hash: string; folder: string };
+type ProbeRequest = { kind: 'probe'; hash: string; folder: string };
 export type ChildRequest = LoadRequest | JudgeRequest | WarmRequest | EndlessRequest | ProbeRequest;
 
 export type ChildReply =

@@ -44,6 +44,6 @@ export interface SourcePositions {
 
 export type Rejection = z.infer<typeof rejectedSchema>;
 /** `formatted` is for static checks, if only the engine has the language's formatter. */
-export type Admission =
+type Admission =
   | { kind: 'admitted'; program: AdmittedProgram; positions: SourcePositions; formatted?: string | undefined }
   | Rejection;

@@ -19,7 +19,7 @@ export interface Go {
 /** No fitting Go can be had. The message says why, in one line. */
 export class NoGo extends OperatorError {}
 
-export interface Machine {
+interface Machine {
   env: Environment;
   /** Searched after PATH. */
   usualFolders: readonly string[];

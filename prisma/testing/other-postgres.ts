@@ -26,7 +26,7 @@ export function otherPostgres(ownMajor: string, scratch: string): OtherPostgres 
 /**
  * apt works in `scratch` alone, so this needs no root. Installing the package would also start a server on the machine.
  */
-export function unpackDebians(ownMajor: string, scratch: string): OtherPostgres | undefined {
+function unpackDebians(ownMajor: string, scratch: string): OtherPostgres | undefined {
   const [lists, cache, root, bin] = [
     join(scratch, 'lists'),
     join(scratch, 'cache'),

@@ -50,7 +50,7 @@ const tables = { submission: Prisma.sql`"Submission"`, run: Prisma.sql`"Run"` };
 const telling = (news: PieceOfNews): Prisma.Sql =>
   Prisma.sql`pg_notify(${pagesChannel}, ${JSON.stringify(news)})::text`;
 
-export type TakenRow = Omit<JobInput, 'id' | 'source' | 'part'> & { source: Uint8Array; fromMemory: boolean };
+type TakenRow = Omit<JobInput, 'id' | 'source' | 'part'> & { source: Uint8Array; fromMemory: boolean };
 
 /** The mode of a row's attempt. For a run, that is the attempt that was open or in overtime when it was sent. */
 const attemptMode = {
@@ -62,7 +62,7 @@ const attemptMode = {
 };
 
 /** A statement that gives the unfinished row `id` to a worker, and returns a `TakenRow`. */
-export const takingRow = (kind: Job['kind'], id: Prisma.Sql, workerId: string): Prisma.Sql => Prisma.sql`
+const takingRow = (kind: Job['kind'], id: Prisma.Sql, workerId: string): Prisma.Sql => Prisma.sql`
   update ${tables[kind]} set state = 'running', "workerId" = ${workerId}::uuid
     ${kind === 'submission' ? Prisma.sql`, "schedulesExplored" = 0, "schedulesPlanned" = 0` : Prisma.empty}
   where id = ${id} and state <> 'done'
@@ -72,7 +72,7 @@ export const takingRow = (kind: Job['kind'], id: Prisma.Sql, workerId: string): 
     pg_notify(${pagesChannel}, json_build_object(
       'kind', ${kind}::text, 'id', id, 'progress', json_build_object('schedules', 0, 'of', 0))::text)::text`;
 
-export function inputOf(id: string, { kind, kata, language, source, fromMemory, order }: TakenRow): JobInput {
+function inputOf(id: string, { kind, kata, language, source, fromMemory, order }: TakenRow): JobInput {
   const part = fromMemory ? findKata(kata)?.fromMemory?.part : undefined;
   return {
     kind,

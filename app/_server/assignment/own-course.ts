@@ -5,7 +5,7 @@ import { momentOf, wallAt, type DateRole } from '../cohort/moment-of.ts';
 import type { CohortDates, DateAt } from './next-date.ts';
 import { storedZone } from '../cohort/time-zone.ts';
 
-export interface OwnTerms extends CohortDates {
+interface OwnTerms extends CohortDates {
   locked: boolean;
   /** Whether an instructor has excused this learner's lateness. */
   excused: boolean;

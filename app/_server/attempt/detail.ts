@@ -38,7 +38,7 @@ export type DraftDetail = {
   savedAt: Date;
 };
 
-export type MinutesGranted = { minutes: number; /** The granter's name. */ by: string; at: Date };
+type MinutesGranted = { minutes: number; /** The granter's name. */ by: string; at: Date };
 
 export type AttemptDetail = AttemptSummary & {
   limitSeconds: number | null;

@@ -18,7 +18,7 @@ import { decodeProse } from '#domain/attempt/stored-prose.ts';
 
 type Transaction = Prisma.TransactionClient;
 
-export const endSchema = z.object({ attempt: z.uuid(), as: z.enum(['handed-in', 'abandoned']) });
+const endSchema = z.object({ attempt: z.uuid(), as: z.enum(['handed-in', 'abandoned']) });
 export type EndRequest = z.infer<typeof endSchema>;
 
 export type Ended =

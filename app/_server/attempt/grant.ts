@@ -12,7 +12,7 @@ import { lockAttempt } from './open.ts';
 import { mayGrant } from './policy.ts';
 import { deadlineOf } from '#domain/attempt/state.ts';
 
-export const grantSchema = z.object({ attempt: z.uuid(), minutes: z.number().int().min(1).max(240) });
+const grantSchema = z.object({ attempt: z.uuid(), minutes: z.number().int().min(1).max(240) });
 export type GrantMinutes = z.infer<typeof grantSchema>;
 
 export type Granted = { kind: 'granted'; deadlineAt: Date } | Refused;

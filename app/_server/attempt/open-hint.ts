@@ -13,7 +13,7 @@ import { refused, missing, type Refused } from '../refusal.ts';
 import { mayOpenHint, mayWorkAt } from './policy.ts';
 import { takesWork } from '#domain/attempt/state.ts';
 
-export const openHintSchema = z.object({
+const openHintSchema = z.object({
   attempt: z.uuid(),
   /** 1, 2, 3… in the order of hints.md. */
   hint: z.number().int().min(1).max(100),

@@ -19,7 +19,7 @@ import { mayStart } from './policy.ts';
 
 const slug = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 
-export const startSchema = z.object({
+const startSchema = z.object({
   kata: z.string().max(100),
   mode: z.enum(modes),
   /** The language that the learner has chosen. It binds them to nothing, but no clock starts if it is not on offer. */

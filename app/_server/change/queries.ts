@@ -8,7 +8,7 @@ import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
 import { changeDetails, type ChangeKind, type ChangeOf } from '#domain/change/changes.ts';
 
-export type ChangeRow = ChangeOf & {
+type ChangeRow = ChangeOf & {
   id: string;
   at: Date;
   /** The author's name at the time, or null for a terminal command. */

@@ -111,11 +111,11 @@ function answerOf(outcome: SaveOutcome, { accountId }: Session): Response {
 const kataSchema = z.object({ kata: z.string().max(100) });
 
 /** Null if the address is malformed. Each kind keeps only the one field that it needs. */
-export const standaloneTextOf = ({ kind, of }: StandaloneAddress): StandaloneText | null =>
+const standaloneTextOf = ({ kind, of }: StandaloneAddress): StandaloneText | null =>
   standaloneTextSchema.safeParse({ kind, kata: of, writing: of.toLowerCase(), review: of.toLowerCase() }).data ?? null;
 
 /** The draft that a save is meant for. Checks only the address's form: the table finds out whether the draft exists. */
-export function targetOf(address: DraftAddress, body: unknown): DraftTarget | Refused {
+function targetOf(address: DraftAddress, body: unknown): DraftTarget | Refused {
   if (!('attempt' in address)) {
     const standalone = standaloneTextOf(address);
     return standalone === null ? refused('unknown', 'Text not found.') : { standalone };

@@ -40,5 +40,5 @@ export async function answerWithStream<State>(
 }
 
 /** The id of the last event that a reconnecting browser has seen; 0 if it sends none. */
-export const lastEventId = (request: Request): number =>
+const lastEventId = (request: Request): number =>
   z.coerce.number().int().nonnegative().catch(0).parse(request.headers.get('last-event-id'));

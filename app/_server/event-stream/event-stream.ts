@@ -156,7 +156,7 @@ const shared = globalThis as typeof globalThis & { quorumDojoStreams?: Map<strin
  * stream. Refusing the newest would let dead connections lock their owner out, whereas a browser that is still
  * listening reconnects by itself.
  */
-export function holdStream(account: string, end: () => void): () => void {
+function holdStream(account: string, end: () => void): () => void {
   const streams = (shared.quorumDojoStreams ??= new Map<string, Set<() => void>>());
   const own = streams.get(account) ?? new Set();
   streams.set(account, own.add(end));

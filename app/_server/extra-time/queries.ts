@@ -6,7 +6,7 @@ import { extraMinutesOf, type ExtraTime } from '#contract/teaching/extra-time.ts
 import type { Prisma } from '#prisma/generated/client.ts';
 
 /** The extra time from each open cohort that gives the learner any. `by` is the account that set it. */
-export const extraTimesOf = (memberships: readonly OwnMembership[]): (ExtraTime & { by: string | null })[] =>
+const extraTimesOf = (memberships: readonly OwnMembership[]): (ExtraTime & { by: string | null })[] =>
   memberships
     .filter((one) => learnsIn(one) && (one.extraPercent > 0 || one.extraMinutes > 0))
     .map(({ extraPercent: percent, extraMinutes: minutes, extraById: by }) => ({ percent, minutes, by }));

@@ -14,7 +14,7 @@ export interface IncidentChoice extends Choosable {
 }
 
 /** The cohort's own incidents, oldest first, then the catalogue's. Checks no policy. */
-export async function readChoices(
+async function readChoices(
   from: Pick<Prisma.TransactionClient, 'cohort'>,
   cohortId: string,
 ): Promise<IncidentChoice[]> {

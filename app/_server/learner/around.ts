@@ -8,7 +8,7 @@ import type { Try } from '#content/trouble/stuck.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { database } from '../database.ts';
 
-export interface Granted {
+interface Granted {
   minutes: number;
   /** The name of the person who granted it. */
   by: string;

@@ -17,7 +17,7 @@ import { remarksSchema, changeSince } from '../writing/state.ts';
 import { recordJudgement, type Reviewed, type Conclusion, type JudgedWriting } from './record-judgement.ts';
 import { cohortBetween } from '../cohort/roles.ts';
 
-export const reviewSchema = z.object({
+const reviewSchema = z.object({
   writing: z.uuid(missing.writing),
   outcome: z.enum(['accepted', 'returned']),
   marks: marksSchema,
@@ -75,7 +75,7 @@ function concludeReview(rubric: Rubric, given: ReviewGiven): Conclusion {
   return { kind: 'concluded', outcome, remarks, reasons };
 }
 
-export const selfAssessmentSchema = z.object({
+const selfAssessmentSchema = z.object({
   writing: z.uuid(missing.writing),
   marks: marksSchema,
   revision: revisionField,

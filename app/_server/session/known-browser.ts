@@ -18,8 +18,8 @@ export interface KnownBrowser {
 /**
  * next-auth treats any cookie whose name starts with the session cookie's as a chunk of it, and clears it at sign-out.
  */
-export const browserCookieName = 'known-browser';
-export const browserMaxAgeSeconds = 365 * 24 * 3600;
+const browserCookieName = 'known-browser';
+const browserMaxAgeSeconds = 365 * 24 * 3600;
 
 /** A family or lab computer has several accounts. The cap keeps the cookie small. */
 const accountsMax = 10;

@@ -6,8 +6,6 @@ import { questionFor, type StoryQuestion } from '#content/spotting/stories/stori
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 
-export type { StoryQuestion } from '#content/spotting/stories/stories.ts';
-
 export type SpottingNow =
   /**
    * The question, without its answer. `due` counts repeats and `unmet` counts new questions, both including this one.

@@ -81,7 +81,7 @@ function watching(session: Session, job: Job): Streamed<JobState> {
   };
 }
 
-export type JobState = SubmissionState | RunState;
+type JobState = SubmissionState | RunState;
 
 type Row = { accountId: string; createdAt: Date; hidingAttempt: string | null; hiddenSince: Date | null } & (
   | ({ kind: 'submission'; attemptId: string; hasJoined: boolean } & ShownRow)
@@ -101,11 +101,7 @@ const tables = {
  * Null if there is no such job, the session has ended, or its owner may not see the job now. For the job's owner, one
  * statement checks all that. A place in the queue is no older than `placeSince` (line.ts).
  */
-export async function selectJobState(
-  session: Session,
-  { kind, id }: Job,
-  placeSince: number,
-): Promise<JobState | null> {
+async function selectJobState(session: Session, { kind, id }: Job, placeSince: number): Promise<JobState | null> {
   const [row] = await database().$queryRaw<Row[]>`
     select job.*, hiding.id as "hidingAttempt", hiding."startedAt" as "hiddenSince"
     from (${tables[kind]}) as job

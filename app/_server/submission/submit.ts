@@ -27,7 +27,7 @@ import { maySubmit } from './policy.ts';
 import { selectOptionalReplayOrder } from './replay-order.ts';
 import { openAttemptFor, writeJob, type NewJob, type Work } from './write-job.ts';
 
-export const jobRequestSchema = z.object({
+const jobRequestSchema = z.object({
   kata: z.string().max(100),
   language: languageSchema,
   source: z.string(),

@@ -1,7 +1,7 @@
 /** The figures of a healthy installation, for tests to spoil. */
 import type { Figures } from '../installation/figures.ts';
 
-export const atMs = Date.parse('2026-03-01T10:00:00Z');
+const atMs = Date.parse('2026-03-01T10:00:00Z');
 /** An ISO timestamp, counted back from `atMs`. */
 export const hoursAgo = (hours: number): string => new Date(atMs - hours * 3_600_000).toISOString();
 

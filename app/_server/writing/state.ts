@@ -66,7 +66,7 @@ export const remarksSchema = z
   )
   .max(50);
 
-export type Remarks = z.infer<typeof remarksSchema>;
+type Remarks = z.infer<typeof remarksSchema>;
 
 export type ReviewDetail = ReviewSummary & { marks: Marks; remarks: Remarks };
 

@@ -9,7 +9,7 @@ import type { PageClock } from './server-clock.ts';
  * Milliseconds after the deadline. The first save allows for latency, and the second carries what was typed since. The
  * third replaces a lost save, and leaves itself as much time to arrive.
  */
-export const momentsMs = [-700, 0, graceMs / 2] as const;
+const momentsMs = [-700, 0, graceMs / 2] as const;
 
 /**
  * Saves once at each moment. After sleeping through several, it saves once, if that can still be in time. Returns a

@@ -2,7 +2,7 @@
 /** A pane's tabs, following the ARIA pattern: arrow keys move, and only the selected tab is a tab stop. */
 import { Fragment, useId, useRef, type KeyboardEvent, type ReactNode, type Ref } from 'react';
 
-export interface Tab<Name extends string> {
+interface Tab<Name extends string> {
   name: Name;
   label: string;
   count?: number;

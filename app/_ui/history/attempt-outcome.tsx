@@ -52,7 +52,7 @@ export function outcomeOf({ mode, state, passed, submissions, last, prose }: Out
   }
 }
 
-export const attemptOutcomes: Record<AttemptOutcome, { tone: Tone; glyph: LucideIcon; word: string }> = {
+const attemptOutcomes: Record<AttemptOutcome, { tone: Tone; glyph: LucideIcon; word: string }> = {
   open: { tone: 'met', glyph: CircleDot, word: 'In progress' },
   expiring: { tone: 'caution', glyph: Hourglass, word: 'Submitting' },
   passed: { tone: 'held', glyph: Check, word: 'Passed' },

@@ -9,7 +9,7 @@ import { useAwake } from '../browser/use-awake.ts';
 import { byDay, timeOfDay } from './days.ts';
 import './day-table.css';
 
-export interface DayRow {
+interface DayRow {
   id: string;
   /** Milliseconds since 1970. */
   at: number;

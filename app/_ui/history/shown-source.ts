@@ -4,7 +4,7 @@
  */
 
 /** In characters. It exceeds the judge's limit, so every judged source is shown whole. */
-export const shownMax = 256 * 1024;
+const shownMax = 256 * 1024;
 
 export interface ShownSource {
   text: string;

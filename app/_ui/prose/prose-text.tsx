@@ -71,7 +71,7 @@ export function ProseText({ text }: { text: string }) {
 }
 
 /** A citation, shown as the concept's name. */
-export function Cite({ concept }: { concept: ConceptId }) {
+function Cite({ concept }: { concept: ConceptId }) {
   return (
     <span className="cite" data-concept={concept}>
       <span className="sr-only">cites </span>

@@ -72,7 +72,7 @@ const Count = ({ count }: { count: number | undefined }) =>
   ) : null;
 
 /** Opens "Go to". On a phone it shows only the icon. */
-export function GoToButton() {
+function GoToButton() {
   const commands = useCommands();
   return (
     <button

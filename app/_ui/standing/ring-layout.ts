@@ -1,6 +1,6 @@
 /** Positions the ring's nodes, arcs and numbers in px within its square, clockwise from the top. Pure. */
 
-export interface Point {
+interface Point {
   x: number;
   y: number;
 }

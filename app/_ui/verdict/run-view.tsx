@@ -87,7 +87,7 @@ function Ran({ report, ...links }: { report: Extract<RunReport, { kind: 'ran' }>
 }
 
 /** What the submission printed, as plain text. */
-export function ConsoleOutput({ output }: { output: string }) {
+function ConsoleOutput({ output }: { output: string }) {
   if (output === '') return null;
   return (
     <>

@@ -168,7 +168,7 @@ function UpToTheThrow({ kata, counterexample, submission }: UpToTheThrowProps) {
 }
 
 /** Where the mistake starts: the rule that broke before the harm. Its own picture is among the further violations. */
-export function CauseView({ finding: { violation, title }, ...links }: { finding: Finding } & LineLinks) {
+function CauseView({ finding: { violation, title }, ...links }: { finding: Finding } & LineLinks) {
   return (
     <div className="verdict-cause">
       <h3>

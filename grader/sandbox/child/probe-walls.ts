@@ -30,7 +30,7 @@ export const probeWalls = async (script: LoadedScript, folder: string): Promise<
 });
 
 /** Lists what the realm should not have. Empty if it is sound. */
-export async function probeRealm(script: LoadedScript): Promise<string[]> {
+async function probeRealm(script: LoadedScript): Promise<string[]> {
   const isolate = new ivm.Isolate({ memoryLimit: 64 });
   try {
     const { context } = await enter(isolate, script);

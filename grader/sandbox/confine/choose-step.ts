@@ -21,7 +21,7 @@ let choice: Promise<Choice> | undefined;
 export const chooseStep = (): Promise<Choice> => (choice ??= firstThatWorks(stepsHere()));
 
 /** The steps that are worth trying here. */
-export const stepsHere = (): Step[] =>
+const stepsHere = (): Step[] =>
   process.platform === 'linux' ? stepsFor({ root: process.getuid?.() === 0, mayChangeUser: mayKillOthers() }) : [];
 
 async function firstThatWorks(steps: readonly Step[]): Promise<Choice> {
@@ -35,7 +35,7 @@ async function firstThatWorks(steps: readonly Step[]): Promise<Choice> {
 }
 
 /** Why children cannot work in this step; undefined if they can. */
-export async function refusalOf(step: Step): Promise<string | undefined> {
+async function refusalOf(step: Step): Promise<string | undefined> {
   try {
     const { child, ended, kill } = startConfined(step, trial(step));
     const lastWords = keepLastWords(child.stderr);

@@ -124,7 +124,7 @@ let loaded: string[] | undefined;
  * The shared libraries that this Node.js has loaded, by the loader's paths. The official build needs only the system's,
  * but conda-forge's keeps its own beside it. A child gets these files and not their folder, which may hold anything.
  */
-export function nodeLibraries(): string[] {
+function nodeLibraries(): string[] {
   if (loaded !== undefined) return loaded;
   // Otherwise the report asks the name server about every open socket.
   Object.assign(process.report, { excludeNetwork: true });

@@ -28,7 +28,7 @@ export interface HelperProcess<Text, Answer> {
   kill(): Promise<void>;
 }
 
-export type HelperReply<Answer> = { kind: 'answered'; answer: Answer } | Exhausted | Broken;
+type HelperReply<Answer> = { kind: 'answered'; answer: Answer } | Exhausted | Broken;
 
 export interface Helper<Text, Answer, Process> {
   /** Returns the process, starting one if necessary. Rejects if two starts fail. */

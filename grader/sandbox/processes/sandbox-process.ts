@@ -124,7 +124,7 @@ const v8Flags = [
 ];
 
 /** Starts child/child.ts behind the walls that the system and Node provide. Its environment has only the time zone. */
-export async function startChild(): Promise<Confined> {
+async function startChild(): Promise<Confined> {
   const [{ step }, code] = await Promise.all([chooseStep(), bundleChild(childFile)]);
   const reads = sandboxCode();
   const flags = [

@@ -13,7 +13,7 @@ import { keepLastWords } from '../confine/last-words.ts';
 import { within, type Allowance } from '../processes/watch-process.ts';
 
 /** Messages from the process. */
-export type StaticMessage =
+type StaticMessage =
   | { kind: 'ready'; rules: StaticRule[] }
   /** `spent`: the process must not be asked again. */
   | { kind: 'checked'; findings: StaticFinding[]; spent: boolean }

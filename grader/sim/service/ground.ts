@@ -3,7 +3,7 @@ import type { Sights } from '#contract/judge/judge-session.ts';
 import type { History } from './history.ts';
 import type { Types } from './service.ts';
 
-export interface Clock {
+interface Clock {
   /** Virtual milliseconds. Lines and timers keep them whole. */
   readonly now: number;
   /** Actions that are due at the same time run in the order in which they were given. */

@@ -31,7 +31,7 @@ export const coresPerMachine = 16;
 /** A machine's figure includes its front, one page process, its worker and a database. */
 const memoryGb = { machine: 1.2, pageProcess: 0.4, slot: 0.6 };
 
-export const classSizes = [100, 500, 4000];
+const classSizes = [100, 500, 4000];
 
 /** Milliseconds per second, for one learner who takes these steps, and sends this share of their runs. */
 function demandOf(costs: Costs, habits: HabitsName, taken: readonly Step[], shareOfRuns: number): CpuTime {

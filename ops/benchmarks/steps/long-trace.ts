@@ -5,7 +5,7 @@ import { randomOf } from '#grader/sim/random.ts';
 
 const processes = 5;
 
-export function longTrace(length: number): Trace {
+function longTrace(length: number): Trace {
   const random = randomOf(15);
   const clocks = Array.from({ length: processes }, () => ({ lamport: 0, vector: Array<number>(processes).fill(0) }));
   const underWay: { message: TraceMessage; stamp: { lamport: number; vector: number[] } }[] = [];

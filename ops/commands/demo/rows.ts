@@ -6,7 +6,7 @@ import type { Random } from '#grader/sim/random.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Program } from './programs.ts';
 
-export type AttemptRow = Prisma.AttemptCreateManyInput & {
+type AttemptRow = Prisma.AttemptCreateManyInput & {
   id: string;
   startedAt: Date;
   deadlineAt: Date | null;

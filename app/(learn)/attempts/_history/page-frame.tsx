@@ -4,7 +4,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { WorkOwner } from '#server/cohort/sharing.ts';
 import { Link } from '#ui/controls/link.tsx';
 
-export interface Crumb {
+interface Crumb {
   title: string;
   /** Absent for the current page. */
   href?: string;

@@ -3,7 +3,7 @@ import { stuckThresholds } from '#content/trouble/stuck.ts';
 import type { Board, BoardRow } from '#server/board/board.ts';
 import type { OpenRequest } from '#server/conversation/open-requests.ts';
 
-export interface Asking extends OpenRequest {
+interface Asking extends OpenRequest {
   name: string;
 }
 

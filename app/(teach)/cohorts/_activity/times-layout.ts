@@ -6,7 +6,7 @@ import type { KataTimes } from '#server/board/board.ts';
 
 export const strip = { width: 384, left: 96, right: 340, rowHeight: 44, top: 4, axisHeight: 22 } as const;
 
-export interface StripRow {
+interface StripRow {
   kata: string;
   /** The vertical centre of its dots. */
   y: number;

@@ -8,7 +8,7 @@ import { fileNameIn, type Language } from '#contract/language/languages.ts';
  * Paths in the language service's virtual file system. Each language has its own folder, so './solution' is never
  * ambiguous.
  */
-export const folderOf = (language: Language): string => `file:///${language}`;
+const folderOf = (language: Language): string => `file:///${language}`;
 export const solutionPath = (language: Language): string => `${folderOf(language)}/${fileNameIn(language, 'solution')}`;
 export const contractPath = (language: Language, slug: string): string => `${folderOf(language)}/${slug}.d.ts`;
 export const checkPath = (language: Language): string => `${folderOf(language)}/contract-check.ts`;

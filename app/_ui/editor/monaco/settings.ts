@@ -2,7 +2,7 @@
 import { z } from 'zod';
 
 /** In px, smallest first. */
-export const fontSizes = [11, 12, 13, 14, 16, 18, 20, 24] as const;
+const fontSizes = [11, 12, 13, 14, 16, 18, 20, 24] as const;
 export const defaultFontSize = 13;
 
 // A function, so that the editor's bundle can read the sizes without carrying zod.

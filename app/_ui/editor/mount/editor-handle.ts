@@ -8,14 +8,14 @@ import type { TypeState } from '../checks/type-state.ts';
 import type { VimOptions } from '../vim/vim.ts';
 
 /** A verdict's remark on a source line, shown alongside the language service's markers. */
-export interface LineRemark {
+interface LineRemark {
   /** From 1. */
   line: number;
   column?: number;
   message: string;
 }
 
-export interface EditorListeners {
+interface EditorListeners {
   onChange(language: Language, source: string): void;
   onCursor(line: number, column: number): void;
   onTab(state: TabState): void;

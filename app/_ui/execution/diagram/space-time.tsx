@@ -165,7 +165,7 @@ function step(event: KeyboardEvent<SVGSVGElement>, marks: readonly { index: numb
 }
 
 /** The width of an element in pixels, as it changes; `first` until it has been measured. */
-export function useWidth<E extends Element>(first: number): [RefObject<E | null>, number] {
+function useWidth<E extends Element>(first: number): [RefObject<E | null>, number] {
   const ref = useRef<E>(null);
   const [width, setWidth] = useState(first);
   useEffect(() => {

@@ -6,8 +6,8 @@ import type { Trace } from '#contract/verdict/trace.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
 import type { Execution } from '#contract/verdict/execution.ts';
 
-export const format = 'quorum-dojo-execution';
-export const version = 1;
+const format = 'quorum-dojo-execution';
+const version = 1;
 
 /**
  * A counterexample or a pass's sample, with everything that it needs outside its verdict. `{ kata, suite, ...violation,

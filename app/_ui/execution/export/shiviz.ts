@@ -12,8 +12,8 @@ import type { ExportedExecution } from './execution-file.ts';
 import { inOneLine } from './in-one-line.ts';
 import { vectorClocks } from './vector-clocks.ts';
 
-export const parser = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;
-export const delimiter = '=== (?<trace>.*) ===';
+const parser = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;
+const delimiter = '=== (?<trace>.*) ===';
 
 export function writeShiviz(execution: ExportedExecution): string {
   const marked = ofKata(execution.kata, execution);

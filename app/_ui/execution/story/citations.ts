@@ -5,7 +5,7 @@
 import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { mentionsOf } from './mentions.ts';
 
-export interface CitedCause {
+interface CitedCause {
   kind: 'cause';
   /** The word before the number, which must stay on its line; empty if there is none. A unit includes its figure. */
   word: string;

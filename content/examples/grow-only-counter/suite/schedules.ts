@@ -3,7 +3,7 @@ import { withoutChunks } from '#grader/check/shrink.ts';
 import { atMost, type Entry, type Range } from '#grader/kit/world/schedule-data.ts';
 import type { Random } from '#grader/sim/random.ts';
 
-export type Step =
+type Step =
   | { kind: 'increment'; node: number; amount: number }
   | { kind: 'send'; id: number; from: number; to: number }
   | { kind: 'deliver'; id: number };

@@ -4,7 +4,7 @@ import type { ServiceOf, Types } from '#grader/sim/service/service.ts';
 import type { World } from '#grader/sim/service/world.ts';
 import type { Schedule } from './schedule.ts';
 
-export type Deed = { kind: 'lead'; token: number } | { kind: 'follow' } | { kind: 'stopped' };
+type Deed = { kind: 'lead'; token: number } | { kind: 'follow' } | { kind: 'stopped' };
 
 /** The work that a leader leads reaches the fenced resource, which refuses a token below the greatest it has seen. */
 export interface Write {
@@ -16,7 +16,7 @@ export interface Write {
 }
 
 /** The time by which a node should have done something. Only a broken rule adds one, after all other events. */
-export interface Deadline {
+interface Deadline {
   kind: 'deadline';
   client: number;
 }

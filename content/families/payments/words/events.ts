@@ -132,7 +132,7 @@ function ends(trace: Trace, { state }: TraceEvent): EventWords {
   return { deed: `Answers ${words}`, outcome, label, brief: words };
 }
 
-export function processorEvent(scene: PaymentsScene, index: number, message: TraceMessage): EventWords {
+function processorEvent(scene: PaymentsScene, index: number, message: TraceMessage): EventWords {
   const event = scene.trace.events[index]!;
   const words = scene.moveAt.has(index) ? moved(scene, index) : unmoved(scene, event);
   return { deed: `Receives ${scene.names.short(message.from)}’s ${askInWords(scene, message)}`, ...words };

@@ -48,7 +48,7 @@ function expiryNotes(writes: readonly Write[], index: number, at: number): strin
 const mostMoves = 20;
 const mostKeys = 4;
 
-export function moneyTable(moves: readonly Move[], index: number): StatePart {
+function moneyTable(moves: readonly Move[], index: number): StatePart {
   const sofar = moves.filter(({ event }) => event <= index);
   const keys = [...new Set(sofar.map(({ key }) => key))].slice(-mostKeys);
   const rows = [

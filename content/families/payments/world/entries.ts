@@ -12,7 +12,7 @@ export function replaced<E extends Entry>(entries: readonly E[], before: E | nul
   return after ? entries.with(entries.indexOf(before), after) : entries.filter((entry) => entry !== before);
 }
 
-export const goneAtOf = ({ goneAt, expiresAt }: Entry): number => goneAt ?? expiresAt;
+const goneAtOf = ({ goneAt, expiresAt }: Entry): number => goneAt ?? expiresAt;
 
 /** All of a store's `Service` but `apply`. */
 export const expiring = {
@@ -28,7 +28,7 @@ export const expiring = {
 };
 
 /** A write that a replica may lack. The list is linked, so that every state can keep it without a copy. */
-export interface Written<E extends Entry> {
+interface Written<E extends Entry> {
   at: number;
   key: string;
   before: E | null;

@@ -9,7 +9,7 @@ import { type Call, noLease } from './calls.ts';
 import { writtenTwice } from './keys.ts';
 
 /** The contract states these. */
-export const argumentLimits = { keyLength: 256, valueLength: 1_024, listLength: 16, ttlSeconds: 600 } as const;
+const argumentLimits = { keyLength: 256, valueLength: 1_024, listLength: 16, ttlSeconds: 600 } as const;
 
 type Fields = Record<string, unknown>;
 

@@ -27,11 +27,11 @@ export type Call =
   | { name: 'compact'; revision?: number };
 
 /** A call that is refused changes nothing. Only `LEASE_NOT_FOUND` reaches a program. */
-export interface Refusal {
+interface Refusal {
   error: 'LEASE_NOT_FOUND' | 'DUPLICATE_KEY' | 'COMPACTED' | 'FUTURE_REVISION';
 }
 
-export type AnswerTo<Name extends Exclude<keyof Etcd, 'watch'>> = Awaited<ReturnType<Etcd[Name]>>;
+type AnswerTo<Name extends Exclude<keyof Etcd, 'watch'>> = Awaited<ReturnType<Etcd[Name]>>;
 
 /** What the contract's promise resolves with. `leaseRevoke`, `watch` and `compact` get the store's revision. */
 export type Answer = AnswerTo<'leaseGrant' | 'get' | 'put' | 'delete' | 'txn'> | Refusal;
@@ -54,7 +54,7 @@ export interface Change {
   previous: Change | undefined;
 }
 
-export interface Watch extends Range {
+interface Watch extends Range {
   line: number;
   /** The first revision that it wants. */
   from: number;

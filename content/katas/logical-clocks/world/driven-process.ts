@@ -9,11 +9,11 @@ export interface Keepsake {
   again(): Stamp | null;
 }
 
-export interface Sent extends Answer {
+interface Sent extends Answer {
   addressed: { from: number; to: number };
 }
 
-export interface Answer {
+interface Answer {
   stamp: Stamp;
   kept: Keepsake;
 }

@@ -26,7 +26,7 @@ export interface ReadTrace {
 const slack = 1000;
 
 /** Reads a trace of `ticks` events. Throws only `Crash`. */
-export function readTrace(subject: Subject, value: unknown, processes: number, ticks: number): ReadTrace {
+function readTrace(subject: Subject, value: unknown, processes: number, ticks: number): ReadTrace {
   const lines: Line[] = [];
   let length: number | null = null;
   try {

@@ -63,7 +63,7 @@ export const verifyStage = pairsStage('verify', 'verify');
  * Whether `call`, which gives the program's function valid arguments, ends in that function's own placeholder. The
  * placeholder of another function that it calls does not count.
  */
-export function isUnwritten(subject: Subject, name: string, program: unknown, call: () => unknown): boolean {
+function isUnwritten(subject: Subject, name: string, program: unknown, call: () => unknown): boolean {
   const error = errorOf(subject, call);
   if (error === declared || error === `Error: ${name} is not written yet`) return true;
   // A signature from memory throws an error without a message, and so might a real bug. But real code reads `this` or

@@ -84,11 +84,11 @@ const isUnsaved = (state: LaneState, name: string): boolean =>
   ((name === 'votedFor' && unsaved(state.event).vote) || (name === 'currentTerm' && unsaved(state.event).term));
 
 /** Its columns are the nodes. */
-export type Part = Omit<StatePart, 'columns'>;
+type Part = Omit<StatePart, 'columns'>;
 
 type Counted = ReturnType<typeof votesByEvent>;
 
-export function votesTable(states: readonly LaneState[], counted: Counted, byJudge: boolean): Part {
+function votesTable(states: readonly LaneState[], counted: Counted, byJudge: boolean): Part {
   const terms = new Set(states.flatMap((state) => ('event' in state ? [nodeStateOf(state.event).term] : [])));
   const which = terms.size === 1 ? `in term ${[...terms][0] ?? '–'}` : 'in each node’s own term';
   const cells = (side: 'given' | 'held'): StateCell[] =>
@@ -108,7 +108,7 @@ export function votesTable(states: readonly LaneState[], counted: Counted, byJud
   };
 }
 
-export function timersTable(states: readonly LaneState[]): Part {
+function timersTable(states: readonly LaneState[]): Part {
   const due = (timers: readonly number[] | undefined): string =>
     timers && timers.length > 0 ? `${enumerated(timers.slice(0, 3))}${timers.length > 3 ? ' …' : ''} ms` : 'none';
   return {

@@ -49,7 +49,7 @@ export function electionTableNote(scene: Scene): string {
 }
 
 /** A persistent field. `memory` is null after a crash. `disk` is present if it differs from memory. */
-export interface Kept {
+interface Kept {
   memory: string | null;
   disk?: string;
 }

@@ -10,7 +10,7 @@ export type Sources = Readonly<Record<string, string>>;
 
 export const engineFolder = dirname(import.meta.dirname);
 
-export const goFilesIn = (folder: string, prefix: string): Sources =>
+const goFilesIn = (folder: string, prefix: string): Sources =>
   Object.fromEntries(
     readdirSync(folder)
       .filter((name) => name.endsWith('.go'))

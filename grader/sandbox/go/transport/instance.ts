@@ -22,7 +22,7 @@ export interface Shared {
 }
 
 const lineUnitsMax = 16_384;
-export const ignore: Listener = () => undefined;
+const ignore: Listener = () => undefined;
 
 export class Instance {
   readonly exports: Exports;

@@ -26,7 +26,7 @@ export interface Exports {
 
 export type Imports = Record<string, (...parameters: never[]) => unknown>;
 
-export const pageBytes = 65_536;
+const pageBytes = 65_536;
 export const noSuchFile = -44;
 
 const { Global, Instance, Module } = WebAssembly;

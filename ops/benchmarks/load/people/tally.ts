@@ -8,7 +8,7 @@ export interface DraftEntry {
 }
 
 /** A submission or a run. No two that a learner sends have the same text. */
-export interface JobEntry {
+interface JobEntry {
   id: string;
   digest: string;
 }

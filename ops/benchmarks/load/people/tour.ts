@@ -27,7 +27,7 @@ export interface Tour {
 }
 
 /** Pages that learners visit besides the workbench. */
-export const otherPages = ['/attempts', '/standing', '/concepts', '/'];
+const otherPages = ['/attempts', '/standing', '/concepts', '/'];
 
 const bare = (page: Fetch): Visit => ({ page, then: [] });
 /** Next checks `_rsc` against the router's headers, and without them it must be empty. */

@@ -76,5 +76,5 @@ function useCameLate(given: PageAttempt | null, { told }: EditorDraft): boolean 
 export type WorkbenchState = ReturnType<typeof useWorkbench>;
 
 /** Whether the kata requires an argument that isn't ready. Ending the attempt then would waste a pass. */
-export const lacksArgument = (kata: Kata, prose: Prose | null): boolean =>
+const lacksArgument = (kata: Kata, prose: Prose | null): boolean =>
   kata.prose === 'argument' && checkArgument({ argument: argumentOf(prose) }).kind !== 'ready';

@@ -16,7 +16,7 @@ export interface Package extends File {
 export type Infer = (values: readonly Token[]) => readonly Name['type'][];
 
 /** `math/rand/v2` is `rand`. */
-export const packageNameOf = (path: string): string => /([^/]*)(\/v\d+)?$/.exec(path)![1]!;
+const packageNameOf = (path: string): string => /([^/]*)(\/v\d+)?$/.exec(path)![1]!;
 
 /** The lines of `keyword (…)`, or the one line without brackets. */
 const specsOf = ([keyword, ...rest]: readonly Token[]): Token[][] =>

@@ -10,7 +10,7 @@ import type { Direction } from '../shapes/sizes.ts';
 import { textWidth } from '../shapes/text-width.ts';
 
 /** What a text is about. */
-export type About =
+type About =
   | { kind: 'event'; index: number }
   /** An index into the layout's messages. */
   | { kind: 'line'; index: number }

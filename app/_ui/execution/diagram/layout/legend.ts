@@ -22,7 +22,7 @@ export type Sign =
   | 'cut'
   | 'paused';
 
-export interface LegendEntry {
+interface LegendEntry {
   sign: Sign;
   text: string;
   /** Pixels: the sign's left end, and the middle of the line. */

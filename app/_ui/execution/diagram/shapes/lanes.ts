@@ -11,7 +11,7 @@ export interface Stretch {
   y2: number;
 }
 
-export interface LaneStroke extends Stretch {
+interface LaneStroke extends Stretch {
   /** `judge` means that the judge plays this node, so only its messages are known. */
   look: LaneLook | 'down' | 'judge';
 }

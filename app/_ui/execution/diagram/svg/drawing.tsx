@@ -149,7 +149,7 @@ function emphasisOf(line: MessageLine, relations?: readonly (Relation | null)[])
 }
 
 /** A lease or a session: solid while its holder can count on it, hollow otherwise, with a notch for each renewal. */
-export function BarMark({ bar, pen }: { bar: Bar; pen: Pen }) {
+function BarMark({ bar, pen }: { bar: Bar; pen: Pen }) {
   const [left, right] = [bar.x - barHalf, bar.x + barHalf];
   const box = ({ y1, y2 }: Stretch) =>
     `${pen.path({ x: left, y: y1 }, { x: right, y: y1 }, { x: right, y: y2 }, { x: left, y: y2 })}Z`;
@@ -164,7 +164,7 @@ export function BarMark({ bar, pen }: { bar: Bar; pen: Pen }) {
 }
 
 /** A partition: a band between the lanes that it divides, with a cut edge. */
-export function CutMark({ cut, pen }: { cut: CutBand; pen: Pen }) {
+function CutMark({ cut, pen }: { cut: CutBand; pen: Pen }) {
   const [a, b] = [pen.at({ x: cut.x1, y: cut.y1 }), pen.at({ x: cut.x2, y: cut.y2 })];
   return (
     <g>

@@ -26,7 +26,7 @@ export function storyOf(shown: Shown): Story {
 }
 
 /** Every event that the sentence cites and the trace has. */
-export const citedBy = ({ trace, causes, violatedAt }: Shown): number[] =>
+const citedBy = ({ trace, causes, violatedAt }: Shown): number[] =>
   [...new Set([...causes, ...(violatedAt === undefined ? [] : [violatedAt])])].filter((index) => trace.events[index]);
 
 /** `opened` holds the events that the reader unfolded. */

@@ -53,7 +53,7 @@ export interface Reign {
 }
 
 /** Two reigns that both counted. */
-export interface Overlap {
+interface Overlap {
   first: Reign;
   second: Reign;
   /** If it began because one of them had been running for long enough after a pause. */

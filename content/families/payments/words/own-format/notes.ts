@@ -7,7 +7,7 @@ import { expiredAt, stillThere } from '../records.ts';
 import type { PaymentsScene } from '../scene.ts';
 import { changesIn, undoneIn } from './entries.ts';
 
-export const isReplyLost = ({ sent }: TraceEvent): boolean => sent?.[0]?.arrives?.length === 0;
+const isReplyLost = ({ sent }: TraceEvent): boolean => sent?.[0]?.arrives?.length === 0;
 export const hasFailed = ({ sent }: TraceEvent): boolean => sent?.[0] !== undefined && isError(sent[0]);
 
 /** The entry that a call went by: "A’s claim". */

@@ -75,7 +75,7 @@ const calls = ({ scene }: PaymentMoment, call: TraceMessage | undefined): string
   call ? `calls ${callWords(scene, call).name}` : 'makes a call';
 
 /** Labels for broken rules. They go by what handlers do, because the judge cannot read their entries. */
-export const brokenInOwnFormat: Breaches<PaymentMoment> = {
+const brokenInOwnFormat: Breaches<PaymentMoment> = {
   // The key may well have had another body, but on an earlier day.
   'answers-fit-what-happened': (moment) =>
     moment.event.state.answer === 422

@@ -138,7 +138,7 @@ const keptMax = 4;
  * The middle of each request's calls, among those that settled before the happening at index `handedOver`. The diagram
  * only counts these, so that a handler that polls cannot fill it.
  */
-export function foldedCalls({ runs, ledger }: History, handedOver: number): Set<Call> {
+function foldedCalls({ runs, ledger }: History, handedOver: number): Set<Call> {
   const charges = ledger.slice(0, keptMax);
   const middles = runs.flatMap(({ calls }) =>
     calls.filter(({ settledIn }) => settledIn >= 0 && settledIn < handedOver).slice(callsTold, -keptMax),

@@ -13,7 +13,7 @@ export interface Clocked {
 }
 
 /** Pairs the events with their true clocks, which it computes from the events' order and messages. */
-export const clocked = (processes: number, events: readonly ClockedEvent[]): Clocked => ({
+const clocked = (processes: number, events: readonly ClockedEvent[]): Clocked => ({
   processes,
   events,
   truth: happensBefore(processes, events),
@@ -33,7 +33,7 @@ export function clockBefore(execution: Pick<Clocked, 'events' | 'processes'>, ti
 }
 
 /** Gives an event the true clocks as its ledger if the submission's differ. */
-export const ledgerFrom =
+const ledgerFrom =
   (truth: HappensBefore): LedgerOf =>
   (clock, tick) => {
     const ledger = { lamport: truth.lamport[tick]!, vector: [...truth.vectors[tick]!] };

@@ -90,12 +90,12 @@ function put(
 }
 
 /** All pairs of events whose vectors are concurrent, in the order that the contract requires. */
-export function concurrentPairs({ stamps }: Given): Pair[] {
+function concurrentPairs({ stamps }: Given): Pair[] {
   return pairsOf(stamps.length).filter(([i, j]) => vectorOrder(stamps[i]!.vector, stamps[j]!.vector) === 'concurrent');
 }
 
 /** All pairs in which the first event happened before the second although their stamps say otherwise. */
-export function deniedPairs({ stamps, truth }: Given): Pair[] {
+function deniedPairs({ stamps, truth }: Given): Pair[] {
   return pairsOf(stamps.length).filter(([a, b]) => {
     if (!truth.before(a, b)) return false;
     const [first, second] = [stamps[a]!, stamps[b]!];

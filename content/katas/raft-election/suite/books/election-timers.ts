@@ -13,7 +13,7 @@ export const beatMaxMs = 60;
 /** A node gets at least this long to catch up after a pause. */
 export const catchUpMs = 20;
 
-export const electionCause = 'it started its last election';
+const electionCause = 'it started its last election';
 export const heartbeatCause = 'it heard from the leader';
 
 /** Records how a message or timer affected a node's election timer. `turn.node` must still hold the earlier state. */

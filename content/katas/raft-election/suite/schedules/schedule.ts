@@ -56,7 +56,7 @@ export interface ScriptedMessage {
   message: RaftMessage;
 }
 
-export type Peers =
+type Peers =
   | { kind: 'submission' }
   /** All but node 0 are played by the judge. */
   | { kind: 'scripted'; moves: readonly Move[]; manners: Manners }

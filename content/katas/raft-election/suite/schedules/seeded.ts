@@ -172,7 +172,7 @@ function seededIds(random: Random, size: number): number[] {
 }
 
 /** Fresh disks, or logs and terms left by an earlier life. */
-export function seededDisks(random: Random, size: number): (RaftDisk | null)[] {
+function seededDisks(random: Random, size: number): (RaftDisk | null)[] {
   if (random.chance(0.5)) return range(size).map(() => null);
   const term = random.between(1, 6);
   return range(size).map(() => {

@@ -12,7 +12,7 @@ export interface Memory {
   role: Role;
 }
 
-export interface NodeState {
+interface NodeState {
   /** Null while the node is down. */
   memory: Memory | null;
   disk: RaftDisk | null;

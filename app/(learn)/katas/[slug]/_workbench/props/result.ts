@@ -81,8 +81,7 @@ export function argumentSentence(requirements: readonly RequirementStanding[], a
 
 const argumentFaults: readonly WhyNot[] = ['no-argument', 'argument-too-short', 'argument-in-overtime'];
 
-export const hintsSentence = (hints: number): string =>
-  hints === 0 ? 'No hints used.' : `${counted(hints, 'hint')} used.`;
+const hintsSentence = (hints: number): string => (hints === 0 ? 'No hints used.' : `${counted(hints, 'hint')} used.`);
 
 /** Says how an attempt ended, for the start panel. */
 export function endSentence(attempt: AttemptRow): string {

@@ -45,7 +45,7 @@ export function IncidentFacts({ incident }: { incident: Incident }) {
   );
 }
 
-export function ReportLink({ url }: { url: string }) {
+function ReportLink({ url }: { url: string }) {
   return (
     <p className="my-3">
       <a className={buttonClass({}, 'max-w-full')} href={url} target="_blank" rel="noopener noreferrer">

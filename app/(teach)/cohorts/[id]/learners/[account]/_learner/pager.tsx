@@ -8,7 +8,7 @@ import { smallIcon } from '#ui/signs/icon.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { useKeys } from '#ui/keyboard/use-keys.ts';
 
-export interface Neighbour {
+interface Neighbour {
   name: string;
   href: string;
 }
