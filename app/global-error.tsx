@@ -1,8 +1,8 @@
 'use client';
 /** Replaces the whole page if even the layout failed, so it brings its own. */
 import './globals.css';
-import { OurFault } from '#ui/shell/our-fault.tsx';
 import { Mark } from '#ui/shell/brand.tsx';
+import { OurFault } from '#ui/shell/our-fault.tsx';
 
 export default function GlobalError({ error }: { error: Error & { digest?: string } }) {
   return (

@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
 import { buttonClass } from '#ui/controls/button.tsx';
-import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { StatePage } from '#ui/shell/state-page.tsx';
+import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 
 export const metadata: Metadata = { title: 'Page not found' };
 

@@ -1,16 +1,16 @@
 import { randomUUID } from 'node:crypto';
-import { someToken } from '#server/token/testing/some-token.ts';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { levelSets } from '#content/level-sets.ts';
 import { addresses, type Answer } from '#contract/access/addresses.ts';
 import { roles } from '#contract/access/roles.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
+import { someToken } from '#server/token/testing/some-token.ts';
 import { makeAccount, removeAccount, sessionCookie, type TestAccount } from './harness/data/account.ts';
 import { cohortName, makeCohort, removeCohorts, written } from './harness/data/cohort.ts';
 import { brokenRule, failedVerdict } from './harness/data/failed-verdict.ts';
-import type { InstallationUnderTest } from './harness/installation/installation.ts';
 import { returnedAnalysis } from './harness/data/returned-analysis.ts';
+import type { InstallationUnderTest } from './harness/installation/installation.ts';
 import { expect, test } from './harness/test.ts';
 
 const levels = levelSets[0]!;

@@ -1,7 +1,7 @@
-import { signIn } from './harness/data/account.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { expect, test } from './harness/test.ts';
+import { signIn } from './harness/data/account.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 // In reviews.spec.ts, too, a learner signs in and comes back to a link.
 test('a visitor returns to the page they asked for after signing in @full', async ({ page, account }) => {

@@ -1,5 +1,8 @@
 import type { Page } from '@playwright/test';
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { findViolations } from './harness/browser/axe.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { passMinutes } from './harness/data/time.ts';
 import {
   answersOf,
   expectMarkable,
@@ -9,10 +12,7 @@ import {
   startAnalysis,
   writeAnalysis,
 } from './harness/pages/analysis-desk.ts';
-import { findViolations } from './harness/browser/axe.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
-import { passMinutes } from './harness/data/time.ts';
 
 const incident = 'github-2018-10-21';
 const desk = `/katas/outage-postmortem/${incident}`;

@@ -1,10 +1,10 @@
 import { someAttempt } from '#prisma/testing/attempt.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { cohortName, makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { brokenRule, failedVerdict } from './harness/data/failed-verdict.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));
 

@@ -1,13 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Validator } from '@seriousme/openapi-schema-validator';
-import { someToken } from '#server/token/testing/some-token.ts';
 import { workLimit } from '#contract/access/body-limits.ts';
 import { fitTo } from '#contract/api/testing/fit.ts';
 import { blocksOf } from '#ops/checks/manual/testing/pages.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
+import { someToken } from '#server/token/testing/some-token.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { correct } from './harness/data/sources.ts';
 import { openTerminal } from './harness/installation/terminal.ts';
 import { expect, test } from './harness/test.ts';

@@ -1,9 +1,9 @@
 import { byDepth } from '#contract/testing/depth.ts';
-import { newestOf } from './harness/data/attempts.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { expect, test } from './harness/test.ts';
+import { newestOf } from './harness/data/attempts.ts';
 import { passMinutes } from './harness/data/time.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 test('payments counts the handler’s lines during typing, and submits the argument with the attempt', async ({
   signedIn,

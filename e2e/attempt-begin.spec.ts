@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { answersOf } from './harness/pages/analysis-desk.ts';
-import { newestOf } from './harness/data/attempts.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { expect, test } from './harness/test.ts';
+import { newestOf } from './harness/data/attempts.ts';
+import { answersOf } from './harness/pages/analysis-desk.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 const kata = (file: string) => readFileSync(join(import.meta.dirname, '../content/katas/logical-clocks', file), 'utf8');
 const signatures = kata('memory.ts');

@@ -1,9 +1,9 @@
-import { firstLines, newestOf } from './harness/data/attempts.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { firstLines, newestOf } from './harness/data/attempts.ts';
 import { correct } from './harness/data/sources.ts';
-import { expect, test } from './harness/test.ts';
 import { passMinutes, tellOf } from './harness/data/time.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 test('a learner passes a timed attempt, sees how long it took, and finishes it', async ({
   signedIn,

@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import type { Page, Route } from '@playwright/test';
 import { signIn } from './harness/data/account.ts';
 import { newestOf } from './harness/data/attempts.ts';
-import { savedOf } from './harness/pages/analysis-desk.ts';
-import { expect, test } from './harness/test.ts';
 import { passMinutes } from './harness/data/time.ts';
+import { savedOf } from './harness/pages/analysis-desk.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 /** Blocks attempt news, so that nothing corrects the draft that a page opens with. */
 const silenceNews = (page: Page) => page.route('**/api/attempts/*/events', (route) => route.abort());

@@ -7,8 +7,8 @@ import { recordTour } from '#ops/benchmarks/load/people/tour.ts';
 import { openWorkbench } from '#ops/benchmarks/load/people/workbench.ts';
 import { sessionCookie, signIn } from './harness/data/account.ts';
 import { correct, mutant } from './harness/data/sources.ts';
-import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 test.use({ languageService: true });
 

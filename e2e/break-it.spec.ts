@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
 import { movesMax } from '#contract/game/steering.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { passCodingKatas } from './harness/data/completion.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 
 const movesOn = (page: Page) => page.getByRole('list', { name: 'Your moves' }).getByRole('listitem');

@@ -1,10 +1,10 @@
 import { findRule } from '#content/kata-files/read-rules.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { cohortName, failedAnHourAgo, makeCohort, removeCohorts, written } from './harness/data/cohort.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { mutant } from './harness/data/sources.ts';
-import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 // `signedIn` is the operator and instructor, and `other` is a learner.
 test.use({ operator: true });

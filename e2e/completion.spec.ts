@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
 import { goodResolverAnalysis } from '#content/katas/outage-postmortem/samples/good-cloudflare-1111-2023-10-04.ts';
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
-import { signIn } from './harness/data/account.ts';
-import { answersOf, submitAnalysis, startAnalysis, writeAnalysis } from './harness/pages/analysis-desk.ts';
-import { passCodingKatas, sentences } from './harness/data/completion.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { signIn } from './harness/data/account.ts';
+import { passCodingKatas, sentences } from './harness/data/completion.ts';
+import { answersOf, submitAnalysis, startAnalysis, writeAnalysis } from './harness/pages/analysis-desk.ts';
 import { expect, test } from './harness/test.ts';
 
 const cohortName = 'From nothing to complete';

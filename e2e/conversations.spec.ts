@@ -2,13 +2,13 @@ import type { Page } from '@playwright/test';
 import { twoLeaders, twoLeadersCited } from '#content/katas/raft-election/words/testing/two-leaders.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { cohortName, makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { failedVerdict, verdictShowing } from './harness/data/failed-verdict.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { correct } from './harness/data/sources.ts';
-import { expect, test as base } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test as base } from './harness/test.ts';
 
 /** `account` learns in the cohort of `other`, whose page is `teacher`. `store` submits in an open, timed attempt. */
 const test = base.extend<{ cohort: string; teacher: Page; store(verdict: Verdict): Promise<string> }>({

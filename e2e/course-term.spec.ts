@@ -4,13 +4,13 @@ import Papa from 'papaparse';
 import writeExcelFile from 'write-excel-file/node';
 import { mutantsOf } from '#content/testing/mutants.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
+import { takeScreenshots } from './harness/browser/looks.ts';
 import { removeAccount } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { passCodingKatas, sentences } from './harness/data/completion.ts';
-import { takeScreenshots } from './harness/browser/looks.ts';
 import { correctElection } from './harness/data/sources.ts';
-import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 const [raft, payments] = ['raft-election', 'idempotent-payments'];
 const newcomer = 'ines@example.test';

@@ -1,7 +1,7 @@
-import { firstLines, newestOf } from './harness/data/attempts.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { expect, test } from './harness/test.ts';
+import { firstLines, newestOf } from './harness/data/attempts.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 test('a learner merges two diverged tabs, the history keeps both, and the other tab follows', async ({
   workbench,

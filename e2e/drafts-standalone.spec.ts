@@ -1,7 +1,9 @@
 import type { Page } from '@playwright/test';
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { byDepth } from '#contract/testing/depth.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
+import { returnedAnalysis } from './harness/data/returned-analysis.ts';
 import {
   answersOf,
   expectMarkable,
@@ -10,8 +12,6 @@ import {
   startAnalysis,
   writeAnalysis,
 } from './harness/pages/analysis-desk.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { returnedAnalysis } from './harness/data/returned-analysis.ts';
 import { expect, test } from './harness/test.ts';
 
 const incident = 'github-2018-10-21';

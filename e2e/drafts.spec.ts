@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
-import { signIn } from './harness/data/account.ts';
-import { firstLines, newestOf } from './harness/data/attempts.ts';
 import { holdLanguageService } from './harness/browser/language-service.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { expect, test } from './harness/test.ts';
+import { signIn } from './harness/data/account.ts';
+import { firstLines, newestOf } from './harness/data/attempts.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 // The next test kills the whole browser, and back-button.spec.ts finds a draft in another one.
 test('a draft survives a crash, on the server or else in the browser @full', async ({

@@ -1,8 +1,8 @@
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { expect, test } from './harness/test.ts';
 import { zoneAtNoon } from './harness/data/time.ts';
+import { expect, test } from './harness/test.ts';
 
 // `account` instructs, `other` learns.
 test.afterEach(({ database }) => removeCohorts(database));

@@ -1,5 +1,5 @@
-import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 test.use({ languageService: true });
 

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { mutantsOf } from '#content/testing/mutants.ts';
 import { isFull } from '#contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 const kata = 'election-on-etcd';
 const correct = readFileSync(new URL(`../content/katas/${kata}/solutions/polling.js`, import.meta.url), 'utf8');

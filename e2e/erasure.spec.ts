@@ -1,12 +1,12 @@
 /** Erasure, as the person and the operator see it. The database tests cover what it finds and what a restore does. */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeBackup } from '#prisma/backup/write.ts';
 import { addToLedger, ledgerIn } from '#domain/erasure/ledger.ts';
-import { signIn } from './harness/data/account.ts';
-import { bringUp } from './harness/installation/bring-up.ts';
-import { failedAnHourAgo, makeCohort, removeCohorts, written } from './harness/data/cohort.ts';
+import { writeBackup } from '#prisma/backup/write.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { signIn } from './harness/data/account.ts';
+import { failedAnHourAgo, makeCohort, removeCohorts, written } from './harness/data/cohort.ts';
+import { bringUp } from './harness/installation/bring-up.ts';
 import { expect, test } from './harness/test.ts';
 
 test.use({ operator: true });

@@ -1,16 +1,16 @@
 import type { Page } from '@playwright/test';
+import { findRule } from '#content/kata-files/read-rules.ts';
 import { paidTwice, paidTwiceCited } from '#content/katas/idempotent-payments/words/testing/paid-twice.ts';
 import { twoLeaders, twoLeadersCited } from '#content/katas/raft-election/words/testing/two-leaders.ts';
-import { findRule } from '#content/kata-files/read-rules.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { newestOf } from './harness/data/attempts.ts';
 import { brokenRule, failedVerdict, verdictShowing } from './harness/data/failed-verdict.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { correct, mutant } from './harness/data/sources.ts';
-import { expect, test } from './harness/test.ts';
 import { passMinutes, tellOf } from './harness/data/time.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 /**
  * `store` saves a submission with a verdict and returns its execution's URL. `address` is such a URL for the first

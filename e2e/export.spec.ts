@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { readSheet } from 'read-excel-file/node';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { makeCohort, removeCohorts, written } from './harness/data/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { makeCohort, removeCohorts, written } from './harness/data/cohort.ts';
 import { expect, test } from './harness/test.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));

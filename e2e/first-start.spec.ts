@@ -1,9 +1,9 @@
 import { isFull } from '#contract/testing/depth.ts';
-import { correct, mutant } from './harness/data/sources.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { correct, mutant } from './harness/data/sources.ts';
 import { started } from './harness/installation/npm-start.ts';
-import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 const sentence = 'correct horse battery staple';
 

@@ -3,8 +3,8 @@ import type { Page } from '@playwright/test';
 import { example } from '#content/front-door/example.ts';
 import { instructorEmail } from '#ops/commands/demo/names.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import { signIn } from './harness/data/account.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { signIn } from './harness/data/account.ts';
 import { expect, test } from './harness/test.ts';
 
 const fix = (page: Page) => page.getByRole('switch', { name: 'Fix this line' });

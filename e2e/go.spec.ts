@@ -1,8 +1,8 @@
 import { mutantOf } from '#content/testing/mutants.ts';
-import { readKataFile } from './harness/language-walk.ts';
 import { takeScreenshots } from './harness/browser/looks.ts';
-import { expect, test } from './harness/test.ts';
+import { readKataFile } from './harness/language-walk.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 const kata = 'logical-clocks';
 const correct = readKataFile(kata, 'solutions/structs-and-slices.go');

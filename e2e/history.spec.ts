@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { correct, mutant } from './harness/data/sources.ts';
 import { signIn } from './harness/data/account.ts';
-import { expect, test } from './harness/test.ts';
+import { correct, mutant } from './harness/data/sources.ts';
 import { moveToZone, zoneAtNoon } from './harness/data/time.ts';
+import { expect, test } from './harness/test.ts';
 
 const { source: broken, killedBy } = mutant('live-vector-in-stamps.ts');
 

@@ -2,10 +2,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { startProvider, type TestProvider } from '#server/sign-on/testing/provider.ts';
 import { isFull } from '#contract/testing/depth.ts';
 import { choosePort } from '#prisma/free-port.ts';
 import { allRows } from '#prisma/testing/tables.ts';
+import { startProvider, type TestProvider } from '#server/sign-on/testing/provider.ts';
 import { type MailServer, startMailServer } from '#worker/mail/testing/mail-server.ts';
 import { makeCohort } from './harness/data/cohort.ts';
 import { makeCertificate, startHttpsProxy } from './harness/installation/https.ts';

@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test';
 import { goodResolverAnalysis } from '#content/katas/outage-postmortem/samples/good-cloudflare-1111-2023-10-04.ts';
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
-import { answersOf, expectMarkable, submitAnalysis, writeAnalysis } from './harness/pages/analysis-desk.ts';
-import { argument, sentences } from './harness/data/completion.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { argument, sentences } from './harness/data/completion.ts';
 import { correct, correctElection, correctPayments } from './harness/data/sources.ts';
-import { expect, test } from './harness/test.ts';
+import { answersOf, expectMarkable, submitAnalysis, writeAnalysis } from './harness/pages/analysis-desk.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 /** Presses the page's one filled button, which must say `act`. */
 async function follow(page: Page, act: string, to: RegExp): Promise<void> {

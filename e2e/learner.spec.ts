@@ -1,7 +1,7 @@
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { makeAccount, removeAccount, signIn } from './harness/data/account.ts';
 import { breakVotes } from './harness/data/broken-vote.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));

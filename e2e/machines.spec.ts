@@ -6,11 +6,11 @@ import { hashInputs } from '#ops/build/input-hash.ts';
 import { actionSalt, site } from '#ops/build/products.ts';
 import { choosePort } from '#prisma/free-port.ts';
 import { removeAccount } from './harness/data/account.ts';
+import { correct } from './harness/data/sources.ts';
 import { runNpm } from './harness/installation/npm-command.ts';
 import { startPlainProxy } from './harness/installation/plain-proxy.ts';
-import { correct } from './harness/data/sources.ts';
-import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 const root = join(import.meta.dirname, '..');
 

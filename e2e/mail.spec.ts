@@ -1,9 +1,9 @@
 /** Mail, from a page through the mail worker to a real SMTP server, and back by its link. */
 import type { Page } from '@playwright/test';
 import { type MailServer, reply, startMailServer } from '#worker/mail/testing/mail-server.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { makeCohort, sentence, written } from './harness/data/cohort.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test as base } from './harness/test.ts';
 
 const test = base.extend<object, { mail: MailServer }>({

@@ -9,9 +9,9 @@ import { readSettings } from '#ops/server/settings.ts';
 import { createPrisma } from '#prisma/client.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { makeAccount } from './harness/data/account.ts';
 import { breakVotes } from './harness/data/broken-vote.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { openTerminal, type Terminal } from './harness/installation/terminal.ts';
 import { expect, test } from './harness/test.ts';
 

@@ -1,8 +1,8 @@
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
-import { signIn } from './harness/data/account.ts';
-import { answersOf, submitAnalysis, writeAnalysis } from './harness/pages/analysis-desk.ts';
-import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { signIn } from './harness/data/account.ts';
+import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
+import { answersOf, submitAnalysis, writeAnalysis } from './harness/pages/analysis-desk.ts';
 import { expect, test } from './harness/test.ts';
 
 const title = 'Checkout stalled for 47 minutes on 3 March';

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
-import { signIn } from './harness/data/account.ts';
-import { expectMarkable, savedOf } from './harness/pages/analysis-desk.ts';
-import { sentence } from './harness/data/cohort.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { signIn } from './harness/data/account.ts';
+import { sentence } from './harness/data/cohort.ts';
+import { expectMarkable, savedOf } from './harness/pages/analysis-desk.ts';
 import { expect, test } from './harness/test.ts';
 
 // review-drafts.spec.ts takes the same steps with an instructor’s marks, and analysis.spec.ts marks one’s own text.

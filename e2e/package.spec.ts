@@ -10,14 +10,14 @@ import { judgedKatas } from '#content/catalogue.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
 import { NoGo } from '#ops/build/find-go.ts';
 import { tryFindGo } from '#ops/build/try-go.ts';
+import { isLeftOut } from '#ops/checks/test-needs.ts';
 import { thisMachine } from '#ops/commands/live/servers/installed.ts';
 import { liveKatas } from '#ops/commands/live/servers/products.ts';
-import { isLeftOut } from '#ops/checks/test-needs.ts';
 import { choosePort } from '#prisma/free-port.ts';
-import { openOperatorFolder } from './harness/installation/operator-folder.ts';
 import { correct } from './harness/data/sources.ts';
-import { expect, test } from './harness/test.ts';
+import { openOperatorFolder } from './harness/installation/operator-folder.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 const root = join(import.meta.dirname, '..');
 const started = 'Ctrl-C stops everything.';

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { mutantOf } from '#content/testing/mutants.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 /** Submits a mutant, and opens its counterexample where the rule breaks. */
 async function stepThrough(page: Page, kata: string, mutant: string, name: string): Promise<Workbench> {

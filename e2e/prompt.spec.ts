@@ -2,8 +2,8 @@ import type { Locator, Page } from '@playwright/test';
 import { guidedRules } from '#content/kata-files/markers.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 const kata = 'raft-election';
 

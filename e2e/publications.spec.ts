@@ -1,9 +1,9 @@
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { byDepth } from '#contract/testing/depth.ts';
-import { submitAnalysis, quotationOf, savedOf, startAnalysis, writeAnalysis } from './harness/pages/analysis-desk.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { submitAnalysis, quotationOf, savedOf, startAnalysis, writeAnalysis } from './harness/pages/analysis-desk.ts';
 import { expect, test } from './harness/test.ts';
 
 const incident = 'github-2018-10-21';

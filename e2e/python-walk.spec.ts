@@ -1,14 +1,14 @@
 /** A learner's and an instructor's ways through the site, in Python. Other tests take each step in TypeScript. */
 import type { Page } from '@playwright/test';
 import { mutantOf } from '#content/testing/mutants.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { argument, meetAllButOnePass } from './harness/data/completion.ts';
-import { expectNoJavaScript, readKataFile, type Walk, walkEveryMode } from './harness/language-walk.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { correctElection } from './harness/data/sources.ts';
-import { expect, test } from './harness/test.ts';
+import { expectNoJavaScript, readKataFile, type Walk, walkEveryMode } from './harness/language-walk.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 const katas: Walk[] = [
   {

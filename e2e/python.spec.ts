@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { mutantOf } from '#content/testing/mutants.ts';
 import { isFull } from '#contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 const correct = readFileSync(
   join(import.meta.dirname, '../content/katas/raft-election/solutions/figure-two.py'),

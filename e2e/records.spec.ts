@@ -1,12 +1,12 @@
 import { mkdirSync } from 'node:fs';
 import { isFull } from '#contract/testing/depth.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { cohortName, makeCohort, removeCohorts, sentence } from './harness/data/cohort.ts';
 import { meetAllButOnePass } from './harness/data/completion.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { correct } from './harness/data/sources.ts';
-import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));
 

@@ -1,6 +1,6 @@
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { makeAccount, removeAccount, signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts, written } from './harness/data/cohort.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));

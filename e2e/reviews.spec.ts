@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { byDepth } from '#contract/testing/depth.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { makeAccount, removeAccount } from './harness/data/account.ts';
 import { cohortName, makeCohort, removeCohorts, sentence, written } from './harness/data/cohort.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 
 const second =

@@ -1,8 +1,8 @@
 import type { BrowserContext, Page } from '@playwright/test';
 import type { PrismaClient } from '#prisma/generated/client.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { removeAccount } from './harness/data/account.ts';
 import { cohortName, makeCohort, removeCohorts } from './harness/data/cohort.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 
 // `signedIn` is the instructor. `other` has an account but no cohort.

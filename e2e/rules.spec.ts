@@ -1,7 +1,7 @@
 import type { Violation } from '#contract/verdict/verdict.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { failedVerdict } from './harness/data/failed-verdict.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));

@@ -1,9 +1,9 @@
 /** Which of the workbench's runs play in the browser, and which go to the server. */
-import type { RunReport } from '#contract/verdict/run-report.ts';
 import { byDepth, isFull } from '#contract/testing/depth.ts';
+import type { RunReport } from '#contract/verdict/run-report.ts';
 import { correct, inLocalEvent } from './harness/data/sources.ts';
-import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 /** Runs the editor's text, and returns where that happened. */
 async function placeOfRun(workbench: Workbench, kind: RunReport['kind']): Promise<string> {

@@ -1,5 +1,5 @@
-import { correct, inLocalEvent } from './harness/data/sources.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { correct, inLocalEvent } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
 
 test('Run shows fifty events and their concurrent pairs, repeatedly, and submits nothing', async ({

@@ -1,16 +1,16 @@
 /** The browser plays a program exactly as the server does. */
 import type { JSHandle } from '@playwright/test';
-import type { InPage } from '#ui/runner/testing/in-page.ts';
 import { judgedKatas } from '#content/catalogue.ts';
-import { playLevel } from '#content/levels/play.ts';
 import { levelSets } from '#content/level-sets.ts';
+import { playLevel } from '#content/levels/play.ts';
 import { wrongProgram } from '#content/levels/texts.ts';
 import type { Program } from '#content/testing/solutions.ts';
-import type { RunReport } from '#contract/verdict/run-report.ts';
 import type { Game } from '#contract/game/steering.ts';
 import { sample } from '#contract/testing/depth.ts';
+import type { RunReport } from '#contract/verdict/run-report.ts';
 import { corners, oddPrograms, rejections, uncertain, usualPrograms } from '#grader/browser/testing/programs.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
+import type { InPage } from '#ui/runner/testing/in-page.ts';
 import { runnerIn } from './harness/pages/runner.ts';
 import { expect, test } from './harness/test.ts';
 

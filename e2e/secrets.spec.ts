@@ -5,11 +5,11 @@ import { catalogue } from '#content/catalogue.ts';
 import { canaries, findLeaks } from '#ops/checks/bundle-secrets.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { signIn, type TestAccount } from './harness/data/account.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { signIn, type TestAccount } from './harness/data/account.ts';
 import { correct } from './harness/data/sources.ts';
-import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 // The language service gets the contract, too.
 test.use({ languageService: true });

@@ -1,12 +1,12 @@
 import { expect, type Page } from '@playwright/test';
-import { type Member, startProvider } from '#server/sign-on/testing/provider.ts';
 import { decodeText } from '#contract/text/codec.ts';
-import { someAttempt } from '#prisma/testing/attempt.ts';
 import { makePasswordLink } from '#domain/account/password-link.ts';
-import { makeCohort } from './harness/data/cohort.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { type Member, startProvider } from '#server/sign-on/testing/provider.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { follow, press, signInThere, testWithProvider, whoIsIn } from './harness/sign-on.ts';
+import { makeCohort } from './harness/data/cohort.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { follow, press, signInThere, testWithProvider, whoIsIn } from './harness/sign-on.ts';
 
 /** `member` is linked to `account`. */
 const test = testWithProvider({ SIGN_ON_DOMAINS: 'example.test' }).extend<{ member: Member }>({

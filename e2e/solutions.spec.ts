@@ -1,8 +1,8 @@
-import { newestOf } from './harness/data/attempts.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { newestOf } from './harness/data/attempts.ts';
 import { correct, mutant } from './harness/data/sources.ts';
-import { expect, test } from './harness/test.ts';
 import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 const path = '/katas/logical-clocks/passed';
 /** From a solution that the learner in this test does not submit, and from its sentence. */

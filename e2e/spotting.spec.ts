@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
+import { conceptIds } from '#content/concepts/concept.ts';
 import { introduction } from '#content/spotting/introduction.ts';
 import { newPerDay } from '#content/spotting/next-stories.ts';
 import { findStory } from '#content/spotting/stories/stories.ts';
-import { conceptIds } from '#content/concepts/concept.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 

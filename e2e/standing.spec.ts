@@ -1,8 +1,8 @@
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import type { TestAccount } from './harness/data/account.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import type { TestAccount } from './harness/data/account.ts';
 import { expect, test } from './harness/test.ts';
 
 const kata = 'logical-clocks';

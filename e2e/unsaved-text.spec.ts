@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { someAttempt } from '#prisma/testing/attempt.ts';
+import { takeScreenshots } from './harness/browser/looks.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { brokenRule, failedVerdict } from './harness/data/failed-verdict.ts';
-import { takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));

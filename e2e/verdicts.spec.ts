@@ -4,8 +4,8 @@ import { findRule } from '#content/kata-files/read-rules.ts';
 import { isFull, sample } from '#contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { atLoad, correct, inLocalEvent, mutant } from './harness/data/sources.ts';
-import { expect, test } from './harness/test.ts';
 import type { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
 
 const exhausted = {
   'an endless loop while it is loaded ran too long': {

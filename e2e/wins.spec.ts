@@ -1,9 +1,9 @@
 import { levelSets } from '#content/level-sets.ts';
 import { waysToWin } from '#ops/commands/demo/wins.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { passCodingKatas } from './harness/data/completion.ts';
-import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 
 const set = levelSets[0]!;

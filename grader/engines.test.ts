@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
 import { type Language, languages } from '#contract/language/languages.ts';
-import { sharedParser } from './sandbox/javascript/parser.ts';
 import { createEngines } from './engines.ts';
+import { sharedParser } from './sandbox/javascript/parser.ts';
 import { defaultLimits } from './sandbox/limits.ts';
 import { toyKata } from './sandbox/testing/toy.ts';
 

@@ -1,14 +1,14 @@
 /** The engines, and which one takes a language. */
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
-import { languageTraits, type EngineChoice, type Language } from '#contract/language/languages.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
+import { languageTraits, type EngineChoice, type Language } from '#contract/language/languages.ts';
 import type { Engine, Rejection } from './sandbox/engine.ts';
 import { createGoEngine } from './sandbox/go/engine.ts';
+import { isToolchainBuilt } from './sandbox/go/toolchain/index.ts';
 import { createJavaScriptEngine } from './sandbox/javascript/engine.ts';
 import type { Parser } from './sandbox/javascript/parser.ts';
 import type { Limits } from './sandbox/limits.ts';
 import { createPythonEngine } from './sandbox/python/engine.ts';
-import { isToolchainBuilt } from './sandbox/go/toolchain/index.ts';
 
 /** `lanes` is how many jobs may run at once. */
 export function createEngines(

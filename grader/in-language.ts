@@ -2,8 +2,6 @@
  * Rewords the judge's sentences in a result for the submission's language. The judge does this once, so pages, exports
  * and the terminal agree. Ids, schedules and events stay as they are, and so does everything that the learner wrote.
  */
-import type { RunReport } from '#contract/verdict/run-report.ts';
-import type { Counterexample, Verdict, Violation } from '#contract/verdict/verdict.ts';
 import {
   quoted,
   reworded,
@@ -13,6 +11,8 @@ import {
   type Vocabulary,
   type Wording,
 } from '#contract/language/vocabulary.ts';
+import type { RunReport } from '#contract/verdict/run-report.ts';
+import type { Counterexample, Verdict, Violation } from '#contract/verdict/verdict.ts';
 
 export function inLanguage<Result extends Verdict | RunReport>(result: Result, wording: Wording | undefined): Result {
   if (!wording) return result;

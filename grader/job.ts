@@ -6,22 +6,22 @@
  */
 import { createHash, createHmac, randomUUID } from 'node:crypto';
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
-import type { Language } from '#contract/language/languages.ts';
-import { CannotReplay } from '#contract/verdict/replay.ts';
 import type { RunRequest } from '#contract/judge/request.ts';
-import { runReportSchema, type RunReport } from '#contract/verdict/run-report.ts';
 import type { StaticRule } from '#contract/judge/static-checks.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { printable, wellFormedJson } from '#contract/text/sanitise.ts';
+import { CannotReplay } from '#contract/verdict/replay.ts';
+import { runReportSchema, type RunReport } from '#contract/verdict/run-report.ts';
 import { verdictSchema, type Verdict } from '#contract/verdict/verdict.ts';
 import { bundleJudge, type JudgeScript } from './sandbox/bundle.ts';
 import type { Job } from './sandbox/child-protocol.ts';
 import { endingOf, type Ending, type Provenance } from './sandbox/endings.ts';
+import type { Engine } from './sandbox/engine.ts';
 import type { Limits } from './sandbox/limits.ts';
 import type { Broken } from './sandbox/outcome.ts';
-import type { Engine } from './sandbox/engine.ts';
 import type { Pool } from './sandbox/processes/pool.ts';
-import type { SuiteDescription } from './sandbox/realm-protocol.ts';
 import type { OnProgress } from './sandbox/processes/sandbox-process.ts';
+import type { SuiteDescription } from './sandbox/realm-protocol.ts';
 import type { StaticChecker } from './sandbox/static-checks/static-checker.ts';
 import { asReplay, withStaticFindings, withStaticRules } from './sandbox/static-checks/static-findings.ts';
 

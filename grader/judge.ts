@@ -3,18 +3,18 @@
  * submission does. It combines admission, the hidden suite and the sandbox, and knows nothing of databases, queues or
  * pages. This file sets the parts up, and job.ts takes each request through them.
  */
-import { type Inspection, inspectionSchema } from '#contract/language/inspection.ts';
 import { type JudgedKata, narrowedTo } from '#contract/judge/judged-kata.ts';
 import type { GradeRequest, RunRequest } from '#contract/judge/request.ts';
+import { type Inspection, inspectionSchema } from '#contract/language/inspection.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import { createEngines } from './engines.ts';
+import { inLanguage } from './in-language.ts';
 import { asReport, asVerdict, carryOut, type JobContext } from './job.ts';
 import { bundleJudge, hashModule, stopBundling } from './sandbox/bundle.ts';
-import { inLanguage } from './in-language.ts';
-import { createEngines } from './engines.ts';
+import { createParser, type Parser } from './sandbox/javascript/parser.ts';
 import { defaultLimits, type Limits } from './sandbox/limits.ts';
 import { memoise } from './sandbox/memoise.ts';
-import { createParser, type Parser } from './sandbox/javascript/parser.ts';
 import { createPool } from './sandbox/processes/pool.ts';
 import type { OnProgress, SandboxProcess } from './sandbox/processes/sandbox-process.ts';
 import { createStaticChecker, type StaticChecker } from './sandbox/static-checks/static-checker.ts';

@@ -4,8 +4,8 @@ import { afterAll, describe, expect, test } from 'vitest';
 import type { GradeRequest } from '#contract/judge/request.ts';
 import { violationsOf } from '#contract/verdict/verdict.ts';
 import { createJudge } from './judge.ts';
-import { toyKata, toySolution } from './sandbox/testing/toy.ts';
 import { judge as realJudge } from './sandbox/testing/shared-judge.ts';
+import { toyKata, toySolution } from './sandbox/testing/toy.ts';
 
 const checkedKata = {
   ...toyKata,

@@ -1,7 +1,7 @@
 /** Checks the line or function that a verdict blames for a broken rule, using mutants whose faulty line is certain. */
 import { describe, expect, test } from 'vitest';
-import { byDepth } from '#contract/testing/depth.ts';
 import { mutantOf } from '#content/testing/mutants.ts';
+import { byDepth } from '#contract/testing/depth.ts';
 import { judge } from './sandbox/testing/shared-judge.ts';
 
 /** The text of the line that the verdict blames for the mutant's rule, and the function. */

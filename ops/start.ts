@@ -8,14 +8,14 @@
  */
 import { commandLine } from '#contract/command/command-line.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
-import { requireReachable, startInstallation } from './server/installation/installation.ts';
 import { ensurePython } from './build/build-python.ts';
-import { renewAddedGo } from './server/installation/added-go.ts';
 import { ensure, ensureGenerated, site } from './build/products.ts';
-import { proxyWarning, readSettings, settingWarnings } from './server/settings.ts';
-import { siteFirst } from './server/installation/site-first.ts';
-import { stopSignal, untilAborted } from './server/stop-signal.ts';
+import { renewAddedGo } from './server/installation/added-go.ts';
+import { requireReachable, startInstallation } from './server/installation/installation.ts';
 import { createSetUpLink } from './server/installation/set-up-link.ts';
+import { siteFirst } from './server/installation/site-first.ts';
+import { proxyWarning, readSettings, settingWarnings } from './server/settings.ts';
+import { stopSignal, untilAborted } from './server/stop-signal.ts';
 
 const log = (line: string): void => console.log(line);
 

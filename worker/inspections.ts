@@ -3,9 +3,9 @@
  * idle, and takes no slot, so no submission or run ever waits for it.
  */
 import { findKata } from '#content/catalogue.ts';
+import { pagesChannel, type PieceOfNews } from '#contract/job/queue.ts';
 import { inspectionSchema } from '#contract/language/inspection.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
-import { pagesChannel, type PieceOfNews } from '#contract/job/queue.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { billed, type Judge } from '#grader/judge.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';

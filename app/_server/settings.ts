@@ -2,8 +2,8 @@
  * The settings that the site reads at request time. The launcher validates them (ops/server/settings.ts) and passes
  * them down.
  */
-import { siteStartVariable } from '#contract/site/site-process.ts';
 import { readSignOnSettings, type SignOnSettings } from '#contract/installation/sign-on-settings.ts';
+import { siteStartVariable } from '#contract/site/site-process.ts';
 
 /** Sign-up is open unless SIGN_UP is `closed`. */
 export const signUpSetting = (): 'open' | 'closed' => (process.env['SIGN_UP'] === 'closed' ? 'closed' : 'open');

@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { katasDrilling } from '../catalogue.ts';
 import { keyOf } from '../katas/outage-postmortem/keys/keys.ts';
 import { conceptId, conceptIds, isConceptId } from './concept.ts';
 import { conceptOf, concepts } from './concepts.ts';
-import { katasDrilling } from '../catalogue.ts';
 
 const words = (text: string) => text.trim().split(/\s+/).length;
 const sentences = (text: string) => [...new Intl.Segmenter('en', { granularity: 'sentence' }).segment(text)].length;

@@ -1,10 +1,10 @@
 /** Measures a learner's work against their cohort's syllabus. The cohort's page and the learner's share it. Pure. */
 import { catalogue } from '../catalogue.ts';
-import { isOwed } from '../standing/next-best-step.ts';
 import { passesThatCount } from '../standing/evidence.ts';
+import { isOwed } from '../standing/next-best-step.ts';
 import { standingOn } from '../standing/standard.ts';
-import type { WorkItem } from '../standing/work.ts';
 import type { RequirementStanding } from '../standing/standing.ts';
+import type { WorkItem } from '../standing/work.ts';
 import type { TryInLanguage } from '../trouble/rule-language.ts';
 import { isSetAside, stuckOn, type OpenAttempt, type Stuck } from '../trouble/stuck.ts';
 import { inCourse, type Course } from './course.ts';

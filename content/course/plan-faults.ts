@@ -1,6 +1,6 @@
 /** Why a plan cannot be saved. Pure: the form shows a fault at once, and the server refuses with the same words. */
-import type { Kata } from '../kata-definition/kata.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
+import type { Kata } from '../kata-definition/kata.ts';
 import type { KataDates, KataTerms, Plan } from './plan.ts';
 
 export type PlannedKata = Pick<Kata, 'slug' | 'title' | 'languages' | 'variantOf'>;

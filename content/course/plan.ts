@@ -2,9 +2,9 @@
  * A cohort's plan: its course as the instructors' form edits it, with the katas that it leaves out. Pure, and shared
  * with the browser, so it must not import server code.
  */
-import { usualTerms } from './course.ts';
-import type { Kata } from '../kata-definition/kata.ts';
 import { languages, type Language } from '#contract/language/languages.ts';
+import type { Kata } from '../kata-definition/kata.ts';
+import { usualTerms } from './course.ts';
 
 export const dateRoles = ['opens', 'due'] as const;
 

@@ -3,11 +3,11 @@
  * makes nobody late: a returned text keeps the date of its first version, even if another analysis replaces it. Pure.
  */
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
+import type { KataRequirement } from '../kata-definition/requirement.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
 import { analysesOf, attemptsOf, explanationsOf, isWhole } from '../standing/evidence.ts';
-import type { KataRequirement } from '../kata-definition/requirement.ts';
-import type { WorkItem, WritingItem } from '../standing/work.ts';
 import type { AttemptEvidence, Evidence } from '../standing/standing.ts';
+import type { WorkItem, WritingItem } from '../standing/work.ts';
 
 export type Submitted =
   /** `in-review`: a review could make it `met`. `returned`: the learner must revise a text first. In ms since 1970. */

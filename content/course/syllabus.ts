@@ -1,8 +1,8 @@
 /** Turns a cohort's course into the requirements that its pages measure. Pure. */
 import { findKata, variants } from '../catalogue.ts';
-import { requiredKatas } from '../standing/required-katas.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import type { Requirement } from '../kata-definition/requirement.ts';
+import { requiredKatas } from '../standing/required-katas.ts';
 import { standard } from '../standing/standard.ts';
 import { hasPoints, type Course, type SetKata } from './course.ts';
 

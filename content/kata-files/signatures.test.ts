@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fileNameIn, type Language } from '#contract/language/languages.ts';
 import { judgedKatas as katas } from '../catalogue.ts';
-import { readKataTexts } from './read-kata.ts';
-import { readTable } from './read-vocabulary.ts';
 import { type EngineKind, engineOf, isFurtherLanguage } from '../testing/solutions.ts';
 import { typeProblems } from '../testing/type-problems.ts';
+import { readKataTexts } from './read-kata.ts';
+import { readTable } from './read-vocabulary.ts';
 
 /** Each match's first group that is set is an exported name. */
 const exportIn: Record<EngineKind, RegExp> = {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { offeredIn } from '#contract/game/steering.ts';
 import { playableLevelSchema } from '#contract/game/level.ts';
+import { offeredIn } from '#contract/game/steering.ts';
+import { levelSets } from '../level-sets.ts';
 import { solutionsOf } from '../testing/solutions.ts';
 import { levelCounts } from './counts.ts';
 import { playLevel } from './play.ts';
-import { levelSets } from '../level-sets.ts';
 import { playerOf, positionIn } from './testing/games.ts';
 import { lessonOf, playableLevelOf } from './texts.ts';
 

@@ -1,7 +1,7 @@
 /** Plays a level on the server. Its program is ours and only the moves are the player's, so it needs no sandbox. */
 import { compileFunction } from 'node:vm';
-import type { Program } from '#contract/judge/judge-session.ts';
 import type { Steered } from '#contract/game/steering.ts';
+import type { Program } from '#contract/judge/judge-session.ts';
 import { steered } from '#grader/kit/world/steering.ts';
 import type { Level, LevelSet } from './level.ts';
 import { wrongProgram } from './texts.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { countSentences, countWords, visible } from './prose.ts';
 import { sentenceCases } from '../testing/sentence-cases.ts';
+import { countSentences, countWords, visible } from './prose.ts';
 
 it.each([
   ['', 0],

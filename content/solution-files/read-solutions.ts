@@ -5,8 +5,8 @@
 import { readFile } from 'node:fs/promises';
 import { join, parse } from 'node:path';
 import { z } from 'zod';
-import type { Kata } from '../kata-definition/kata.ts';
 import { type Language, languageOfFile, languageTraits } from '#contract/language/languages.ts';
+import type { Kata } from '../kata-definition/kata.ts';
 
 /** A kata's solutions.json. Solutions that only test the suite's fairness are left out of it. */
 const listSchema = z.array(

@@ -1,6 +1,6 @@
 /** Computes spotting accuracy per concept from a learner's answers. */
-import type { ConceptAccuracy } from '../concepts/spotting-results.ts';
 import { conceptIds, type ConceptId } from '../concepts/concept.ts';
+import type { ConceptAccuracy } from '../concepts/spotting-results.ts';
 import { findStory } from './stories/stories.ts';
 
 /** The parts of an answer that accuracy needs. */

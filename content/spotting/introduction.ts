@@ -4,8 +4,8 @@
  */
 import { encodeText } from '#contract/text/codec.ts';
 import type { ConceptId } from '../concepts/concept.ts';
-import type { SpottingStory } from './stories/story.ts';
 import { stories } from './stories/stories.ts';
+import type { SpottingStory } from './stories/story.ts';
 
 /** The minimum number of stories between two that show the same concept, while others remain. */
 const apartMin = 6;

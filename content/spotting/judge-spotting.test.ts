@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { conceptIds } from '../concepts/concept.ts';
 import { judgeSpotting } from './judge-spotting.ts';
-import type { SpottingStory } from './stories/story.ts';
 import { stories } from './stories/stories.ts';
+import type { SpottingStory } from './stories/story.ts';
 
 const one: SpottingStory = {
   id: 'one',

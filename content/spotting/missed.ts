@@ -1,6 +1,6 @@
 /** Finds the concepts that a group misses in the drill, from all its answers. */
-import type { MissedConcept } from '../concepts/spotting-results.ts';
 import { conceptIds, isConceptId, type ConceptId } from '../concepts/concept.ts';
+import type { MissedConcept } from '../concepts/spotting-results.ts';
 import { findStory } from './stories/stories.ts';
 
 /** One answer to one story, with how often it was given and by which learners. */

@@ -2,8 +2,8 @@
  * What a cohort counts. A learner's own standing counts their self-assessments too, but a cohort counts an analysis or
  * an explanation only once an instructor has accepted it. Pure.
  */
-import type { ReviewState, WorkItem, WritingItem } from './work.ts';
 import type { Standing } from './standing.ts';
+import type { ReviewState, WorkItem, WritingItem } from './work.ts';
 
 /** An argument counts without a review, so a self-assessment of one gives an instructor nothing to confirm. */
 export const needsInstructor = (kind: WritingItem['kind']): boolean => kind !== 'argument';

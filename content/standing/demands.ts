@@ -1,10 +1,10 @@
 /** Measures a learner's work against each kind of demand that a requirement can make. Pure. */
 import type { Kata } from '../kata-definition/kata.ts';
+import type { Requirement } from '../kata-definition/requirement.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
 import { analysesOf, attemptsOf, attemptsWithArgument, explanationsOf, isWhole } from './evidence.ts';
-import type { Requirement } from '../kata-definition/requirement.ts';
-import type { WorkItem } from './work.ts';
 import { awaited, type Evidence, type RequirementStanding } from './standing.ts';
+import type { WorkItem } from './work.ts';
 
 interface Progress extends Pick<RequirementStanding, 'have' | 'need' | 'evidence'> {
   /** Tells the learner what is left. Call it only if `have` is less than `need`. */

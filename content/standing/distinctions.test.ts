@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { distinctionsOf, secondWayFor } from './distinctions.ts';
-import type { Kata } from '../kata-definition/kata.ts';
-import { staleClaimRecovered } from '../families/payments/suite/rules/takeovers.ts';
-import { partitionMajorityElects } from '../katas/raft-election/suite/rules/live.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
-import type { AttemptItem, WorkItem } from './work.ts';
+import { staleClaimRecovered } from '../families/payments/suite/rules/takeovers.ts';
+import type { Kata } from '../kata-definition/kata.ts';
+import { partitionMajorityElects } from '../katas/raft-election/suite/rules/live.ts';
 import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/work-items.ts';
+import { distinctionsOf, secondWayFor } from './distinctions.ts';
+import type { AttemptItem, WorkItem } from './work.ts';
 
 const distinction = (id: string, ...work: WorkItem[]) => distinctionsOf(work, allOpen).find((one) => one.id === id)!;
 const pass = (kata: string, more: Parameters<typeof submission>[1] = {}) => submission(attempt(kata, 'timed'), more);

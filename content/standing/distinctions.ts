@@ -1,10 +1,10 @@
 /** Distinctions go beyond the standard, under the same rule: only whole passes within a time limit count. Pure. */
 import { type Language, languageTraits } from '#contract/language/languages.ts';
-import { analysesOf, attemptsOf, passesThatCount } from './evidence.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { kataFamily, variantsOf } from '../kata-definition/variants.ts';
-import type { WorkItem, SubmissionItem } from './work.ts';
+import { analysesOf, attemptsOf, passesThatCount } from './evidence.ts';
 import type { Distinction } from './standing.ts';
+import type { WorkItem, SubmissionItem } from './work.ts';
 
 /** Fluent comes first, if it is on offer, then each open kata's own distinctions. */
 export function distinctionsOf(work: readonly WorkItem[], katas: readonly Kata[]): Distinction[] {

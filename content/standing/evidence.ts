@@ -3,7 +3,6 @@
  */
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
-import type { AttemptItem, WorkItem, SubmissionItem, WritingItem } from './work.ts';
 import {
   countingOf,
   type AnalysisEvidence,
@@ -13,6 +12,7 @@ import {
   type ExplanationEvidence,
   type WhyNot,
 } from './standing.ts';
+import type { AttemptItem, WorkItem, SubmissionItem, WritingItem } from './work.ts';
 
 const counts: Counting = { kind: 'counts' };
 const not = (why: WhyNot): Counting => ({ kind: 'does-not-count', why });

@@ -1,7 +1,4 @@
 import { expect, it } from 'vitest';
-import { nextSteps } from './next-best-step.ts';
-import { requirementsOf, standingOf } from './standard.ts';
-import type { WorkItem } from './work.ts';
 import {
   accepted,
   allOpen,
@@ -13,6 +10,9 @@ import {
   selfAssessed,
   submission,
 } from '../testing/work-items.ts';
+import { nextSteps } from './next-best-step.ts';
+import { requirementsOf, standingOf } from './standard.ts';
+import type { WorkItem } from './work.ts';
 
 const next = (...work: WorkItem[]) => standingOf(work, allOpen).next;
 const pass = (kata: string, mode: 'timed' | 'from-memory' = 'timed') => submission(attempt(kata, mode));

@@ -4,8 +4,8 @@ import { findExplanationTask } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { countInWords } from './count-in-words.ts';
 import { isGivenUp } from './evidence.ts';
-import type { WritingItem } from './work.ts';
 import { awaitsWriter, type NextBestStep, type RequirementStanding } from './standing.ts';
+import type { WritingItem } from './work.ts';
 
 /** A step, and the requirement that it belongs to. */
 export interface RequirementStep {

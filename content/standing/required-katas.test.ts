@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { catalogue, findExplanationTask, findKata } from '../catalogue.ts';
-import { requiredKatas } from './required-katas.ts';
 import type { Kata } from '../kata-definition/kata.ts';
-import { standard, standingOf } from './standard.ts';
 import { accepted, analysis, argument, attempt, explanation, submission } from '../testing/work-items.ts';
+import { requiredKatas } from './required-katas.ts';
+import { standard, standingOf } from './standard.ts';
 
 const payments = attempt('idempotent-payments', 'timed');
 const completed = [

@@ -1,8 +1,6 @@
 /** Tests the completion standard as docs/learning.md states it. Each sentence heads the cases that check it. */
 import { describe, expect, it } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
-import { standard, standingOf } from './standard.ts';
-import type { WorkItem } from './work.ts';
 import {
   accepted,
   afterDeadline,
@@ -17,6 +15,8 @@ import {
   submission,
   waiting,
 } from '../testing/work-items.ts';
+import { standard, standingOf } from './standard.ts';
+import type { WorkItem } from './work.ts';
 
 const [clocks, raft, payments, postmortem] = [
   'logical-clocks',

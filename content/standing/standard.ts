@@ -1,13 +1,13 @@
 /** The completion standard, assembled from the required katas, and a learner's standing against it. Pure. */
 import { catalogue } from '../catalogue.ts';
-import { requiredKatas } from './required-katas.ts';
 import type { Kata } from '../kata-definition/kata.ts';
+import type { Requirement } from '../kata-definition/requirement.ts';
 import { progressTowards } from './demands.ts';
 import { distinctionsOf } from './distinctions.ts';
 import { nextBestStep } from './next-best-step.ts';
-import type { Requirement } from '../kata-definition/requirement.ts';
-import type { WorkItem } from './work.ts';
+import { requiredKatas } from './required-katas.ts';
 import type { RequirementStanding, Standing } from './standing.ts';
+import type { WorkItem } from './work.ts';
 
 /** The only requirement that belongs to no single kata. */
 const everyExplanation: Requirement = {

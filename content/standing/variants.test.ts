@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { modes } from '#contract/attempt/attempt.ts';
 import { randomOf } from '#grader/sim/random.ts';
-import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/work-items.ts';
 import { isVariant } from '../kata-definition/variants.ts';
+import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/work-items.ts';
 import { analysesOf, attemptsOf, isWhole } from './evidence.ts';
 import { requiredKatas } from './required-katas.ts';
 import { standingOf } from './standard.ts';

@@ -6,15 +6,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findRule } from '../kata-files/read-rules.ts';
-import { readSolutions } from '../solution-files/read-solutions.ts';
 import { fileNameIn } from '#contract/language/languages.ts';
 import { isFull } from '#contract/testing/depth.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { catalogue } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
-import { countSentences } from '../prose/prose.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
+import { findRule } from '../kata-files/read-rules.ts';
+import { countSentences } from '../prose/prose.ts';
+import { readSolutions } from '../solution-files/read-solutions.ts';
 import { expectationsFor, type ExpectTypical, timeout } from './expectations.ts';
 import { testLanguageOf } from './language-contract.ts';
 import { mutantsOf, sampleOf } from './mutants.ts';

@@ -1,9 +1,9 @@
 /** Prints as JSON what the product says about one kata. The recipe test runs this in its copy of the repository. */
 import { rubricOf } from '#domain/writing/rubric-of.ts';
-import { conceptIds } from '../concepts/concept.ts';
 import { katasDrilling, findExplanationTask } from '../catalogue.ts';
-import { standingOf } from '../standing/standard.ts';
+import { conceptIds } from '../concepts/concept.ts';
 import { wordsOfKata } from '../find-words.ts';
+import { standingOf } from '../standing/standard.ts';
 import { attempt, submission } from './work-items.ts';
 
 const kata = process.argv[2]!;

@@ -1,16 +1,16 @@
 /** What the content contract expects the real judge to say about a kata's starters, solutions and mutants. */
 import { afterAll, expect } from 'vitest';
 import type { Language } from '#contract/language/languages.ts';
-import { isUnfinished } from '#contract/verdict/stages.ts';
 import { byDepth, isFull } from '#contract/testing/depth.ts';
+import { isUnfinished } from '#contract/verdict/stages.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { createJudge } from '#grader/judge.ts';
 import { complaints, judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { readShortestKnown, timesTheShortest } from '#ops/benchmarks/judge/shortest-known.ts';
+import type { Kata } from '../kata-definition/kata.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
 import { suiteFiles } from '../kata-files/suite-files.ts';
-import type { Kata } from '../kata-definition/kata.ts';
 import { javaScriptIn } from './javascript-words.ts';
 import { killsEarly } from './kills-early.ts';
 import { troubleSeeing, troubleSeeingSample } from './legible.ts';

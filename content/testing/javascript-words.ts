@@ -2,13 +2,13 @@
  * Finds JavaScript's words in what another language's learner would read. JavaScript's verdicts serve too, reworded as
  * if they were that language's: their mutants reach far more sentences, and are judged anyway.
  */
+import { quoted, type Wording } from '#contract/language/vocabulary.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
+import { inLanguage } from '#grader/in-language.ts';
 import type { Cited } from '#ui/execution/story/scene.ts';
 import { stateReaderOf } from '#ui/execution/story/state.ts';
 import { tellingOf } from '#ui/execution/story/telling.ts';
-import type { Trace } from '#contract/verdict/trace.ts';
-import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
-import { quoted, type Wording } from '#contract/language/vocabulary.ts';
-import { inLanguage } from '#grader/in-language.ts';
 import { ofKata, wordsOf } from '../find-words.ts';
 
 /** Names in camelCase, error codes, JavaScript's own words, and what half a replaced phrase leaves behind. */

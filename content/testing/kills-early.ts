@@ -2,11 +2,11 @@
  * The cheap way to kill a mutant: play its suite in this process, and stop as soon as the named rule breaks. Most of a
  * verdict's time goes into what follows, which is searching for further rules and shrinking their counterexamples.
  */
-import type { JudgedKata } from '#contract/judge/judged-kata.ts';
 import type { Suite } from '#contract/judge/judge-session.ts';
+import type { JudgedKata } from '#contract/judge/judged-kata.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
-import type { Mutant } from './mutants.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
+import type { Mutant } from './mutants.ts';
 
 /**
  * Whether the mutant breaks its rule in the first schedules that the judge would play with this seed. If not, only the

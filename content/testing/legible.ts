@@ -2,11 +2,11 @@
  * Checks that a counterexample's diagram is legible: on a phone beside its verdict and in the viewer, and on a wide
  * screen in both directions.
  */
+import type { Trace } from '#contract/verdict/trace.ts';
+import type { Violation } from '#contract/verdict/verdict.ts';
 import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
 import { silentCauses, troubleReading } from '#ui/execution/diagram/testing/legibility.ts';
 import { upToTheBreak } from '#ui/execution/story/trim.ts';
-import type { Trace } from '#contract/verdict/trace.ts';
-import type { Violation } from '#contract/verdict/verdict.ts';
 import { type KataTrace, ofKata, wordsOf } from '../find-words.ts';
 
 const places = [

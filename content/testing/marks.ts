@@ -2,10 +2,10 @@
  * Reads a violation's sentence as a learner does, and checks each numbered mark: its event must have the time that the
  * words before it name, and involve the node that they are about. It knows the sentences' grammar, not the rules.
  */
-import { citedParts, type Citing } from '#ui/execution/story/citations.ts';
-import { upToTheBreak } from '#ui/execution/story/trim.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
+import { citedParts, type Citing } from '#ui/execution/story/citations.ts';
+import { upToTheBreak } from '#ui/execution/story/trim.ts';
 import { ofKata } from '../find-words.ts';
 
 /** Lists the wrong marks, in the whole counterexample and in what pages show of it. `kata` is the slug. */

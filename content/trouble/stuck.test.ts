@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { stuckOn, type KataWork, type LearnerWork, type Stuck, type Try } from './stuck.ts';
 import { exportedStuckWords, stuckRules, stuckWords } from './stuck-words.ts';
+import { stuckOn, type KataWork, type LearnerWork, type Stuck, type Try } from './stuck.ts';
 
 const now = new Date('2026-03-10T12:00:00Z');
 const ago = (minutes: number): Date => new Date(now.getTime() - minutes * 60_000);

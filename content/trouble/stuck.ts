@@ -2,8 +2,8 @@
  * Decides from a learner's work whether they need an instructor, and why. Pure. Every threshold is defined here, and
  * the pages show them.
  */
-import { findKata } from '../catalogue.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import { findKata } from '../catalogue.ts';
 import type { Progress } from './progress.ts';
 
 const minuteMs = 60_000;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { stateReaderOf } from '#ui/execution/story/state.ts';
 import { tellingOf } from '#ui/execution/story/telling.ts';
-import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { wordsOf } from '../find-words.ts';
 
 const message = { id: 0, from: 0, to: 1, body: [2, 0] };

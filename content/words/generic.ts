@@ -4,8 +4,8 @@ import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { fieldTable, cellOf, fieldsOf, isContradicted } from './field-table.ts';
 import type { Words } from './kata-words.ts';
 import { absence, lanesOf, type LaneState, laneStatesOf } from './lanes.ts';
-import type { Names, Scene } from './scene.ts';
 import { capitalised, inLine } from './reading.ts';
+import type { Names, Scene } from './scene.ts';
 import type { PartsReader, StateCell } from './tables.ts';
 import type { KataTelling } from './telling.ts';
 

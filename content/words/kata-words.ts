@@ -7,10 +7,10 @@
  */
 import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { DiagramWords } from './diagram-words.ts';
-import type { TimeUnit } from './time.ts';
 import type { Scene } from './scene.ts';
 import type { PartsReader, TraceTable } from './tables.ts';
 import type { KataTelling } from './telling.ts';
+import type { TimeUnit } from './time.ts';
 
 export interface KataWords {
   /** What one lane is, capitalised: "Node", "Process". */

@@ -1,8 +1,8 @@
 /** Leases and sessions, for a reader who cannot see their bars. */
 import { counted } from '#contract/text/counted.ts';
 import type { Span } from '#contract/verdict/trace.ts';
-import { duration } from './time.ts';
 import { capitalised, inLine } from './reading.ts';
+import { duration } from './time.ts';
 
 /** The moments at which a span outlived what its holder could prove. */
 export const lapsesOf = ({ safe, end }: Span): number[] =>

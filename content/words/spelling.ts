@@ -1,6 +1,6 @@
 /** Spells a contract's names as the submission's language does. A trace itself always holds JavaScript's. */
-import type { Trace } from '#contract/verdict/trace.ts';
 import { translateQuoting } from '#contract/language/vocabulary.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { inLine } from './reading.ts';
 
 /** `word` must be ours, never the learner's: a name, an error code, or `null`, `true` or `false`. */

@@ -1,9 +1,9 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, expect, test, vi } from 'vitest';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { breach } from './telling.ts';
 import type { KataWords } from './kata-words.ts';
 import { inLine } from './reading.ts';
+import { breach } from './telling.ts';
 
 /** All that a new kata writes: runners pass a baton. */
 const relay: KataWords = {

@@ -1,8 +1,8 @@
 /** What the API takes and says about submissions. */
 import { z } from 'zod';
 import { modes } from '../attempt/attempt.ts';
-import { languageSchema } from '../language/languages.ts';
 import { sourceLimitBytes } from '../judge/request.ts';
+import { languageSchema } from '../language/languages.ts';
 import { verdictSchema } from '../verdict/verdict.ts';
 
 export const slugSchema = z.string().regex(/^[a-z0-9-]{1,100}$/, 'Use a kata’s slug, such as raft-election');

@@ -4,8 +4,8 @@
  */
 import { z } from 'zod';
 import { heardCohortSchema } from '../teaching/announcements.ts';
-import { ends } from './attempt.ts';
 import { unreadCommentSchema } from '../teaching/conversation.ts';
+import { ends } from './attempt.ts';
 
 export const attemptNewsSchema = z.object({
   state: z.discriminatedUnion('kind', [

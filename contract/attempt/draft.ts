@@ -3,8 +3,8 @@
  * outside an attempt. Times are ms since 1970, by the server's clock.
  */
 import { z } from 'zod';
-import { ends } from './attempt.ts';
 import { languageSchema } from '../language/languages.ts';
+import { ends } from './attempt.ts';
 
 /**
  * The limit for a draft's source and for its prose, each in bytes of UTF-8. It exceeds a submission's, so that code

@@ -1,8 +1,8 @@
 /** GET /api/drafts/[attempt] without a revision: the current content for an editor, however old its page is. */
 import { z } from 'zod';
+import { languageSchema } from '../language/languages.ts';
 import { attemptNewsSchema } from './attempt-events.ts';
 import { draftSchema, proseSchema } from './draft.ts';
-import { languageSchema } from '../language/languages.ts';
 
 export const newestDraftSchema = z.object({
   /** The newest revision; null before the first. */

@@ -1,7 +1,7 @@
 /** One message of a submission's or run's event stream. */
 import { z } from 'zod';
-import { instructorNoteSchema } from '../teaching/announcements.ts';
 import { languageSchema } from '../language/languages.ts';
+import { instructorNoteSchema } from '../teaching/announcements.ts';
 import { runOutcomeSchema } from '../verdict/run-report.ts';
 import { ruleOutcomes, verdictSchema } from '../verdict/verdict.ts';
 

@@ -1,9 +1,9 @@
 /** What the workbench and the site say to each other about submissions and runs, apart from their event streams. */
 import { z } from 'zod';
 import { languageSchema } from '../language/languages.ts';
-import type { Job } from './queue.ts';
 import type { ShownOutcome } from '../verdict/shown-outcome.ts';
 import type { Verdict } from '../verdict/verdict.ts';
+import type { Job } from './queue.ts';
 
 /** Where a job is posted. Its event stream is at `ID/events` below that. */
 export const jobAddresses = {

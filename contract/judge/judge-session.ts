@@ -4,8 +4,8 @@
  * only through `Program`.
  */
 import type { Replay } from '../verdict/replay.ts';
-import type { Counterexample, Remark, RuleResult, StageResult, Verdict, Violation } from '../verdict/verdict.ts';
 import type { Trace } from '../verdict/trace.ts';
+import type { Counterexample, Remark, RuleResult, StageResult, Verdict, Violation } from '../verdict/verdict.ts';
 
 /** The kind of value that a kata's contract requires of an export. */
 export type ExportKind = 'class' | 'function' | 'string' | 'array';

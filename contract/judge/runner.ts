@@ -1,6 +1,6 @@
 /** What a page and the runner say to each other. The runner is the worker that plays a program in the browser. */
-import type { Language } from '../language/languages.ts';
 import type { Game } from '../game/steering.ts';
+import type { Language } from '../language/languages.ts';
 
 export type WorldFile = `world_${string}.js`;
 

@@ -7,10 +7,10 @@ import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { keepChange } from '../change/keep-change.ts';
 import { now } from '../clock.ts';
+import { hashToken } from '../hash-token.ts';
 import { mayBeEntrusted } from './entrust.ts';
 import { hashPassword } from './password.ts';
 import { endPasswordLinks, replacePassword } from './set-password.ts';
-import { hashToken } from '../hash-token.ts';
 
 const validMs = 24 * 3_600_000;
 const mailedValidMs = 3_600_000;

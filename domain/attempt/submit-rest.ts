@@ -2,20 +2,20 @@
  * Submits saved but unsubmitted work when an attempt ends. The site calls this if the learner ends the attempt, and a
  * worker if time runs out.
  */
-import { findKata } from '#content/catalogue.ts';
 import { leftToSubmit, type LeftToSubmit } from '#content/attempt/left-to-submit.ts';
+import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import { languageSchema } from '#contract/language/languages.ts';
 import type { Job } from '#contract/job/queue.ts';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
+import { languageSchema } from '#contract/language/languages.ts';
 import { decodeText, encodeText, byteLength } from '#contract/text/codec.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { withinLimits, submitWriting } from '../writing/submit.ts';
-import { isFormerStarter, untouched } from './untouched.ts';
 import { measureArrival } from './measure-arrival.ts';
 import { modeOf } from './mode.ts';
 import { decodeProse } from './stored-prose.ts';
-import { sourceLimitBytes } from '#contract/judge/request.ts';
+import { isFormerStarter, untouched } from './untouched.ts';
 
 type Transaction = Prisma.TransactionClient;
 

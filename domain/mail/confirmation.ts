@@ -4,8 +4,8 @@
  */
 import { randomBytes } from 'node:crypto';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import { hashToken } from '../hash-token.ts';
 import { now } from '../clock.ts';
+import { hashToken } from '../hash-token.ts';
 
 export const confirmationDays = 3;
 

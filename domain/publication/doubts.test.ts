@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import { doubtsAbout } from './doubts.ts';
 import type { Report } from '#contract/text/saved-report.ts';
+import { doubtsAbout } from './doubts.ts';
 import { filler, github, page, read, reportOf } from './testing/reports.ts';
 
 const doubts = (report: Report, stored: Report | null = null, incident = github): string[] =>

@@ -1,11 +1,11 @@
 /** Stores, removes and restores an incident's text, for the site and for the command. */
 import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { encodeText } from '#contract/text/codec.ts';
+import { openingOf, type Refused, refused, type Report, summaryOf } from '#contract/text/saved-report.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { keepChange } from '../change/keep-change.ts';
 import { now } from '../clock.ts';
 import { type Doubt, doubtsAbout } from './doubts.ts';
-import { openingOf, type Refused, refused, type Report, summaryOf } from '#contract/text/saved-report.ts';
 import { selectOptionalText } from './stored-text.ts';
 
 /** How many changes per incident can be undone. */

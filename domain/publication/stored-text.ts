@@ -1,8 +1,8 @@
 /** Reads an incident's stored text, for the site and for the command. */
 import { countWords } from '#content/prose/prose.ts';
 import { decodeText } from '#contract/text/codec.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
 import { printable, type Report } from '#contract/text/saved-report.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 
 export type StoredText = Pick<Report, 'title' | 'text' | 'words'>;
 

@@ -2,12 +2,12 @@
  * Submits prose: at the end of an attempt, at a deadline, or again after a review returned it. It only ever adds rows.
  */
 import { leastWordsForReview } from '#content/katas/outage-postmortem/findings.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
-import { parseText, encodeWriting, type WritingKind } from './texts.ts';
 import { fieldLimits } from '#content/katas/outage-postmortem/structure.ts';
 import { argumentLimit } from '#content/prose/argument.ts';
 import { cutToLimit } from '#content/prose/cut-to-limit.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { parseText, encodeWriting, type WritingKind } from './texts.ts';
 
 export type SentWriting = {
   accountId: string;

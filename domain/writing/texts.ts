@@ -1,14 +1,14 @@
 /** The text of each kind of writing, and its stored form: JSON in UTF-8. */
-import { argumentLeastWords, argumentSchema, checkArgument } from '#content/prose/argument.ts';
-import { checkSentence, explanationLimit } from '#content/prose/explanations.ts';
+import { z } from 'zod';
 import {
   analysisSchema,
   checkAnalysis,
   wordsPerAnswer,
   type Analysis,
 } from '#content/katas/outage-postmortem/structure.ts';
+import { argumentLeastWords, argumentSchema, checkArgument } from '#content/prose/argument.ts';
+import { checkSentence, explanationLimit } from '#content/prose/explanations.ts';
 import { countWords } from '#content/prose/prose.ts';
-import { z } from 'zod';
 import { decodeText, encodeText } from '#contract/text/codec.ts';
 
 export type WritingKind = 'analysis' | 'argument' | 'explanation';

@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { fileNameIn, languageOfFile, languageTraits } from '#contract/language/languages.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
+import { expectAccessible, takeScreenshots } from './browser/looks.ts';
 import type { TestAccount } from './data/account.ts';
 import { newestOf } from './data/attempts.ts';
 import { argument } from './data/completion.ts';
-import { expectAccessible, takeScreenshots } from './browser/looks.ts';
-import { expect, test } from './test.ts';
 import { passMinutes, tellOf } from './data/time.ts';
 import { Workbench } from './pages/workbench.ts';
+import { expect, test } from './test.ts';
 
 export interface Walk {
   kata: string;

@@ -6,14 +6,14 @@ import { whySkipped } from '#ops/checks/test-needs.ts';
 import { createPrisma } from '#prisma/client.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { makeAccount, removeAccount, signIn, type TestAccount } from './data/account.ts';
 import { keepPagesAwake } from './browser/awake.ts';
-import { bringUp } from './installation/bring-up.ts';
 import { type ContextPool, createContextPool } from './browser/context-pool.ts';
-import type { InstallationUnderTest } from './installation/installation.ts';
 import { holdLanguageService } from './browser/language-service.ts';
-import { npmStart, type NpmStart, started } from './installation/npm-start.ts';
 import { takeViolations, watchPolicy } from './browser/policy.ts';
+import { makeAccount, removeAccount, signIn, type TestAccount } from './data/account.ts';
+import { bringUp } from './installation/bring-up.ts';
+import type { InstallationUnderTest } from './installation/installation.ts';
+import { npmStart, type NpmStart, started } from './installation/npm-start.ts';
 import { Workbench } from './pages/workbench.ts';
 
 interface Fixtures {

@@ -1,13 +1,13 @@
 /** The runner's two jobs: a run of the visible scenario, and a steered game. */
-import type { RunnerRequest } from '#contract/judge/runner.ts';
 import type { Steered } from '#contract/game/steering.ts';
+import type { RunnerRequest } from '#contract/judge/runner.ts';
 import { printable, wellFormedJson } from '#contract/text/sanitise.ts';
 import { driveRealm } from '../sandbox/child/drive-realm.ts';
 import { describeThrownOut } from '../sandbox/child/thrown-out.ts';
 import { endingOf } from '../sandbox/endings.ts';
 import type { SourcePositions } from '../sandbox/engine.ts';
-import { rewriting, wrapModule, wrapperLines } from '../sandbox/module-wrapper.ts';
 import { defaultLimits as limits } from '../sandbox/limits.ts';
+import { rewriting, wrapModule, wrapperLines } from '../sandbox/module-wrapper.ts';
 import type { ProgramModule } from '../sandbox/realm/own-realm.ts';
 import { type BrowserRealm, compile } from './browser-realm.ts';
 import { translate } from './translate.ts';

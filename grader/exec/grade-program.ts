@@ -3,20 +3,20 @@
  * a shell command.
  */
 import { type JudgedKata, narrowedTo } from '#contract/judge/judged-kata.ts';
-import { CannotReplay } from '#contract/verdict/replay.ts';
 import type { GradeRequest } from '#contract/judge/request.ts';
 import type { StaticRule } from '#contract/judge/static-checks.ts';
-import { printable } from '#contract/text/sanitise.ts';
-import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Wording } from '#contract/language/vocabulary.ts';
+import { printable } from '#contract/text/sanitise.ts';
+import { CannotReplay } from '#contract/verdict/replay.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { inLanguage } from '../in-language.ts';
 import { asVerdict, mergedHash, seedOf } from '../job.ts';
 import { bundleJudge, stopBundling } from '../sandbox/bundle.ts';
+import type { Job } from '../sandbox/child-protocol.ts';
 import { type Ending, endingOf } from '../sandbox/endings.ts';
 import type { SourcePositions } from '../sandbox/engine.ts';
 import { defaultLimits } from '../sandbox/limits.ts';
 import type { Outcome } from '../sandbox/outcome.ts';
-import type { Job } from '../sandbox/child-protocol.ts';
 import type { SuiteDescription } from '../sandbox/realm-protocol.ts';
 import { defaultTimeouts } from './protocol.ts';
 import { enterRealm } from './realm.ts';

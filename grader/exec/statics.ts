@@ -1,12 +1,12 @@
 /** A kata's static checks, for a program that has no source. They run in this process: the texts are its user's own. */
 import { pathToFileURL } from 'node:url';
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
-import { CannotReplay, type Replay } from '#contract/verdict/replay.ts';
 import type { StaticChecks, StaticRule } from '#contract/judge/static-checks.ts';
+import { CannotReplay, type Replay } from '#contract/verdict/replay.ts';
 import { hashModule } from '../sandbox/bundle.ts';
+import type { Job } from '../sandbox/child-protocol.ts';
 import type { Ending } from '../sandbox/endings.ts';
 import type { Outcome } from '../sandbox/outcome.ts';
-import type { Job } from '../sandbox/child-protocol.ts';
 import { asReplay, withStaticFindings, withStaticRules } from '../sandbox/static-checks/static-findings.ts';
 
 interface Statics {

@@ -1,6 +1,6 @@
 /** What the main thread asks of the judge's thread, and what it hears back. Types only. */
-import type { Outcome } from '../sandbox/outcome.ts';
 import type { Job } from '../sandbox/child-protocol.ts';
+import type { Outcome } from '../sandbox/outcome.ts';
 import type { Link } from './link.ts';
 import type { Trouble } from './protocol.ts';
 

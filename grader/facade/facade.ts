@@ -1,6 +1,6 @@
 /** Makes a program in any language look to a suite like a JavaScript module. */
-import type { Facade } from '#contract/judge/program-protocol.ts';
 import type { Position } from '#contract/judge/judge-session.ts';
+import type { Facade } from '#contract/judge/program-protocol.ts';
 import { Fault, type Host, Life, type Watch } from './life.ts';
 
 export interface FacadeModule {

@@ -8,10 +8,10 @@ import { violationsShown, violationWithoutExecution } from '#contract/verdict/vi
 import type { Steps } from '../check/steps.ts';
 import type { Broken } from './counterexample/breaches.ts';
 import { crashOf, endOf, violationOf, located, type Shrinking, type Told } from './counterexample/counterexample.ts';
-import type { Play, Scenario } from './scenario/scenario.ts';
-import { Crash, type Subject } from './world/subject.ts';
-import { tallyLog } from './world/log.ts';
 import { playOnce } from './scenario/playing.ts';
+import type { Play, Scenario } from './scenario/scenario.ts';
+import { tallyLog } from './world/log.ts';
+import { Crash, type Subject } from './world/subject.ts';
 
 /** The options of a session that its conclusion needs. */
 export interface Concluding {

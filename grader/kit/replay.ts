@@ -7,8 +7,8 @@
 import type { Replay } from '#contract/verdict/replay.ts';
 import { described } from '../sim/described.ts';
 import type { Play, Scenario } from './scenario/scenario.ts';
-import { atMost, cannotReplay, Entry, uint32 } from './world/schedule-data.ts';
 import { indexOfSeed, type Scheduled, schedulesOf } from './scenario/schedules.ts';
+import { atMost, cannotReplay, Entry, uint32 } from './world/schedule-data.ts';
 
 /** The counterexample of a flood has an entry per message. */
 const entriesMax = 100_000;

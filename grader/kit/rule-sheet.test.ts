@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { at, finding } from '../check/finding.ts';
 import { violationsShown } from '#contract/verdict/violations.ts';
+import { at, finding } from '../check/finding.ts';
 import { defineRule, type Rule } from './scenario/rule.ts';
 import { type Plan, scenario } from './scenario/scenario.ts';
-import { Crash } from './world/subject.ts';
 import { defineSuite } from './suite.ts';
 import { inProcessProgram } from './testing/in-process-program.ts';
+import { Crash } from './world/subject.ts';
 
 const rule = (id: string, breaks: (number: number) => boolean, reached?: (number: number) => boolean) =>
   defineRule<number>({

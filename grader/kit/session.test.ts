@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import type { Program } from '#contract/judge/judge-session.ts';
 import { at, finding } from '../check/finding.ts';
 import { withoutChunks } from '../check/shrink.ts';
-import type { Program } from '#contract/judge/judge-session.ts';
 import { defineRule } from './scenario/rule.ts';
 import { scenario } from './scenario/scenario.ts';
 import { defineSuite } from './suite.ts';

@@ -6,18 +6,18 @@
  * short ones find more bugs than a few long ones. One process plays them all: if idle slots shared them, a program that
  * leaks memory would get another verdict on a busy machine.
  */
-import { atOnce, type Steps } from '../check/steps.ts';
 import type { Explored, JudgeSession, SessionResult } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { violationsShown } from '#contract/verdict/violations.ts';
-import { type Broken, noteBreach } from './counterexample/breaches.ts';
+import { atOnce, type Steps } from '../check/steps.ts';
 import { type Concluding, conclusionOf, type Found } from './conclusion.ts';
-import { sessionLog } from './world/log.ts';
-import { playOnce } from './scenario/playing.ts';
+import { type Broken, noteBreach } from './counterexample/breaches.ts';
 import { rebuilt } from './replay.ts';
 import { type ListedRule, ruleSheet } from './rule-sheet.ts';
+import { playOnce } from './scenario/playing.ts';
 import { type Scheduled, schedulesOf } from './scenario/schedules.ts';
 import { type Stage, type StageSheet, stageSheet } from './stages.ts';
+import { sessionLog } from './world/log.ts';
 import { unstartedOf } from './world/started.ts';
 
 export interface SessionOptions extends Concluding {

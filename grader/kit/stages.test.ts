@@ -4,9 +4,9 @@ import { at, finding } from '../check/finding.ts';
 import { defineRule } from './scenario/rule.ts';
 import { scenario } from './scenario/scenario.ts';
 import type { Stage } from './stages.ts';
-import type { Subject } from './world/subject.ts';
 import { defineSuite, type SuiteDefinition } from './suite.ts';
 import { inProcessProgram } from './testing/in-process-program.ts';
+import type { Subject } from './world/subject.ts';
 
 const trace = { nodes: 1, events: [{ at: 0, node: 0, kind: 'local' as const, state: {} }] };
 

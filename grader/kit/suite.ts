@@ -1,7 +1,7 @@
 import type { Program, JudgeSession, Suite } from '#contract/judge/judge-session.ts';
 import type { Steps } from '../check/steps.ts';
-import { openSession } from './session.ts';
 import type { Scenario } from './scenario/scenario.ts';
+import { openSession } from './session.ts';
 import { checkStages, type Stage } from './stages.ts';
 import { type Subject, subjectOf } from './world/subject.ts';
 import { defineWorld, type WorldDefinition } from './world/world.ts';

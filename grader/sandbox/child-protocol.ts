@@ -3,9 +3,9 @@
  * process loads no extra code.
  */
 import type { Replay } from '#contract/verdict/replay.ts';
+import type { AdmittedProgram } from './admitted-program.ts';
 import type { Limits } from './limits.ts';
 import type { Endless, Outcome } from './outcome.ts';
-import type { AdmittedProgram } from './admitted-program.ts';
 import type { SuiteDescription } from './realm-protocol.ts';
 
 /** A message as one line. Node's readline also ends a line at U+2028 and U+2029, which JSON leaves unescaped. */

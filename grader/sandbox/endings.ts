@@ -1,11 +1,11 @@
 /** Turns an outcome into what a verdict or a report says. Lines become the learner's own, and nothing of ours shows. */
 import type { Crash, LocatedRemark, LocatedViolation, Position, Staged, Tally } from '#contract/judge/judge-session.ts';
-import type { RunReport } from '#contract/verdict/run-report.ts';
 import { printable } from '#contract/text/sanitise.ts';
+import type { RunReport } from '#contract/verdict/run-report.ts';
 import type { Counterexample, Remark, Verdict, Violation } from '#contract/verdict/verdict.ts';
+import type { SourcePositions } from './engine.ts';
 import type { Limits } from './limits.ts';
 import type { Outcome } from './outcome.ts';
-import type { SourcePositions } from './engine.ts';
 
 /** The fields that a verdict has however its job ended. */
 export type Provenance = Pick<Verdict, 'kata' | 'part' | 'suite' | 'seed' | 'elapsedMs' | 'invariants'> & Tally;

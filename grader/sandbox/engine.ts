@@ -1,8 +1,8 @@
 /** What the judge needs of a language: it admits a source, and says how a sandbox process makes a program of it. */
 import type { z } from 'zod';
-import type { Inspection } from '#contract/language/inspection.ts';
 import type { ExportKind } from '#contract/judge/judge-session.ts';
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
+import type { Inspection } from '#contract/language/inspection.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { rejectedSchema } from '#contract/verdict/verdict.ts';
 import type { AdmittedProgram } from './admitted-program.ts';

@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { pasteMistake } from './paste-mistakes.ts';
 import { admit } from './javascript/engine.ts';
 import { sharedParser } from './javascript/parser.ts';
+import { pasteMistake } from './paste-mistakes.ts';
 
 afterAll(() => sharedParser.stop());
 

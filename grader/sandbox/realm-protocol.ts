@@ -1,9 +1,9 @@
 /**
  * The commands that the sandbox process sends to the realm inside the isolate, and the replies. Both travel as JSON.
  */
+import type { Game, Steered } from '#contract/game/steering.ts';
 import type { ExportKind } from '#contract/judge/judge-session.ts';
 import type { Replay } from '#contract/verdict/replay.ts';
-import type { Game, Steered } from '#contract/game/steering.ts';
 import type { Outcome } from './outcome.ts';
 
 /** Sent instead of a reply if the program's microtasks must run first. They run as the call returns. */

@@ -8,9 +8,9 @@
  * It uses a temporary installation. It exits 1 if the database is wrong. Slowness is not a failure, because it may come
  * from other load on the machine.
  */
-import { readOptions } from './load/options.ts';
 import { exitWith, runCommand } from '#contract/command/failure.ts';
 import { ensureGenerated } from '../build/products.ts';
+import { readOptions } from './load/options.ts';
 
 const log = (line: string): void => console.error(line);
 

@@ -13,10 +13,10 @@ import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
 import { seedSchema } from '#contract/judge/request.ts';
 import { createJudge, type Judge } from '#grader/judge.ts';
-import { fateOf, fatesText, type KataFates, type Tried } from './mutate/fates.ts';
-import { choose, mutate } from './mutate/mechanical-mutants.ts';
 import { grade } from './judge/grade.ts';
 import { type MeasuredKata, measuredKatas } from './judge/katas.ts';
+import { fateOf, fatesText, type KataFates, type Tried } from './mutate/fates.ts';
+import { choose, mutate } from './mutate/mechanical-mutants.ts';
 
 const usage = 'usage: npm run bench:mutate -- [--kata SLUG] [--count N] [--seed N] [--json]';
 const optionsSchema = z.strictObject({

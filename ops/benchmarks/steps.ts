@@ -9,12 +9,12 @@
  * the work per step changes little.
  */
 import { parseArgs } from 'node:util';
+import { runCommand } from '#contract/command/failure.ts';
+import { ensure, ensureGenerated, site } from '../build/products.ts';
 import { measureMoves } from './steps/measure-moves.ts';
 import { measureRuns } from './steps/measure-runs.ts';
 import { measureSteps, type StepFigures } from './steps/measure-steps.ts';
 import type { WaitFigures } from './steps/time-key.ts';
-import { runCommand } from '#contract/command/failure.ts';
-import { ensure, ensureGenerated, site } from '../build/products.ts';
 import { inVisits } from './steps/visit.ts';
 
 const { values } = parseArgs({ options: { json: { type: 'boolean', default: false } } });

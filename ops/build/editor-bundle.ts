@@ -5,8 +5,8 @@
  */
 import { basename, join } from 'node:path';
 import { build, context, stop, type BuildOptions, type OutputFile } from 'esbuild';
-import { runnerBuilds } from './runner-bundle.ts';
 import { root } from './root.ts';
+import { runnerBuilds } from './runner-bundle.ts';
 
 const source = (name: string): string => join(root, 'app/_ui/editor', name);
 

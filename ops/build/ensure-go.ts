@@ -3,8 +3,8 @@ import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { OperatorError } from '#contract/command/failure.ts';
 import { buildToolchain, isToolchainBuilt, UnfitGo } from '#grader/sandbox/go/toolchain/index.ts';
 import { reasonOf } from '#prisma/backup/reason.ts';
-import { tellProgress } from './progress.ts';
 import { withGo, type Go, type Search } from './find-go.ts';
+import { tellProgress } from './progress.ts';
 
 /**
  * Resolves to the Go that it built with, or undefined if the toolchain was up to date. Throws `NoGo`, or another

@@ -1,12 +1,12 @@
 /** Makes the front door's example. The judge plays one pinned schedule, on a wrong Raft node and on its fix. */
 import { join } from 'node:path';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
 import type { Example } from '#content/front-door/example.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import { createJudge, type Judge } from '#grader/judge.ts';
 import { root } from './root.ts';
-import { execFileSync } from 'node:child_process';
-import { suiteFiles } from '#content/kata-files/suite-files.ts';
 
 const wrong = readFileSync(join(root, 'content/katas/raft-election/samples/counts-replies.js'), 'utf8');
 const sources = { wrong, fixed: wrong.replace('this.votes++;', 'this.votes = this.voters.add(from).size;') };

@@ -8,8 +8,8 @@ import { z } from 'zod';
 import { judgedKatas } from '#content/catalogue.ts';
 import { rulesSchema, type RuleWords } from '#content/kata-files/read-rules.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
-import { writeKataLists } from './write-kata-lists.ts';
 import { root } from './root.ts';
+import { writeKataLists } from './write-kata-lists.ts';
 
 const content = join(root, 'content');
 const suiteFile = (kata: string, file = ''): string => join(content, 'katas', kata, 'suite', file);

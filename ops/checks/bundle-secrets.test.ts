@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { canaries, findLeaks, longStrings } from './bundle-secrets.ts';
 import { root } from '../build/root.ts';
+import { canaries, findLeaks, longStrings } from './bundle-secrets.ts';
 
 describe('canaries', () => {
   it('the leak check takes a source’s long strings and templates as secrets to search for', () => {

@@ -4,13 +4,13 @@
  */
 import { globSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { runCommand } from '#contract/command/failure.ts';
-import { vetProblems } from './vet.ts';
-import { NoGo } from '../build/find-go.ts';
-import { tryFindGo } from '../build/try-go.ts';
-import { root } from '../build/root.ts';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { runCommand } from '#contract/command/failure.ts';
+import { NoGo } from '../build/find-go.ts';
+import { root } from '../build/root.ts';
+import { tryFindGo } from '../build/try-go.ts';
+import { vetProblems } from './vet.ts';
 
 const flag = { type: 'boolean', default: false } as const;
 const { vet, write } = parseArgs({ options: { vet: flag, write: flag } }).values;

@@ -5,12 +5,12 @@
 import { globSync, readFileSync, writeFileSync, copyFileSync, mkdirSync, rmSync } from 'node:fs';
 import { join, basename, dirname } from 'node:path';
 import { parseArgs } from 'node:util';
-import { formatWidth } from '#content/source/format-source.ts';
-import { loadRuff } from './ruff.ts';
-import { root } from '../build/root.ts';
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { pythonModuleOf } from '#content/kata-definition/kata.ts';
+import { formatWidth } from '#content/source/format-source.ts';
+import { root } from '../build/root.ts';
+import { loadRuff } from './ruff.ts';
 
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 const flag = { type: 'boolean' } as const;

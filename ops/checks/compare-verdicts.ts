@@ -11,10 +11,10 @@ import type { Language } from '#contract/language/languages.ts';
 import { createJudge } from '#grader/judge.ts';
 import { checkOut, type EarlierJudge } from '../benchmarks/judge/check-out.ts';
 import { measuredKatas } from '../benchmarks/judge/katas.ts';
-import { compareKata } from './same-verdicts.ts';
 import { ensureGo } from '../build/ensure-go.ts';
 import { NoGo } from '../build/find-go.ts';
 import { tryFindGo } from '../build/try-go.ts';
+import { compareKata } from './same-verdicts.ts';
 
 /** Makes both judges ready for the further languages that both can judge, and names the others. */
 async function commonLanguages({ commit, judgesPython, buildGo }: EarlierJudge): Promise<Language[]> {

@@ -1,12 +1,12 @@
 /** `npm run e2e [-- playwright's arguments]`: the browser tests alone, on the site as it is built now. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { requireChromium } from '../build/chromium.ts';
 import { runCommand } from '#contract/command/failure.ts';
 import { ensurePython } from '../build/build-python.ts';
+import { requireChromium } from '../build/chromium.ts';
 import { ensure, ensureGenerated, site } from '../build/products.ts';
-import { whyMissing } from './test-needs.ts';
 import { root } from '../build/root.ts';
+import { whyMissing } from './test-needs.ts';
 
 await runCommand(async () => {
   const log = (line: string): void => console.log(line);

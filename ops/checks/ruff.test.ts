@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { loadRuff } from './ruff.ts';
 import { root } from '../build/root.ts';
+import { loadRuff } from './ruff.ts';
 
 const ruff = loadRuff(readFileSync(join(root, 'ruff.toml'), 'utf8'), 80);
 const [driver, starter] = ['content/katas/a/python/driver.py', 'content/katas/a/starter.py'];

@@ -1,8 +1,8 @@
 /** Reads the counts that `npm test` reports from vitest's and Playwright's JSON. */
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
-import type { Skipped } from './test-needs.ts';
 import { stripVTControlCharacters } from 'node:util';
+import type { Skipped } from './test-needs.ts';
 
 export interface Count {
   passed: number;

@@ -11,22 +11,22 @@
  */
 import { globSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { canaries, findLeaks } from './bundle-secrets.ts';
-import { requireChromium } from '../build/chromium.ts';
-import { shareCompiledCode } from './compile-cache.ts';
 import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
 import { ensurePython } from '../build/build-python.ts';
+import { requireChromium } from '../build/chromium.ts';
 import { NoGo } from '../build/find-go.ts';
+import { ensure, ensureGenerated, site } from '../build/products.ts';
+import { root } from '../build/root.ts';
 import { tryFindGo } from '../build/try-go.ts';
 import { thisMachine } from '../commands/live/servers/installed.ts';
 import { serverLines } from '../commands/live/servers/products.ts';
-import { ensure, ensureGenerated, site } from '../build/products.ts';
 import { stopSignal } from '../server/stop-signal.ts';
+import { canaries, findLeaks } from './bundle-secrets.ts';
+import { shareCompiledCode } from './compile-cache.ts';
 import { chooseTests } from './test-choice.ts';
 import { type Need, needs, type Skipped, skippedLines, whyMissing } from './test-needs.ts';
 import { readBrowserReport, readUnitReport, type Count, type Flaky } from './test-reports.ts';
 import { runStep, StepFailure } from './test-step.ts';
-import { root } from '../build/root.ts';
 
 const reports = join(root, 'test-results');
 const folders = ['app', 'content', 'contract', 'e2e', 'grader', 'ops', 'prisma', 'domain', 'worker'];

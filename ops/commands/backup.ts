@@ -7,6 +7,7 @@
  */
 import { resolve } from 'node:path';
 import { commandLine } from '#contract/command/command-line.ts';
+import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
 import { counted } from '#contract/text/counted.ts';
 import { verifyBackup } from '#prisma/backup/read.ts';
 import { type LastStep, refuseNewerBackup, restoreBackup } from '#prisma/backup/restore.ts';
@@ -16,7 +17,6 @@ import { contentsOf, momentOf } from '../server/backup/describe.ts';
 import { carryErasures } from '../server/backup/erased-ids.ts';
 import { secretToKeep } from '../server/backup/precautions.ts';
 import { restoreBuiltIn } from '../server/backup/restore-built-in.ts';
-import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
 import { withUnchangedDatabase } from '../server/database/reach-database.ts';
 import { readSettings } from '../server/settings.ts';
 import { stopSignal } from '../server/stop-signal.ts';

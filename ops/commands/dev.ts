@@ -7,13 +7,13 @@
  * After a change to the worker, a hot route (app/_server/hot) or this command, stop it and start it again.
  */
 import { runCommand } from '#contract/command/failure.ts';
-import { requireReachable, startInstallation } from '../server/installation/installation.ts';
 import { ensurePython } from '../build/build-python.ts';
-import { renewAddedGo } from '../server/installation/added-go.ts';
 import { ensureGenerated } from '../build/products.ts';
+import { renewAddedGo } from '../server/installation/added-go.ts';
+import { requireReachable, startInstallation } from '../server/installation/installation.ts';
+import { createSetUpLink } from '../server/installation/set-up-link.ts';
 import { readSettings } from '../server/settings.ts';
 import { stopSignal, untilAborted } from '../server/stop-signal.ts';
-import { createSetUpLink } from '../server/installation/set-up-link.ts';
 
 await runCommand(async () => {
   const stopping = stopSignal();

@@ -11,15 +11,15 @@ import { accessSync, constants } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { commandLine } from '#contract/command/command-line.ts';
+import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
 import { createJudge, type Judge, type Wall } from '#grader/judge.ts';
 import { chooseStep } from '#grader/sandbox/confine/choose-step.ts';
 import { tryGo } from '#grader/sandbox/trials/try-go.ts';
 import { tryPython } from '#grader/sandbox/trials/try-python.ts';
 import { whyNoJudge } from '#grader/sandbox/why-no-judge.ts';
-import { diagnose, exitCodeOf, inWords } from './doctor/diagnosis.ts';
-import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
 import { goStateOf, goStateWords } from '../server/installation/added-go.ts';
 import { readSettings } from '../server/settings.ts';
+import { diagnose, exitCodeOf, inWords } from './doctor/diagnosis.ts';
 
 const usage = `Usage: ${commandLine('doctor', '[--json]')}
 Tries each wall around the judge's processes, and says which holds here.

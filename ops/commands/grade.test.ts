@@ -7,9 +7,9 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { mutantOf, mutantsOf } from '#content/testing/mutants.ts';
 import { byDepth, sample } from '#contract/testing/depth.ts';
-import { exitCodeOf } from './grade/exit-code.ts';
 import { verdictSchema } from '#contract/verdict/verdict.ts';
 import { root } from '../build/root.ts';
+import { exitCodeOf } from './grade/exit-code.ts';
 
 const cli = fileURLToPath(new URL('./grade.ts', import.meta.url));
 const solutions = globSync(join(root, 'content/katas/logical-clocks/solutions/*.{ts,js}'));

@@ -1,8 +1,8 @@
 /** `npm run --silent grade -- <kata> <file>`: the site's judge in a terminal, with no database or server. */
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { exitWith, OperatorError } from '#contract/command/failure.ts';
-import { CannotReplay } from '#contract/verdict/replay.ts';
 import type { GradeRequest } from '#contract/judge/request.ts';
+import { CannotReplay } from '#contract/verdict/replay.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { createJudge } from '#grader/judge.ts';
 import { whyNoJudge } from '#grader/sandbox/why-no-judge.ts';

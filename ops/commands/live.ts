@@ -1,12 +1,12 @@
 /** `npm run live -- <kata> <file>`: several processes of a solution against a real, throwaway server. */
 import { exitWith } from '#contract/command/failure.ts';
+import { stopSignal } from '../server/stop-signal.ts';
 import { exitCodeOf, exitCodes, UsageError } from './grade/exit-code.ts';
 import { electionTrial } from './live/election/trial.ts';
 import type { Judged, Result } from './live/outcome.ts';
 import { paymentsTrial } from './live/payments/trial.ts';
 import { readCommand } from './live/read-command.ts';
 import { runLive, type Trial } from './live/run-live.ts';
-import { stopSignal } from '../server/stop-signal.ts';
 
 const warn = (line: string): void => void process.stderr.write(`${line}\n`);
 const signal = stopSignal();

@@ -6,9 +6,9 @@
  *     node ops/commands/migrate.ts check         exits 1 if schema.prisma and the migrations disagree
  */
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
+import { writeMigration } from '#prisma/migration-files.ts';
 import { applyMigrations } from '#prisma/upgrade/migrate.ts';
 import { pendingSql } from '#prisma/upgrade/schema-engine.ts';
-import { writeMigration } from '#prisma/migration-files.ts';
 import { readSettings } from '../server/settings.ts';
 
 async function main(): Promise<void> {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { runModule } from '#prisma/testing/scratch.ts';
 import { database, databaseUrl } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { runModule } from '#prisma/testing/scratch.ts';
 
 withServerDatabase();
 

@@ -10,21 +10,21 @@
  *     npm run operator -- remove-language go        undoes that
  */
 import { isEmailAddress, plainEmail } from '#contract/account/email-address.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import { OperatorError, runCommand } from '#contract/command/failure.ts';
+import { mailEnvironment, readSmtpUrl } from '#contract/installation/mail-settings.ts';
 import { makeOperator } from '#domain/account/operators.ts';
 import { makePasswordLink } from '#domain/account/password-link.ts';
 import { restoreAccount } from '#domain/account/restore-account.ts';
 import { roleWords } from '#domain/account/role-words.ts';
-import { commandLine } from '#contract/command/command-line.ts';
-import { mailEnvironment, readSmtpUrl } from '#contract/installation/mail-settings.ts';
 import type { Account, PrismaClient } from '#prisma/generated/client.ts';
-import { closeAddresses } from './operator/close-addresses.ts';
-import { readNote } from '../server/data-directory.ts';
-import { OperatorError, runCommand } from '#contract/command/failure.ts';
 import { ensure, prismaClient } from '../build/products.ts';
+import { readNote } from '../server/data-directory.ts';
 import { withExistingDatabase } from '../server/database/reach-database.ts';
 import { readSettings, type Settings } from '../server/settings.ts';
 import { stopSignal } from '../server/stop-signal.ts';
 import { withPrisma } from '../server/with-prisma.ts';
+import { closeAddresses } from './operator/close-addresses.ts';
 
 type Deed = (database: PrismaClient, account: Account, site: string) => Promise<string>;
 

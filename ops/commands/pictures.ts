@@ -5,8 +5,8 @@
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
 import { ensurePython } from '../build/build-python.ts';
 import { requireChromium } from '../build/chromium.ts';
-import { pictureNames } from './pictures/tours.ts';
 import { ensure, ensureGenerated, site } from '../build/products.ts';
+import { pictureNames } from './pictures/tours.ts';
 
 const log = (line: string): void => console.log(line);
 

@@ -7,14 +7,14 @@
  */
 import { parseArgs } from 'node:util';
 import { commandLine } from '#contract/command/command-line.ts';
-import type { PrismaClient } from '#prisma/generated/client.ts';
-import { instructorEmail } from './demo/names.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import { ensure, prismaClient } from '../build/products.ts';
 import { withDatabase, withExistingDatabase } from '../server/database/reach-database.ts';
 import { readSettings } from '../server/settings.ts';
 import { stopSignal } from '../server/stop-signal.ts';
 import { withPrisma } from '../server/with-prisma.ts';
+import { instructorEmail } from './demo/names.ts';
 
 interface Flags {
   remove: boolean;

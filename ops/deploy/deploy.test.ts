@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { bodyTooLarge, draftLimit, reportLimit } from '#contract/access/body-limits.ts';
-import { captures } from '../checks/manual/testing/pages.ts';
 import { root } from '../build/root.ts';
+import { captures } from '../checks/manual/testing/pages.ts';
 import { environment, readSettings } from '../server/settings.ts';
 
 const read = (file: string) => readFileSync(join(root, file), 'utf8');

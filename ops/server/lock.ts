@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto';
 import { linkSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { OperatorError } from '#contract/command/failure.ts';
 import { findHolder } from '#prisma/embedded/orphan.ts';
 import { identifyFolder } from '#prisma/folder-identity.ts';
 import { identifyProcess, isAlive } from '#prisma/process-identity.ts';
-import { OperatorError } from '#contract/command/failure.ts';
 
 const holderSchema = z.object({ pid: z.int().positive(), began: z.string(), folder: z.string().optional() });
 

@@ -4,8 +4,6 @@ import { availableParallelism } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';
 import { z } from 'zod';
 import { OperatorError } from '#contract/command/failure.ts';
-import { optionalLanguages } from '#contract/language/languages.ts';
-import { logLevelOf, type LogLevel } from '#contract/log/log-level.ts';
 import { mailEnvironment, readSmtpUrl } from '#contract/installation/mail-settings.ts';
 import {
   readSignOnSettings,
@@ -13,6 +11,8 @@ import {
   signOnVariables,
   type SignOnSettings,
 } from '#contract/installation/sign-on-settings.ts';
+import { optionalLanguages } from '#contract/language/languages.ts';
+import { logLevelOf, type LogLevel } from '#contract/log/log-level.ts';
 import { root } from '../build/root.ts';
 
 export interface Settings {

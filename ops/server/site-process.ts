@@ -1,9 +1,9 @@
 /** What the front and the page processes have in common: their log, and how they stop. */
 import type { Server } from 'node:http';
-import { createLog, type Log } from '#contract/log/log.ts';
-import { requestContext } from './watch-requests.ts';
 import { stripVTControlCharacters } from 'node:util';
 import { describeError, oneLine } from '#contract/log/log-text.ts';
+import { createLog, type Log } from '#contract/log/log.ts';
+import { requestContext } from './watch-requests.ts';
 
 export const isDevelopment = process.env.NODE_ENV !== 'production';
 

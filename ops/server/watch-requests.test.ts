@@ -4,8 +4,8 @@ import type { AddressInfo } from 'node:net';
 import { Registry } from 'prom-client';
 import { expect, onTestFinished, test } from 'vitest';
 import { createLog } from '#contract/log/log.ts';
-import { sendConsoleTo } from './site-process.ts';
 import { routeOf } from './route-of.ts';
+import { sendConsoleTo } from './site-process.ts';
 import { levelOf, requestContext, watchRequests } from './watch-requests.ts';
 
 const id = '0198c0de-0000-7000-8000-000000000001';

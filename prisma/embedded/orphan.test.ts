@@ -4,8 +4,8 @@ import { copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { stopOrphan } from './orphan.ts';
 import { identifyProcess, parseIdentity } from '../process-identity.ts';
+import { stopOrphan } from './orphan.ts';
 
 let folder: string;
 let directory: string;

@@ -12,12 +12,12 @@ import { existsSync, mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { choosePort } from '../free-port.ts';
 import type { Build } from './builds/choose-build.ts';
 import { initialiseCluster, role } from './cluster.ts';
 import { stopOrphan } from './orphan.ts';
 import { findPrograms, type Programs } from './programs.ts';
 import { stopServer } from './stop-server.ts';
-import { choosePort } from '../free-port.ts';
 
 export interface EmbeddedPostgres {
   /** Of the database `quorum_dojo`, password included. */

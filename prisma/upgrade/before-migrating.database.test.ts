@@ -2,10 +2,10 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { restoreBackup } from '../backup/restore.ts';
-import { beforeMigrating } from './before-migrating.ts';
 import { withConnection } from '../connect.ts';
 import { scratchDatabase, scratchFolder } from '../testing/scratch.ts';
 import { releasedBackup } from '../testing/tables.ts';
+import { beforeMigrating } from './before-migrating.ts';
 
 test('an upgrade writes its backup to the spare folder if BACKUP_DIR is unusable', async () => {
   const [url, spareDir, backupDir] = [await scratchDatabase('empty'), scratchFolder(), join(scratchFolder(), 'file')];

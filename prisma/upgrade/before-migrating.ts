@@ -9,8 +9,8 @@ import { OperatorError } from '#contract/command/failure.ts';
 import { holdsData } from '../backup/catalogue.ts';
 import { reasonOf } from '../backup/reason.ts';
 import { writeBackup } from '../backup/write.ts';
-import { migrationPurposes } from './migration-purposes.ts';
 import { ownSchemaVersion, readSchemaVersion, refuseNewerDatabase } from '../schema-version.ts';
+import { migrationPurposes } from './migration-purposes.ts';
 
 export interface Precautions {
   backupDir: string;

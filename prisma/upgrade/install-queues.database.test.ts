@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import { PgBoss } from 'pg-boss';
 import { beforeEach, expect, it } from 'vitest';
 import { queues } from '#contract/job/queue.ts';
-import { installQueues } from './install-queues.ts';
-import { applyMigrations } from './migrate.ts';
 import { withTestDatabase } from '../testing/database.ts';
 import { scratchFolder } from '../testing/scratch.ts';
+import { installQueues } from './install-queues.ts';
+import { applyMigrations } from './migrate.ts';
 
 let url: string;
 let boss: PgBoss;

@@ -5,14 +5,14 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { verifyBackup } from '../backup/read.ts';
 import { restoreBackup } from '../backup/restore.ts';
-import { beforeMigrating } from './before-migrating.ts';
 import { withConnection } from '../connect.ts';
 import { migrationNames, readMigrationSql } from '../migration-files.ts';
-import { migrationPurposes } from './migration-purposes.ts';
 import second from '../testing/released/418128f.json' with { type: 'json' };
 import first from '../testing/released/db15bef.json' with { type: 'json' };
 import { runModule, scratchDatabase, scratchFolder } from '../testing/scratch.ts';
 import { allRows, backupOfRelease, definitions, query } from '../testing/tables.ts';
+import { beforeMigrating } from './before-migrating.ts';
+import { migrationPurposes } from './migration-purposes.ts';
 
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
 

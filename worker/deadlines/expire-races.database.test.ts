@@ -1,15 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { withClock } from '#domain/clock.ts';
-import { database } from '#server/database.ts';
-import { grant } from '#server/attempt/grant.ts';
-import { selectOptionalAttempt } from '#server/attempt/queries.ts';
-import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { someAttempt } from '#prisma/testing/attempt.ts';
-import { eventually } from '#prisma/testing/eventually.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { deadlineQueue } from '#contract/job/queue.ts';
-import { expire, expireOverdue } from './expire.ts';
+import { withClock } from '#domain/clock.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { eventually } from '#prisma/testing/eventually.ts';
+import { grant } from '#server/attempt/grant.ts';
+import { selectOptionalAttempt } from '#server/attempt/queries.ts';
+import { database } from '#server/database.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { startWorking } from '../other-queues.ts';
 import {
   queue,
@@ -26,6 +25,7 @@ import {
   text,
   waitingFor,
 } from '../testing/timed-attempts.ts';
+import { expire, expireOverdue } from './expire.ts';
 
 withServerDatabase();
 

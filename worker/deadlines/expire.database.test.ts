@@ -1,15 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
-import { database } from '#server/database.ts';
-import { listAttempts } from '#server/history/attempts.ts';
-import { selectOptionalAttempt } from '#server/attempt/queries.ts';
-import { selectOptionalSubmission } from '#server/submission/queries.ts';
-import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import { someAttempt } from '#prisma/testing/attempt.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { jobQueue } from '#contract/job/queue.ts';
-import { expire } from './expire.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { selectOptionalAttempt } from '#server/attempt/queries.ts';
+import { database } from '#server/database.ts';
+import { listAttempts } from '#server/history/attempts.ts';
+import { selectOptionalSubmission } from '#server/submission/queries.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import {
   queue,
   kata,
@@ -26,6 +25,7 @@ import {
   text,
   waitingFor,
 } from '../testing/timed-attempts.ts';
+import { expire } from './expire.ts';
 
 withServerDatabase();
 

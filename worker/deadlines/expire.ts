@@ -1,9 +1,9 @@
 /** Ends an attempt whose time is up. It submits the last draft that was saved in time, even if the browser is gone. */
-import { submitRest } from '#domain/attempt/submit-rest.ts';
-import type { PrismaClient } from '#prisma/generated/client.ts';
 import { closesAt, settleMs } from '#contract/attempt/attempt.ts';
 import type { Deadline } from '#contract/job/queue.ts';
+import { submitRest } from '#domain/attempt/submit-rest.ts';
 import { queueDeadline, type Sender, queueJob, tell } from '#domain/queue.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 
 export type Expiry =
   /** `submission` and `writing` are the ids of what was submitted, or null if there was nothing left to submit. */

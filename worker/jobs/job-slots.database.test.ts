@@ -1,11 +1,11 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { jobQueue } from '#contract/job/queue.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
-import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
-import { jobQueue } from '#contract/job/queue.ts';
+import { boss, database, flood, learner, owners, send, take, withTestQueue, workerId } from '../testing/queue.ts';
 import { startSlots, type SlotContext } from './job-slots.ts';
 import { createJobStore } from './job-store.ts';
-import { boss, database, flood, learner, owners, send, take, withTestQueue, workerId } from '../testing/queue.ts';
 
 withTestQueue();
 

@@ -3,14 +3,14 @@
  * their notification. Only pages hear of them, because they give no other worker anything to do.
  */
 import { findKata } from '#content/catalogue.ts';
-import { decodeText } from '#contract/text/codec.ts';
-import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import { jobQueue, pagesChannel, type Job, type PieceOfNews } from '#contract/job/queue.ts';
+import { lackedWith, lineSql } from '#contract/job/turns.ts';
+import type { Language } from '#contract/language/languages.ts';
+import { decodeText } from '#contract/text/codec.ts';
 import type { RunOutcome } from '#contract/verdict/run-report.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { tell } from '#domain/queue.ts';
-import type { Language } from '#contract/language/languages.ts';
-import { lackedWith, lineSql } from '#contract/job/turns.ts';
+import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 
 export interface JobInput extends Job {
   kata: string;

@@ -1,19 +1,19 @@
 import { randomUUID } from 'node:crypto';
 import { PgBoss } from 'pg-boss';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { createPrisma } from '#prisma/client.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
-import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
-import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
-import type { Verdict } from '#contract/verdict/verdict.ts';
-import { bury, takeOver } from './lost-jobs.ts';
-import { judgeJob } from './judge-job.ts';
 import { createHeartbeat } from '../status/heartbeat.ts';
 import { createPresence, type Presence } from '../status/presence.ts';
 import { createJobStore, type JobStore } from './job-store.ts';
+import { judgeJob } from './judge-job.ts';
+import { bury, takeOver } from './lost-jobs.ts';
 
 let url: string;
 let database: PrismaClient;

@@ -1,16 +1,16 @@
 /** Judges a job that this worker has taken, and writes its progress and outcome. */
 import pRetry from 'p-retry';
-import { languageSchema } from '#contract/language/languages.ts';
-import type { GradeRequest } from '#contract/judge/request.ts';
 import type { Job } from '#contract/job/queue.ts';
+import type { GradeRequest } from '#contract/judge/request.ts';
+import { languageSchema } from '#contract/language/languages.ts';
+import { wellFormedJson } from '#contract/text/sanitise.ts';
 import { replayOrderSchema } from '#contract/verdict/replay.ts';
 import { runOutcomeSchema } from '#contract/verdict/run-report.ts';
-import { wellFormedJson } from '#contract/text/sanitise.ts';
 import { verdictSchema } from '#contract/verdict/verdict.ts';
 import { billed, type Judge } from '#grader/judge.ts';
 import { backoff } from '../outage/backoff.ts';
-import { playAgain } from './play-again.ts';
 import type { Finished, JobInput, JobStore } from './job-store.ts';
+import { playAgain } from './play-again.ts';
 
 export interface JobRunner {
   judge: Pick<Judge, 'grade' | 'run'>;

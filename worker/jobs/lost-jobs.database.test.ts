@@ -1,16 +1,16 @@
 import { randomUUID } from 'node:crypto';
 import { PgBoss } from 'pg-boss';
 import { beforeEach, expect, it } from 'vitest';
+import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
+import { passedWith } from '#contract/testing/verdicts.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { createPrisma } from '#prisma/client.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
-import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
-import { passedWith } from '#contract/testing/verdicts.ts';
-import type { Verdict } from '#contract/verdict/verdict.ts';
+import { createJobStore, takeTurn } from './job-store.ts';
 import { judgeJob } from './judge-job.ts';
 import { sendLost } from './lost-jobs.ts';
-import { createJobStore, takeTurn } from './job-store.ts';
 
 let database: PrismaClient;
 let boss: PgBoss;

@@ -1,10 +1,10 @@
 /** The queue's safety nets: for a job whose worker died, a row that lost its job, and a job that fails on every try. */
 import { fromPrisma, type PgBoss } from 'pg-boss';
-import type { PrismaClient } from '#prisma/generated/client.ts';
 import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
+import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { Presence } from '../status/presence.ts';
 import type { JobStore } from './job-store.ts';
-import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { nameOf } from './judge-job.ts';
 
 /**

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { CannotReplay, type ReplayOrder } from '#contract/verdict/replay.ts';
 import type { GradeRequest } from '#contract/judge/request.ts';
-import { runOutcomeSchema } from '#contract/verdict/run-report.ts';
 import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { CannotReplay, type ReplayOrder } from '#contract/verdict/replay.ts';
+import { runOutcomeSchema } from '#contract/verdict/run-report.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { playAgain } from './play-again.ts';
 

@@ -1,6 +1,6 @@
 /** Plays a stored counterexample on new code. The judge answers with a verdict, which must never leave here as one. */
-import { CannotReplay, type Replay, type ReplayOrder } from '#contract/verdict/replay.ts';
 import type { RunRequest } from '#contract/judge/request.ts';
+import { CannotReplay, type Replay, type ReplayOrder } from '#contract/verdict/replay.ts';
 import type { ReplayFinding, RunOutcome } from '#contract/verdict/run-report.ts';
 import { harmFirst, rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import type { Judge } from '#grader/judge.ts';

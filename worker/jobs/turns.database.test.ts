@@ -1,11 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { internalErrorReport } from '#contract/verdict/internal-error.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { jobQueue } from '#contract/job/queue.ts';
 import { budgetMs, givesWayMs } from '#contract/job/turns.ts';
+import { internalErrorReport } from '#contract/verdict/internal-error.ts';
 import { queueJob } from '#domain/queue.ts';
-import { createJobStore } from './job-store.ts';
 import {
   boss,
   database,
@@ -18,6 +17,7 @@ import {
   withTestQueue,
   workerId,
 } from '../testing/queue.ts';
+import { createJobStore } from './job-store.ts';
 
 withTestQueue();
 

@@ -1,9 +1,9 @@
 /** Turns a row into a letter, by the database as it is now: much can change while a mail waits. */
 import { findKata } from '#content/catalogue.ts';
-import type { Mail, PrismaClient } from '#prisma/generated/client.ts';
 import { makeMailedPasswordLink } from '#domain/account/password-link.ts';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
 import { makeConfirmationLink } from '#domain/mail/confirmation.ts';
+import type { Mail, PrismaClient } from '#prisma/generated/client.ts';
 import type { Letter, Letters } from './letters.ts';
 
 const titleOf = (kata: string): string => findKata(kata)?.title ?? kata;

@@ -3,8 +3,8 @@
  * a mail and before the row says so, that mail goes twice, which is better than never.
  */
 import type { Log } from '#contract/log/log.ts';
-import { type Mail, Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import { now } from '#domain/clock.ts';
+import { type Mail, Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import { compose } from './compose.ts';
 import type { Letters } from './letters.ts';
 import { type Failure, type Send, tryMs } from './smtp.ts';

@@ -4,8 +4,8 @@
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
-import { createLog } from '#contract/log/log.ts';
 import { readSmtpUrl } from '#contract/installation/mail-settings.ts';
+import { createLog } from '#contract/log/log.ts';
 import { createPrisma } from '#prisma/client.ts';
 import { createCalmLog } from '../outage/calm-log.ts';
 import { deliverNext, sweepMail } from './deliver.ts';

@@ -1,10 +1,10 @@
 /** Hands one letter to the mail server, and says what became of it. */
 import { createTransport } from 'nodemailer';
-import { withoutInvisibleMarks } from '#contract/text/invisible-marks.ts';
-import { withoutSecrets } from '#contract/log/log-text.ts';
 import type { MailSettings } from '#contract/installation/mail-settings.ts';
-import type { Letter } from './letters.ts';
+import { withoutSecrets } from '#contract/log/log-text.ts';
+import { withoutInvisibleMarks } from '#contract/text/invisible-marks.ts';
 import { withIdleTimeout } from '#prisma/idle-timeout.ts';
+import type { Letter } from './letters.ts';
 
 export interface Failure {
   /** `refused` for good, or `deferred` for now. `unavailable`: no other mail would get through either. */

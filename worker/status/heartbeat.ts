@@ -6,8 +6,8 @@
  * restart changes no page. Only a running worker that lacks the language withdraws it.
  */
 import type { Language } from '#contract/language/languages.ts';
-import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { Wall } from '#grader/judge.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 
 export interface Heartbeat {
   /** Writes the row now. */

@@ -1,17 +1,17 @@
 import { randomUUID } from 'node:crypto';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { placeOf } from '#server/submission/line.ts';
-import { database } from '#server/database.ts';
-import { readQueue } from '#server/installation/queue-figures.ts';
-import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import type { Language } from '#contract/language/languages.ts';
 import type { Job } from '#contract/job/queue.ts';
+import type { Language } from '#contract/language/languages.ts';
+import { queueJob } from '#domain/queue.ts';
 import { someoneWaits } from '#ops/commands/regrade/judge-again.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { queueJob } from '#domain/queue.ts';
+import { database } from '#server/database.ts';
+import { readQueue } from '#server/installation/queue-figures.ts';
+import { placeOf } from '#server/submission/line.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { takeTurn, type Whose } from '../jobs/job-store.ts';
 import { createHeartbeat, withdrawAfterSeconds } from './heartbeat.ts';
 import { watchLanguages } from './languages.ts';
-import { takeTurn, type Whose } from '../jobs/job-store.ts';
 
 withServerDatabase();
 beforeEach(() => database().$executeRaw`truncate pgboss.job, "Worker", "AddedLanguage", "Account" cascade`);

@@ -2,15 +2,15 @@
 import { randomUUID } from 'node:crypto';
 import { PgBoss } from 'pg-boss';
 import { expect } from 'vitest';
-import { saveDraft } from '#server/draft/save.ts';
-import { withClock } from '#domain/clock.ts';
-import { database } from '#server/database.ts';
-import { start } from '#server/attempt/start.ts';
-import { submitJob } from '#server/submission/submit.ts';
-import { someActor } from '#server/testing/database.ts';
-import type { Actor } from '#server/session/actor.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { deadlineQueue } from '#contract/job/queue.ts';
+import { withClock } from '#domain/clock.ts';
+import { start } from '#server/attempt/start.ts';
+import { database } from '#server/database.ts';
+import { saveDraft } from '#server/draft/save.ts';
+import type { Actor } from '#server/session/actor.ts';
+import { submitJob } from '#server/submission/submit.ts';
+import { someActor } from '#server/testing/database.ts';
 import { expire, type Expiring, type Expiry } from '../deadlines/expire.ts';
 
 let opened: Promise<PgBoss> | undefined;

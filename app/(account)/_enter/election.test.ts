@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { election } from './election.ts';
 import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
+import { election } from './election.ts';
 
 test('the sign-in page’s drawing shows candidates, leaders, a crash and a restart', () => {
   const { lanes, messages } = layoutSpaceTime(election, { size: 'art', width: 620 });

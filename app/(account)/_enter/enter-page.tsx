@@ -1,9 +1,9 @@
 /** The frame of the sign-in and sign-up pages: the form, and beside it a drawing of a successful election. */
 import type { ReactNode } from 'react';
-import { Mark } from '#ui/shell/brand.tsx';
-import { Drawing } from '#ui/execution/diagram/svg/drawing.tsx';
-import { election } from './election.ts';
 import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
+import { Drawing } from '#ui/execution/diagram/svg/drawing.tsx';
+import { Mark } from '#ui/shell/brand.tsx';
+import { election } from './election.ts';
 
 export function EnterPage({ children, foot }: { children: ReactNode; foot?: ReactNode }) {
   return (

@@ -2,8 +2,8 @@
 /** A labelled text field with its hint or error. */
 import { Eye, EyeOff } from 'lucide-react';
 import { useId, useState, type ComponentProps, type FormEvent } from 'react';
-import { fieldLengthMax } from '#contract/site/form-state.ts';
 import { isEmailAddress, plainEmail } from '#contract/account/email-address.ts';
+import { fieldLengthMax } from '#contract/site/form-state.ts';
 import { icon } from '#ui/signs/icon.ts';
 
 interface FieldProps extends ComponentProps<'input'> {

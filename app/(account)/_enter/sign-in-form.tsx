@@ -1,9 +1,9 @@
 'use client';
 /** Email and password. After an error, the values stay and the password gets the focus. */
 import { type FormEvent, useRef, useState } from 'react';
+import { useAwake } from '#ui/browser/use-awake.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
-import { useAwake } from '#ui/browser/use-awake.ts';
 import { enterWith } from './enter-with.ts';
 import { EmailField, PasswordField } from './field.tsx';
 import { Refusal } from './refusal.tsx';

@@ -1,6 +1,6 @@
 /** The way to the provider, if there is one. */
-import { publicUrl, signOnSettings } from '#server/settings.ts';
 import { signOnPath } from '#contract/account/sign-on-path.ts';
+import { publicUrl, signOnSettings } from '#server/settings.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 
 /** With `reset`, a reset link's token, it links that link's account. */

@@ -7,9 +7,9 @@ import type { Place } from '#server/cohort/agreement.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
-import { Moment } from '#ui/time/moment.tsx';
 import { SeenList } from '#ui/sharing/seen-list.tsx';
 import { neverSeen, reachOfSharing, seenOfEveryLearner, seenOfSharedWork } from '#ui/sharing/what-instructors-see.ts';
+import { Moment } from '#ui/time/moment.tsx';
 
 interface CohortPlaceProps {
   place: Place;

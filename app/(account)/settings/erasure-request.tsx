@@ -5,8 +5,8 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { type FormState, idle } from '#contract/site/form-state.ts';
 import { askForErasureByForm, withdrawErasureByForm } from '#server/erasure/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Moment } from '#ui/time/moment.tsx';
 import { Told } from '#ui/controls/told.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
 import { ProofField } from './proof-field.tsx';
 

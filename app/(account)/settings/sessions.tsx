@@ -3,8 +3,8 @@
 import { useState } from 'react';
 import { endSessionByForm } from '#server/account/actions.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
-import { Moment } from '#ui/time/moment.tsx';
 import { Told } from '#ui/controls/told.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 
 interface Session {
   id: string;

@@ -1,8 +1,8 @@
 'use client';
 /** Ends every session of the account, this one too, at once. */
 import { useActionState, useEffect } from 'react';
-import { signOutEverywhere } from '#server/account/actions.ts';
 import { idle } from '#contract/site/form-state.ts';
+import { signOutEverywhere } from '#server/account/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
 

@@ -4,12 +4,12 @@ import { useEffect, useRef, useState } from 'react';
 import type { FormState } from '#contract/site/form-state.ts';
 import { revokeTokenByForm } from '#server/token/actions.ts';
 import type { OwnToken } from '#server/token/tokens.ts';
+import { copyText } from '#ui/browser/copy-text.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Button } from '#ui/controls/button.tsx';
-import { copyText } from '#ui/browser/copy-text.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { Moment } from '#ui/time/moment.tsx';
 import { Told } from '#ui/controls/told.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { formAnchor, scopeWords, TokenForm } from './token-form.tsx';
 
 type Shown = { kind: 'list' | 'form' | 'left' } | Extract<FormState, { kind: 'done' }>;

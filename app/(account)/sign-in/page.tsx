@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
+import { ownPath, signInPath } from '#contract/account/own-path.ts';
 import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
 import { selectOptionalDemo, installationIsNew } from '#server/account/queries.ts';
-import { ownPath, signInPath } from '#contract/account/own-path.ts';
 import { currentActor } from '#server/session/session.ts';
 import { signUpSetting } from '#server/settings.ts';
 import { Link } from '#ui/controls/link.tsx';

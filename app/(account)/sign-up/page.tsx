@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
+import { ownPath } from '#contract/account/own-path.ts';
 import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
 import { signUp } from '#server/account/actions.ts';
-import { ownPath } from '#contract/account/own-path.ts';
 import { maySignUp } from '#server/account/policy.ts';
 import { installationIsNew } from '#server/account/queries.ts';
 import { currentActor } from '#server/session/session.ts';

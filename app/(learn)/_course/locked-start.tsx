@@ -3,9 +3,9 @@
 import { Lock as Padlock } from 'lucide-react';
 import { useEffect } from 'react';
 import type { Lock } from '#server/assignment/start-terms.ts';
+import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { icon } from '#ui/signs/icon.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
-import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { useDateWords } from './use-date-words.ts';
 
 /** A much longer timer would overflow, and fire at once. */

@@ -1,7 +1,7 @@
+import { placeOf } from '#contract/teaching/zones.ts';
 import { ownWall, nearDayWords, timeOf, wallWords, weekdayOf } from '#contract/text/wall-time.ts';
 import type { DateAt } from '#server/assignment/next-date.ts';
 import { useAwake } from '#ui/browser/use-awake.ts';
-import { placeOf } from '#contract/teaching/zones.ts';
 
 export interface DateWords {
   when: string;

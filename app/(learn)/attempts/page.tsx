@@ -1,15 +1,15 @@
 import type { Metadata } from 'next';
 import { findKata } from '#content/catalogue.ts';
-import { requireActor } from '#server/session/session.ts';
-import { listHistory } from '#server/history/history-page.ts';
 import { now } from '#domain/clock.ts';
+import { listHistory } from '#server/history/history-page.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
+import { requireActor } from '#server/session/session.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
-import { EmptyRing } from '#ui/signs/empty-ring.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { DayTable } from '#ui/history/day-table.tsx';
 import { HiddenNote } from '#ui/history/hidden-note.tsx';
-import { Link } from '#ui/controls/link.tsx';
 import { titled } from '#ui/shell/titled.ts';
+import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import { EntryCells, heads } from './_history/entry-cells.tsx';
 import { HistoryFrame } from './_history/history-frame.tsx';
 

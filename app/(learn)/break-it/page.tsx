@@ -1,8 +1,8 @@
 /** The levels of Break it, with the reader's own wins. A closed level's page leads here, to say what opens it. */
 import type { Metadata } from 'next';
-import { requireActor } from '#server/session/session.ts';
 import { listOwnCohorts } from '#server/cohort/own-memberships.ts';
 import { listLevels } from '#server/level/queries.ts';
+import { requireActor } from '#server/session/session.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { KataSection, nextLevel } from './_list/kata-section.tsx';

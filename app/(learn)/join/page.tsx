@@ -1,8 +1,8 @@
 /** For a user who has a join code but no link. */
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
-import { requireActor } from '#server/session/session.ts';
 import { pathOfCode } from '#domain/cohort/typed-code.ts';
+import { requireActor } from '#server/session/session.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { CodeField } from './_join/code-field.tsx';
 

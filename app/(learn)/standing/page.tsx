@@ -1,14 +1,14 @@
 import type { Metadata } from 'next';
-import { requireActor } from '#server/session/session.ts';
+import type { ReactNode } from 'react';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { selectScores } from '#server/level/wins.ts';
+import { requireActor } from '#server/session/session.ts';
 import { selectAccuracy } from '#server/spotting/queries.ts';
 import { selectStanding } from '#server/standing/work.ts';
 import { Hashes } from './_standing/hashes.tsx';
 import { RequirementSection } from './_standing/requirement-section.tsx';
 import { SpottingSection } from './_standing/spotting-section.tsx';
 import { StandingSide } from './_standing/standing-side.tsx';
-import type { ReactNode } from 'react';
 
 export const metadata: Metadata = { title: 'Standing' };
 

@@ -1,9 +1,9 @@
 /** Describes a change in a few words. Other columns say who made it and whom it affects. */
 import { findKata } from '#content/catalogue.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
+import { extraWords } from '#contract/teaching/extra-time.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
-import { extraWords } from '#contract/teaching/extra-time.ts';
 import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
 
 const languageName = (id: string): string => languageTraits[id as Language]?.name ?? id;

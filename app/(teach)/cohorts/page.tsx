@@ -5,10 +5,10 @@ import { showJoinCode } from '#domain/cohort/join-code.ts';
 import { mayMakeCohort } from '#server/cohort/policy.ts';
 import { listCohorts } from '#server/cohort/queries.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
-import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
+import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import { MakeCohort } from './_cohort/make-cohort.tsx';
 
 export const metadata: Metadata = { title: 'Cohorts' };

@@ -1,8 +1,8 @@
 /** How the installation is doing and what needs its operator. */
 import type { Metadata } from 'next';
-import { requireOperator } from '#server/session/session.ts';
 import { readFigures } from '#server/installation/figures.ts';
 import { warningsOf } from '#server/installation/warnings.ts';
+import { requireOperator } from '#server/session/session.ts';
 import { signOnStatus } from '#server/sign-on/status.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { spanWords } from './_installation/figure-words.ts';
@@ -14,8 +14,8 @@ import { Needs } from './_installation/needs.tsx';
 import { QueueSection } from './_installation/queue-section.tsx';
 import { SignOn } from './_installation/sign-on.tsx';
 import { Storage } from './_installation/storage.tsx';
-import { summaryWords } from './_installation/warning-words.ts';
 import { Walls } from './_installation/walls.tsx';
+import { summaryWords } from './_installation/warning-words.ts';
 import './_installation/installation.css';
 
 export const metadata: Metadata = { title: 'Installation' };

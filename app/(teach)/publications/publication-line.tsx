@@ -2,11 +2,11 @@
 import { Check, Circle } from 'lucide-react';
 import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { PublicationRow } from '#server/publication/queries.ts';
 import { inWords } from '#contract/text/saved-report.ts';
+import type { PublicationRow } from '#server/publication/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { Moment } from '#ui/time/moment.tsx';
 import { Status } from '#ui/signs/status.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { PublicationControls } from './publication-controls.tsx';
 
 export function PublicationLine({ incident, row }: { incident: Incident; row: PublicationRow }) {

@@ -1,18 +1,18 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { someAttempt } from '#prisma/testing/attempt.ts';
-import { database } from '../database.ts';
-import { saveDraft } from '../draft/save.ts';
-import { withServerDatabase } from '../testing/database.ts';
-import { authenticate } from './authenticate.ts';
-import { createAccount, createFirstAccount } from './create-account.ts';
-import { endSessions, removeAndEndSessions } from '../session/end-sessions.ts';
-import { listPeople } from './people.ts';
-import { installationIsNew, selectOptionalSetUpLink } from './queries.ts';
 import { restoreAccount } from '#domain/account/restore-account.ts';
 import { setPassword } from '#domain/account/set-password.ts';
 import { hashToken } from '#domain/hash-token.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { database } from '../database.ts';
+import { saveDraft } from '../draft/save.ts';
 import { actorOf } from '../session/actor.ts';
+import { endSessions, removeAndEndSessions } from '../session/end-sessions.ts';
+import { withServerDatabase } from '../testing/database.ts';
+import { authenticate } from './authenticate.ts';
+import { createAccount, createFirstAccount } from './create-account.ts';
+import { listPeople } from './people.ts';
+import { installationIsNew, selectOptionalSetUpLink } from './queries.ts';
 
 withServerDatabase();
 

@@ -1,21 +1,21 @@
 'use server';
 /** The account pages' forms. */
 import { z } from 'zod';
-import { database } from '../database.ts';
-import { answerForm, type Outcome } from '../request/form-action.ts';
-import { signUpSetting } from '../settings.ts';
-import { createAccount, createFirstAccount } from './create-account.ts';
-import { endSessions } from '../session/end-sessions.ts';
 import { emailSchema, nameSchema, newPasswordSchema, proofSchema } from '#contract/account/fields.ts';
 import type { FormState } from '#contract/site/form-state.ts';
+import { setPassword } from '#domain/account/set-password.ts';
+import { database } from '../database.ts';
+import { refused } from '../refusal.ts';
+import { answerForm, type Outcome } from '../request/form-action.ts';
+import { endSessions } from '../session/end-sessions.ts';
+import { endOwnSession } from '../session/session-rows.ts';
+import { beginSession, ownFixedEnd, requireActor, anybody } from '../session/session.ts';
+import { markSignedOut } from '../session/shared-computer.ts';
+import { signUpSetting } from '../settings.ts';
+import { createAccount, createFirstAccount } from './create-account.ts';
 import { mayChoosePassword, maySignUp } from './policy.ts';
 import { ownWaysIn, refusalOfProof, type WaysIn } from './proof.ts';
 import { installationIsNew, selectOptionalSetUpLink } from './queries.ts';
-import { beginSession, ownFixedEnd, requireActor, anybody } from '../session/session.ts';
-import { markSignedOut } from '../session/shared-computer.ts';
-import { setPassword } from '#domain/account/set-password.ts';
-import { refused } from '../refusal.ts';
-import { endOwnSession } from '../session/session-rows.ts';
 
 const newAccountSchema = z.object({ name: nameSchema, email: emailSchema, password: newPasswordSchema });
 

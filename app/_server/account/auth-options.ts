@@ -6,13 +6,13 @@ import type { NextAuthOptions, User } from 'next-auth';
 import Credentials from 'next-auth/providers/credentials';
 import { database } from '../database.ts';
 import { addressOf } from '../limit/address.ts';
-import { authenticate } from './authenticate.ts';
 import { endSession } from '../session/end-sessions.ts';
 import { rememberBrowser, thisBrowser } from '../session/known-browser.ts';
 import { sessionCookie } from '../session/session-cookie.ts';
 import { recordSession } from '../session/session-rows.ts';
 import { sessionMaxAgeSeconds, sessionOf } from '../session/session-token.ts';
 import { dropArrival, markSignedOut } from '../session/shared-computer.ts';
+import { authenticate } from './authenticate.ts';
 
 declare module 'next-auth' {
   interface User {

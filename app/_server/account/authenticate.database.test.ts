@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { database } from '../database.ts';
+import { openBrowser, sealBrowser, type KnownBrowser } from '../session/known-browser.ts';
 import { withServerDatabase } from '../testing/database.ts';
 import { authenticate } from './authenticate.ts';
 import { createAccount } from './create-account.ts';
-import { database } from '../database.ts';
-import { openBrowser, sealBrowser, type KnownBrowser } from '../session/known-browser.ts';
 
 withServerDatabase();
 

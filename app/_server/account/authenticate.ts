@@ -4,15 +4,15 @@
  */
 import { setTimeout as wait } from 'node:timers/promises';
 import { z } from 'zod';
+import { emailSchema, givenPasswordSchema } from '#contract/account/fields.ts';
+import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
+import { verifyPassword } from '#domain/account/password.ts';
 import { database } from '../database.ts';
 import { inWords, tryAgainIn } from '../limit/in-words.ts';
 import { emailKey, limits } from '../limit/limits.ts';
 import { freeTries, slowDownMs } from '../limit/slow-down.ts';
 import { refused, type Refused } from '../refusal.ts';
-import { emailSchema, givenPasswordSchema } from '#contract/account/fields.ts';
 import type { KnownBrowser } from '../session/known-browser.ts';
-import { verifyPassword } from '#domain/account/password.ts';
-import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
 
 const credentialsSchema = z.object({ email: emailSchema, password: givenPasswordSchema });
 

@@ -1,8 +1,8 @@
 /** The only module that creates accounts. */
-import type { Account, PrismaClient } from '#prisma/generated/client.ts';
 import { hashPassword } from '#domain/account/password.ts';
 import { hashToken } from '#domain/hash-token.ts';
 import { queueConfirmation } from '#domain/mail/outbox.ts';
+import type { Account, PrismaClient } from '#prisma/generated/client.ts';
 
 export type NewAccount = { name: string; email: string; password: string };
 

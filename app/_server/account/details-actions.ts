@@ -1,14 +1,14 @@
 'use server';
 /** The forms in Settings for changing your own name and email. */
 import { z } from 'zod';
-import { database } from '../database.ts';
-import { answerForm } from '../request/form-action.ts';
-import { overLimit } from '../limit/over-limit.ts';
-import { changeEmail } from '#domain/account/change-email.ts';
 import { emailSchema, nameSchema, proofSchema } from '#contract/account/fields.ts';
 import type { FormState } from '#contract/site/form-state.ts';
-import { ownWaysIn, refusalOfProof } from './proof.ts';
+import { changeEmail } from '#domain/account/change-email.ts';
+import { database } from '../database.ts';
+import { overLimit } from '../limit/over-limit.ts';
+import { answerForm } from '../request/form-action.ts';
 import { requireActor } from '../session/session.ts';
+import { ownWaysIn, refusalOfProof } from './proof.ts';
 
 /** Field `name`. */
 export async function changeNameByForm(_state: FormState, data: FormData): Promise<FormState> {

@@ -1,11 +1,11 @@
 import { hash } from '@node-rs/argon2';
 import { expect, it, vi } from 'vitest';
+import { changeEmail } from '#domain/account/change-email.ts';
 import { selectOptionalCohort } from '../cohort/queries.ts';
 import { database } from '../database.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
 import type { Actor } from '../session/actor.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
 import { authenticate } from './authenticate.ts';
-import { changeEmail } from '#domain/account/change-email.ts';
 import { changeEmailByForm, changeNameByForm } from './details-actions.ts';
 
 const asking = vi.hoisted(() => ({ actor: null as Actor | null }));

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { beforeEach, expect, it } from 'vitest';
+import { languageChoice } from '#app/(learn)/katas/[slug]/_workbench/workbench.tsx';
+import { fieldsOf } from '#app/(teach)/cohorts/[id]/dates/_dates/fields.ts';
 import { findKata } from '#content/catalogue.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
-import { fieldsOf } from '#app/(teach)/cohorts/[id]/dates/_dates/fields.ts';
-import { languageChoice } from '#app/(learn)/katas/[slug]/_workbench/workbench.tsx';
 import { planFormSchema } from '../assignment/plan-form.ts';
 import { selectOptionalPlan } from '../assignment/select-plan.ts';
 import { setPlan } from '../assignment/set-plan.ts';
@@ -11,12 +11,12 @@ import { selectStartTerms } from '../assignment/start-terms.ts';
 import { selectPracticeWork } from '../attempt/queries.ts';
 import { startByForm } from '../attempt/start.ts';
 import { database } from '../database.ts';
+import { actorOf, type Actor } from '../session/actor.ts';
 import { selectSolutions } from '../solution/queries.ts';
 import { selectProgress } from '../standing/progress.ts';
 import { submitJobFrom } from '../submission/submit.ts';
 import { kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
-import { actorOf, type Actor } from '../session/actor.ts';
 
 withServerDatabase();
 

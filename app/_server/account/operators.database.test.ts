@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { database } from '../database.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
-import { removeAndEndSessions } from '../session/end-sessions.ts';
 import { dismissOperator, makeOperator } from '#domain/account/operators.ts';
+import { database } from '../database.ts';
+import { removeAndEndSessions } from '../session/end-sessions.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
 import { listPeople } from './people.ts';
 
 withServerDatabase();

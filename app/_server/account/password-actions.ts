@@ -1,16 +1,16 @@
 'use server';
 /** The forms for a user who has lost their password. */
 import { z } from 'zod';
-import { database } from '../database.ts';
-import { answerForm } from '../request/form-action.ts';
-import { limits } from '../limit/limits.ts';
-import { forgetTries } from './authenticate.ts';
 import { emailSchema, newPasswordSchema } from '#contract/account/fields.ts';
 import type { FormState } from '#contract/site/form-state.ts';
-import { requestWords, shutLinkWords, requestPassword } from './password-links.ts';
 import { usePasswordLink } from '#domain/account/password-link.ts';
+import { database } from '../database.ts';
+import { limits } from '../limit/limits.ts';
+import { answerForm } from '../request/form-action.ts';
 import { thisBrowser } from '../session/known-browser.ts';
 import { anybody } from '../session/session.ts';
+import { forgetTries } from './authenticate.ts';
+import { requestWords, shutLinkWords, requestPassword } from './password-links.ts';
 
 /** Field `email`. The answer does not reveal whether an account has that email. */
 export async function requestPasswordByForm(_state: FormState, data: FormData): Promise<FormState> {

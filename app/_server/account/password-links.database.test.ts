@@ -1,15 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
+import { makePasswordLink, selectPasswordLink, usePasswordLink } from '#domain/account/password-link.ts';
+import { setPassword } from '#domain/account/set-password.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
 import { actorOf } from '../session/actor.ts';
-import { authenticate, forgetTries } from './authenticate.ts';
 import { removeAndEndSessions } from '../session/end-sessions.ts';
-import { makePasswordLink, selectPasswordLink, usePasswordLink } from '#domain/account/password-link.ts';
-import { listPeople } from './people.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
+import { authenticate, forgetTries } from './authenticate.ts';
 import { requestPassword } from './password-links.ts';
-import { setPassword } from '#domain/account/set-password.ts';
+import { listPeople } from './people.ts';
 
 withServerDatabase();
 

@@ -5,9 +5,9 @@
 import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
 import type { ShutLink } from '#domain/account/password-link.ts';
-import type { PrismaClient } from '#prisma/generated/client.ts';
 import { now } from '#domain/clock.ts';
 import { queuePasswordLink } from '#domain/mail/outbox.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 
 /**
  * The operator sees the request on the People page, until a link has been mailed. It runs the same statements whether

@@ -1,18 +1,18 @@
 'use server';
 /** An operator's actions on accounts. Each form has one field, `accountId`. */
 import { z } from 'zod';
-import { database } from '../database.ts';
-import type { Decision } from '#domain/decision.ts';
-import { answerForm, type Outcome } from '../request/form-action.ts';
-import { refused } from '../refusal.ts';
-import type { Actor } from '../session/actor.ts';
-import { removeAndEndSessions } from '../session/end-sessions.ts';
 import type { FormState } from '#contract/site/form-state.ts';
 import { dismissOperator, makeOperator } from '#domain/account/operators.ts';
 import { makePasswordLink } from '#domain/account/password-link.ts';
-import { mayDismissOperator, mayMakePasswordLink, mayManageAccounts, mayRemoveAccount } from './policy.ts';
 import { restoreAccount } from '#domain/account/restore-account.ts';
+import type { Decision } from '#domain/decision.ts';
+import { database } from '../database.ts';
+import { refused } from '../refusal.ts';
+import { answerForm, type Outcome } from '../request/form-action.ts';
+import type { Actor } from '../session/actor.ts';
+import { removeAndEndSessions } from '../session/end-sessions.ts';
 import { requireActor } from '../session/session.ts';
+import { mayDismissOperator, mayMakePasswordLink, mayManageAccounts, mayRemoveAccount } from './policy.ts';
 
 const schema = z.object({ accountId: z.uuid('Account not found.') });
 

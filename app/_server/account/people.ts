@@ -1,11 +1,11 @@
 /** The data for the People page, where an operator searches all accounts. */
 import { notFound } from 'next/navigation';
+import { roleWords } from '#domain/account/role-words.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { findPeople } from './find-people.ts';
 import { mayManageAccounts } from './policy.ts';
-import { roleWords } from '#domain/account/role-words.ts';
 
 export type PersonRow = {
   id: string;

@@ -1,8 +1,8 @@
 /** Who may do what with accounts. Every action and query calls these pure functions. */
+import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { operatorsOnly } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
-import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
 
 /** Only operators manage accounts. The policies below add rules about their own account. */
 export const mayManageAccounts = (actor: Actor): Decision => (actor.operator ? allowed : denied(operatorsOnly));

@@ -4,14 +4,14 @@
  */
 import { cache } from 'react';
 import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
+import { verifyPassword } from '#domain/account/password.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import type { Outcome } from '../request/form-action.ts';
-import { signOnSettings } from '../settings.ts';
-import { currentSession } from '../session/session.ts';
 import { limits } from '../limit/limits.ts';
-import { verifyPassword } from '#domain/account/password.ts';
 import { overLimit } from '../limit/over-limit.ts';
+import type { Outcome } from '../request/form-action.ts';
+import { currentSession } from '../session/session.ts';
+import { signOnSettings } from '../settings.ts';
 
 const proofLastsMs = 5 * 60_000;
 

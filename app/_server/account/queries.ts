@@ -1,6 +1,6 @@
 /** Account queries for pages. */
-import { database } from '../database.ts';
 import { hashToken } from '#domain/hash-token.ts';
+import { database } from '../database.ts';
 
 /** Whether only demo accounts exist so far. Until that changes, only the printed set-up link can create an account. */
 export async function installationIsNew(): Promise<boolean> {

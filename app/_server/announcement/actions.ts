@@ -3,10 +3,10 @@
 import { z } from 'zod';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { noticeTextSchema, ruleNoteTextSchema } from '#contract/teaching/announcements.ts';
-import { currentActor } from '../session/session.ts';
 import type { CohortDone } from '../cohort/cohorts.ts';
-import { answerJson } from '../request/json-action.ts';
 import { missing } from '../refusal.ts';
+import { answerJson } from '../request/json-action.ts';
+import { currentActor } from '../session/session.ts';
 import { writeNotice, writeRuleNote } from './announce.ts';
 
 const noSuchRule = 'Rule not found.';

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { noticeLengthMax, noticeTextSchema, type HeardCohort } from '#contract/teaching/announcements.ts';
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
+import { noticeLengthMax, noticeTextSchema, type HeardCohort } from '#contract/teaching/announcements.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
-import type { Actor } from '../session/actor.ts';
 import { attemptEvents } from '../attempt/events.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { listening, statesOf } from '../testing/streams.ts';
-import { Prisma } from '#prisma/generated/client.ts';
 import { heardCohorts } from './heard-cohorts.ts';
 import { someClass } from './testing/class.ts';
 

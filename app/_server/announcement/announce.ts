@@ -2,14 +2,14 @@
  * Sets and removes a cohort's notice and its notes on rules. An empty text removes, and an unchanged one does nothing.
  */
 import type { Announcement } from '#contract/teaching/announcements.ts';
-import { Prisma } from '#prisma/generated/client.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { tell } from '#domain/queue.ts';
-import type { Actor } from '../session/actor.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { manage, type CohortDone } from '../cohort/cohorts.ts';
 import { refused } from '../refusal.ts';
+import type { Actor } from '../session/actor.ts';
 import { notesMark } from './heard-cohorts.ts';
 
 /** Resolves to null if it changed nothing. */

@@ -1,8 +1,8 @@
 /** What an attempt's stream says about its learner's cohorts, and how an announcement changes that. */
 import type { Announcement, HeardCohort, Notice } from '#contract/teaching/announcements.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { hasJoined, isFromMemory, ownCohorts } from './audience.ts';
 import type { StoredNotice } from '../cohort/own-memberships.ts';
+import { hasJoined, isFromMemory, ownCohorts } from './audience.ts';
 
 /** An expression for `HeardCohort.notesMark`. */
 export const notesMark = (cohortId: Prisma.Sql, kata: string | Prisma.Sql): Prisma.Sql => Prisma.sql`(

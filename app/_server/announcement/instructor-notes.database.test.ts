@@ -4,8 +4,8 @@ import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts'
 import { violationsOf, type Verdict } from '#contract/verdict/verdict.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
-import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { jobEvents } from '../submission/events.ts';
 import { selectOptionalSubmission } from '../submission/queries.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';

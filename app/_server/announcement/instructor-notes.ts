@@ -2,13 +2,13 @@
  * The only way from a note on a rule to a learner. A note may give the answer away, so a learner gets it only with a
  * submission of their own that breaks the rule, and never while they work from memory.
  */
-import { breaksRules, type InstructorNote } from '#contract/teaching/announcements.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
+import { breaksRules, type InstructorNote } from '#contract/teaching/announcements.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { sessionHolds } from '../session/actor.ts';
-import type { Session } from '../session/session-token.ts';
 import { database } from '../database.ts';
 import { answerNothing, json } from '../request/answers.ts';
+import { sessionHolds } from '../session/actor.ts';
+import type { Session } from '../session/session-token.ts';
 import { isUuid } from '../uuid.ts';
 import { isFromMemory, ownCohorts } from './audience.ts';
 

@@ -5,9 +5,9 @@ import { makePasswordLink, usePasswordLink } from '#domain/account/password-link
 import { restoreAccount } from '#domain/account/restore-account.ts';
 import { setPassword } from '#domain/account/set-password.ts';
 import { withClock } from '#domain/clock.ts';
-import { endSessions, removeAndEndSessions } from '../session/end-sessions.ts';
-import { ownLists } from '../own-data/lists.ts';
 import { database } from '../database.ts';
+import { ownLists } from '../own-data/lists.ts';
+import { endSessions, removeAndEndSessions } from '../session/end-sessions.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { someToken } from '../token/testing/some-token.ts';
 import { createToken, listOwnTokens, revokeToken } from '../token/tokens.ts';

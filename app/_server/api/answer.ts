@@ -1,8 +1,8 @@
 /** Answers every request under /api/v1: find → token → limit → scope → parse → handle. It never reads a cookie. */
 import { openApiFile } from '#contract/api/openapi.ts';
 import { descriptionPath, type OperationName, operationsAt } from '#contract/api/operations.ts';
-import { json } from '../request/answers.ts';
 import { limits } from '../limit/limits.ts';
+import { json } from '../request/answers.ts';
 import { publicUrl } from '../settings.ts';
 import { bearerOf } from '../token/bearer.ts';
 import { getExport, getGradebook, listCohorts } from './cohorts.ts';

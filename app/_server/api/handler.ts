@@ -2,9 +2,9 @@
 import type { z } from 'zod';
 import { errorBody, type ErrorCode, errorStatuses } from '#contract/api/errors.ts';
 import type { OperationName, operations } from '#contract/api/operations.ts';
-import { json } from '../request/answers.ts';
 import { tryAgainIn } from '../limit/in-words.ts';
 import type { Limiter } from '../limit/limiter.ts';
+import { json } from '../request/answers.ts';
 import type { Bearer } from '../token/bearer.ts';
 
 type Part<Name extends OperationName, Key extends string, Otherwise = unknown> =

@@ -1,8 +1,8 @@
 'use server';
 /** The forms with which instructors plan a cohort's course. */
 import type { FormState } from '#contract/site/form-state.ts';
-import { requireActor } from '../session/session.ts';
 import { answerForm } from '../request/form-action.ts';
+import { requireActor } from '../session/session.ts';
 import { planFormSchema } from './plan-form.ts';
 import { setPlan } from './set-plan.ts';
 

@@ -2,11 +2,11 @@
 import { inCourse } from '#content/course/course.ts';
 import { kataOf, onePass, syllabusOf } from '#content/course/syllabus.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { isOwed } from '#content/standing/next-best-step.ts';
 import type { Requirement } from '#content/kata-definition/requirement.ts';
+import { isOwed } from '#content/standing/next-best-step.ts';
 import { standard, standingOn } from '#content/standing/standard.ts';
-import type { WorkItem } from '#content/standing/work.ts';
 import type { RequirementStanding } from '#content/standing/standing.ts';
+import type { WorkItem } from '#content/standing/work.ts';
 import type { CourseProgress } from './course-progress.ts';
 import { earningWords } from './earning-languages.ts';
 import { inOrderOfDates } from './next-date.ts';

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { withClock } from '#domain/clock.ts';
-import type { Actor } from '../session/actor.ts';
 import { start, startByForm } from '../attempt/start.ts';
 import { database } from '../database.ts';
 import { saveDraft } from '../draft/save.ts';
+import type { Actor } from '../session/actor.ts';
 import { submitJob } from '../submission/submit.ts';
 import { after, deadlineAt, kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

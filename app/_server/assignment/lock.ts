@@ -1,11 +1,11 @@
 /** Whether a learner's cohorts let them start an attempt at a kata. An attempt that is open never asks. Pure. */
 import type { Kata } from '#content/kata-definition/kata.ts';
+import { placeOf } from '#contract/teaching/zones.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { wallAt } from '../cohort/moment-of.ts';
 import { earliest, hasOpened, type DateAt } from './next-date.ts';
 import type { OwnCourse } from './own-course.ts';
-import { placeOf } from '#contract/teaching/zones.ts';
 
 /** When the lock ends, which is when the first of the cohorts opens the kata. Null if it is not locked. */
 export function lockedUntil(courses: readonly OwnCourse[], kata: string, nowMs: number): DateAt | null {

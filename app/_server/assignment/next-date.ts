@@ -1,7 +1,7 @@
 /** Picks the date of a kata that matters to a learner now. Pure. */
 import type { Lateness } from '#content/course/credit.ts';
-import type { RequirementStanding } from '#content/standing/standing.ts';
 import type { KataDates } from '#content/course/plan.ts';
+import type { RequirementStanding } from '#content/standing/standing.ts';
 
 /** A date, both as an instant and as the cohort's wall-clock time. */
 export interface DateAt {

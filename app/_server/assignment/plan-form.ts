@@ -1,10 +1,10 @@
 /** The form for a cohort's course: its field names and how to parse them. `faultsOf` checks what they mean. */
 import { z } from 'zod';
 import { catalogue } from '#content/catalogue.ts';
-import type { Kata } from '#content/kata-definition/kata.ts';
-import { languages, languageSchema } from '#contract/language/languages.ts';
 import { readPoints } from '#content/course/plan-faults.ts';
 import { dateRoles, usualTimes, type KataDates, type KataTerms, type PartialPlan } from '#content/course/plan.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { languages, languageSchema } from '#contract/language/languages.ts';
 import { timeZoneSchema } from '../cohort/time-zone.ts';
 
 export const plannedKatas = catalogue.filter(({ status }) => status === 'open');

@@ -1,9 +1,9 @@
 /** Reads what a cohort's pages and its gradebook measure learners against. Checks no policy. */
 import { courseOf, type Course } from '#content/course/course.ts';
 import type { Due } from '#content/course/credit.ts';
-import { database } from '../database.ts';
 import { momentOf } from '../cohort/moment-of.ts';
 import { storedZone } from '../cohort/time-zone.ts';
+import { database } from '../database.ts';
 
 export interface CohortCourse extends Course {
   /** The IANA name of the zone that its dates are in. */

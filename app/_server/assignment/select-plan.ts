@@ -1,17 +1,17 @@
 /** Reads a cohort's plan for its managers, with the effects of clock changes. */
 import { courseOf } from '#content/course/course.ts';
+import { dateRoles, firstTermsOf, type KataDates, type KataTerms, type Plan } from '#content/course/plan.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { languages, type Language } from '#contract/language/languages.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
-import type { Actor } from '../session/actor.ts';
-import { isOffered } from '../account/offered-languages.ts';
 import { now } from '#domain/clock.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { isOffered } from '../account/offered-languages.ts';
 import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
-import { database } from '../database.ts';
 import { nextClockChange, oddHourOf, wallAt, type ClockChange } from '../cohort/moment-of.ts';
-import { dateRoles, firstTermsOf, type KataDates, type KataTerms, type Plan } from '#content/course/plan.ts';
-import { plannedKatas } from './plan-form.ts';
 import { storedZone } from '../cohort/time-zone.ts';
+import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
+import { plannedKatas } from './plan-form.ts';
 
 export interface StoredPlan {
   plan: Plan;

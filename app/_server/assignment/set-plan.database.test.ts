@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { fieldsOf } from '#app/(teach)/cohorts/[id]/dates/_dates/fields.ts';
-import type { Actor } from '../session/actor.ts';
-import { database } from '../database.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
 import type { KataTerms, Plan } from '#content/course/plan.ts';
+import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
 import { planFormSchema } from './plan-form.ts';
 import { selectOptionalPlan } from './select-plan.ts';
 import { setPlan } from './set-plan.ts';

@@ -1,16 +1,16 @@
 /** Saves an instructor's changes to a cohort's course. */
 import { findKata } from '#content/catalogue.ts';
-import type { Actor } from '../session/actor.ts';
+import { faultsOf } from '#content/course/plan-faults.ts';
+import { completed, mergePlans, type Conflict } from '#content/course/plan.ts';
+import { placeOf } from '#contract/teaching/zones.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
-import type { Outcome } from '../request/form-action.ts';
 import { refused, missing } from '../refusal.ts';
-import { completed, mergePlans, type Conflict } from '#content/course/plan.ts';
-import { faultsOf } from '#content/course/plan-faults.ts';
+import type { Outcome } from '../request/form-action.ts';
+import type { Actor } from '../session/actor.ts';
 import { plannedKatas, type PlanChange } from './plan-form.ts';
 import { readPlan } from './select-plan.ts';
 import { writePlan } from './write-plan.ts';
-import { placeOf } from '#contract/teaching/zones.ts';
 
 /**
  * Saves all changes or none. Other people's changes since `seen` are kept. If both changed the same value, it refuses

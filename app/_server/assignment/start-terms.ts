@@ -2,9 +2,9 @@
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
-import type { Actor } from '../session/actor.ts';
 import { asOffered } from '../account/offered-languages.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
+import type { Actor } from '../session/actor.ts';
 import { bestLanguages, languageWarnings } from './earning-languages.ts';
 import { lockedUntil } from './lock.ts';
 import type { DateAt } from './next-date.ts';

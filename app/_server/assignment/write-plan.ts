@@ -1,9 +1,9 @@
 /** Stores the differences between two plans, and logs each one. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Prisma } from '#prisma/generated/client.ts';
+import { firstTermsOf, type KataTerms, type Plan } from '#content/course/plan.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
-import { firstTermsOf, type KataTerms, type Plan } from '#content/course/plan.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { plannedKatas } from './plan-form.ts';
 import type { StoredPlan } from './select-plan.ts';
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import type { Work } from '#contract/attempt/newest-draft.ts';
 import { graceMs, settleMs } from '#contract/attempt/attempt.ts';
-import { someAttempt } from '#prisma/testing/attempt.ts';
+import type { Work } from '#contract/attempt/newest-draft.ts';
 import { withClock } from '#domain/clock.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
+import { listAttempts } from '../history/attempts.ts';
 import {
   after,
   deadlineAt,
@@ -17,8 +17,8 @@ import {
   startedAt,
   submitted,
 } from '../testing/attempt.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
 import { end } from './end.ts';
-import { listAttempts } from '../history/attempts.ts';
 import { selectOpenAttempt, selectOptionalAttempt, selectPracticeWork } from './queries.ts';
 import { start } from './start.ts';
 

@@ -1,8 +1,8 @@
 /** The site's own pg-boss, which only ever sends deadlines. */
 import { PgBoss, type PrismaTransactionLike } from 'pg-boss';
 import type { Deadline } from '#contract/job/queue.ts';
-import { poolOptions } from '#prisma/connection.ts';
 import { queueDeadline } from '#domain/queue.ts';
+import { poolOptions } from '#prisma/connection.ts';
 import { databaseUrl } from '../database.ts';
 
 const shared = globalThis as typeof globalThis & { quorumDojoQueue?: Promise<PgBoss> };

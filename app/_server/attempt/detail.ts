@@ -1,20 +1,20 @@
 /** An attempt as pages receive it: a summary for lists and timelines, and the detail for its own page. */
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import type { AttemptItem } from '#content/standing/work.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
-import { languageSchema, type Language } from '#contract/language/languages.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
+import { languageSchema, type Language } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
-import type { Attempt, Draft } from '#prisma/generated/client.ts';
-import { now } from '#domain/clock.ts';
 import { contentHash } from '#domain/attempt/content-hash.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { attemptState, type AttemptState } from '#domain/attempt/state.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
+import { now } from '#domain/clock.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
+import type { Attempt, Draft } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { selectWork } from './work.ts';
-import type { AttemptItem } from '#content/standing/work.ts';
 
 export type AttemptSummary = Omit<AttemptItem, 'endedAt' | 'end'> & { state: AttemptState };
 

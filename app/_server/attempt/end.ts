@@ -1,20 +1,20 @@
 /** Ends an attempt, either by submitting its remaining work or by giving up. */
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
-import type { Attempt, Prisma } from '#prisma/generated/client.ts';
-import { allowed, type Decision } from '#domain/decision.ts';
-import { tell, queueJob as enqueue } from '#domain/queue.ts';
-import type { Actor } from '../session/actor.ts';
-import { now } from '#domain/clock.ts';
-import { database } from '../database.ts';
-import { answerJson } from '../request/json-action.ts';
-import { refused, missing, type Refused } from '../refusal.ts';
-import { lockAttempt } from './open.ts';
-import { attemptDetail, type AttemptDetail } from './detail.ts';
-import { mayEndWithoutArgument, mayGiveUp, type Stake } from './policy.ts';
-import { submitRest, leavesCode } from '#domain/attempt/submit-rest.ts';
 import { attemptState } from '#domain/attempt/state.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
+import { submitRest, leavesCode } from '#domain/attempt/submit-rest.ts';
+import { now } from '#domain/clock.ts';
+import { allowed, type Decision } from '#domain/decision.ts';
+import { tell, queueJob as enqueue } from '#domain/queue.ts';
+import type { Attempt, Prisma } from '#prisma/generated/client.ts';
+import { database } from '../database.ts';
+import { refused, missing, type Refused } from '../refusal.ts';
+import { answerJson } from '../request/json-action.ts';
+import type { Actor } from '../session/actor.ts';
+import { attemptDetail, type AttemptDetail } from './detail.ts';
+import { lockAttempt } from './open.ts';
+import { mayEndWithoutArgument, mayGiveUp, type Stake } from './policy.ts';
 
 type Transaction = Prisma.TransactionClient;
 

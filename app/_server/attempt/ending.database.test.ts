@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
-import type { Actor } from '../session/actor.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { submitJob } from '../submission/submit.ts';
+import type { Actor } from '../session/actor.ts';
 import { selectOptionalSubmission } from '../submission/queries.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
+import { submitJob } from '../submission/submit.ts';
 import { after, deadlineAt, queuedJobs, kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
 import { end } from './end.ts';
 import { selectOpenAttempt, selectOptionalAttempt } from './queries.ts';
 

@@ -4,20 +4,20 @@
  */
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import type { PieceOfNews } from '#contract/job/queue.ts';
-import { actorOf, type Actor } from '../session/actor.ts';
-import type { Session } from '../session/session-token.ts';
-import { afterAnnouncement } from '../announcement/heard-cohorts.ts';
+import { attemptState, takesWork } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
+import { afterAnnouncement } from '../announcement/heard-cohorts.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { listUnread } from '../conversation/lists.ts';
 import { database } from '../database.ts';
-import { answerNothing, json } from '../request/answers.ts';
 import { answerWithStream } from '../event-stream/answer-with-stream.ts';
-import { listHidings } from '../visibility/hiding.ts';
-import { selectNewsRow, type NewsRow } from './news-row.ts';
-import { maySeeWork, maySeeOldWork } from '../visibility/policy.ts';
-import { attemptState, takesWork } from '#domain/attempt/state.ts';
+import { answerNothing, json } from '../request/answers.ts';
+import { actorOf, type Actor } from '../session/actor.ts';
+import type { Session } from '../session/session-token.ts';
 import { isUuid } from '../uuid.ts';
+import { listHidings } from '../visibility/hiding.ts';
+import { maySeeWork, maySeeOldWork } from '../visibility/policy.ts';
+import { selectNewsRow, type NewsRow } from './news-row.ts';
 
 /** Null if the actor may not see such an attempt now. */
 export async function selectAttemptNews(actor: Actor, id: string): Promise<AttemptNews | null> {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { withClock } from '#domain/clock.ts';
 import { addPass } from '#ops/commands/regrade/add-pass.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
-import { withClock } from '#domain/clock.ts';
-import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { selectStanding } from '../standing/work.ts';
 import { after, saved, started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

@@ -1,16 +1,16 @@
 /** Grants extra minutes during an attempt. The deadline's job notices the extra time by itself. */
 import { z } from 'zod';
-import { tell } from '#domain/queue.ts';
-import type { Actor } from '../session/actor.ts';
+import { deadlineOf } from '#domain/attempt/state.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
-import { database } from '../database.ts';
-import { answerJson } from '../request/json-action.ts';
-import { refused, missing, type Refused } from '../refusal.ts';
+import { tell } from '#domain/queue.ts';
 import { cohortBetween, instructsLearner } from '../cohort/roles.ts';
+import { database } from '../database.ts';
+import { refused, missing, type Refused } from '../refusal.ts';
+import { answerJson } from '../request/json-action.ts';
+import type { Actor } from '../session/actor.ts';
 import { lockAttempt } from './open.ts';
 import { mayGrant } from './policy.ts';
-import { deadlineOf } from '#domain/attempt/state.ts';
 
 const grantSchema = z.object({ attempt: z.uuid(), minutes: z.number().int().min(1).max(240) });
 export type GrantMinutes = z.infer<typeof grantSchema>;

@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { database } from '../database.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
-import { after, saved, started, startedAt, submitted } from '../testing/attempt.ts';
 import { submitRest } from '#domain/attempt/submit-rest.ts';
+import { database } from '../database.ts';
+import { after, saved, started, startedAt, submitted } from '../testing/attempt.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
 
 withServerDatabase();
 

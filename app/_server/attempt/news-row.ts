@@ -1,15 +1,15 @@
 /** The data behind an attempt's news. Every open editor reads it at each heartbeat, so reads share one statement. */
 import DataLoader from 'dataloader';
-import type { HeardCohort } from '#contract/teaching/announcements.ts';
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
+import type { HeardCohort } from '#contract/teaching/announcements.ts';
+import type { AttemptTimes } from '#domain/attempt/state.ts';
+import { erasedName } from '#domain/erasure/erased-name.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { sessionHolds } from '../session/actor.ts';
-import type { Session } from '../session/session-token.ts';
 import { heardCohorts } from '../announcement/heard-cohorts.ts';
 import { hasUnread } from '../conversation/lists.ts';
 import { database } from '../database.ts';
-import type { AttemptTimes } from '#domain/attempt/state.ts';
-import { erasedName } from '#domain/erasure/erased-name.ts';
+import { sessionHolds } from '../session/actor.ts';
+import type { Session } from '../session/session-token.ts';
 
 type Row = AttemptTimes &
   Pick<AttemptNews, 'minutesGranted'> & {

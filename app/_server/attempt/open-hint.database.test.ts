@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
-import { after, kata, started, startedAt } from '../testing/attempt.ts';
-import { end } from './end.ts';
 import { listAttempts } from '../history/attempts.ts';
+import { after, kata, started, startedAt } from '../testing/attempt.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
+import { end } from './end.ts';
 import { noteHint } from './open-hint.ts';
 import { selectOpenAttempt } from './queries.ts';
 

@@ -2,16 +2,16 @@
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import type { Attempt } from '#prisma/generated/client.ts';
-import { allowed, denied } from '#domain/decision.ts';
-import type { Actor } from '../session/actor.ts';
-import { now } from '#domain/clock.ts';
-import { database } from '../database.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
-import { answerJson } from '../request/json-action.ts';
-import { refused, missing, type Refused } from '../refusal.ts';
-import { mayOpenHint, mayWorkAt } from './policy.ts';
 import { takesWork } from '#domain/attempt/state.ts';
+import { now } from '#domain/clock.ts';
+import { allowed, denied } from '#domain/decision.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
+import { database } from '../database.ts';
+import { refused, missing, type Refused } from '../refusal.ts';
+import { answerJson } from '../request/json-action.ts';
+import type { Actor } from '../session/actor.ts';
+import { mayOpenHint, mayWorkAt } from './policy.ts';
 
 const openHintSchema = z.object({
   attempt: z.uuid(),

@@ -2,17 +2,17 @@
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { closesAt, settleMs, type Mode } from '#contract/attempt/attempt.ts';
-import type { Attempt, Prisma } from '#prisma/generated/client.ts';
+import { contentHash } from '#domain/attempt/content-hash.ts';
+import { storedMode } from '#domain/attempt/mode.ts';
+import { deadlineOf, takesWork } from '#domain/attempt/state.ts';
 import { tell } from '#domain/queue.ts';
+import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { mayOpenAttempt } from '../assignment/lock.ts';
 import { ownCoursesOf } from '../assignment/own-course.ts';
 import { readMemberships } from '../cohort/own-memberships.ts';
 import { findExtraMinutes } from '../extra-time/queries.ts';
 import { refused, type Refused } from '../refusal.ts';
 import { enqueueDeadline } from './deadline-queue.ts';
-import { contentHash } from '#domain/attempt/content-hash.ts';
-import { storedMode } from '#domain/attempt/mode.ts';
-import { deadlineOf, takesWork } from '#domain/attempt/state.ts';
 
 export interface Opening {
   accountId: string;

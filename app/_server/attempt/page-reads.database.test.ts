@@ -2,14 +2,14 @@
 import { expect, it } from 'vitest';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
-import type { Actor } from '../session/actor.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { database } from '../database.ts';
-import { selectLearnerWork } from '../standing/work.ts';
+import { listAttempts } from '../history/attempts.ts';
+import type { Actor } from '../session/actor.ts';
 import { completeAlone } from '../standing/testing/self-assessed.ts';
+import { selectLearnerWork } from '../standing/work.ts';
 import { after, kata, saved, started, startedAt } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { listAttempts } from '../history/attempts.ts';
 import { selectOpenAttempt, selectPracticeWork } from './queries.ts';
 
 withServerDatabase();

@@ -2,9 +2,9 @@
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { argumentLeastWords } from '#content/prose/argument.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
-import type { Actor } from '../session/actor.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { missing } from '../refusal.ts';
+import type { Actor } from '../session/actor.ts';
 
 /** Only the attempt's learner may save, submit and open hints. */
 export const mayWorkAt = (actor: Actor, attempt: { accountId: string }): Decision =>

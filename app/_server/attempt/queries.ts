@@ -3,18 +3,18 @@
  * not exist.
  */
 import { findKata } from '#content/catalogue.ts';
+import { guidedRules, type RuleGuide } from '#content/kata-files/markers.ts';
 import { readKataTexts, type KataTexts } from '#content/kata-files/read-kata.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
-import type { Actor } from '../session/actor.ts';
-import { database } from '../database.ts';
-import { readsWork } from '../visibility/own-incident.ts';
-import { attemptDetail, type AttemptDetail } from './detail.ts';
-import { listHidings } from '../visibility/hiding.ts';
-import { maySeeWork, maySeeKataTexts, maySeeOldWork } from '../visibility/policy.ts';
 import { takesWork } from '#domain/attempt/state.ts';
-import { selectWork } from './work.ts';
+import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
-import { guidedRules, type RuleGuide } from '#content/kata-files/markers.ts';
+import { listHidings } from '../visibility/hiding.ts';
+import { readsWork } from '../visibility/own-incident.ts';
+import { maySeeWork, maySeeKataTexts, maySeeOldWork } from '../visibility/policy.ts';
+import { attemptDetail, type AttemptDetail } from './detail.ts';
+import { selectWork } from './work.ts';
 
 export type { AttemptDetail } from './detail.ts';
 

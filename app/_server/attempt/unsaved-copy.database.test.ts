@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { saveDraft } from '../draft/save.ts';
+import type { Actor } from '../session/actor.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { askAboutCopy } from './unsaved-copy.ts';
 

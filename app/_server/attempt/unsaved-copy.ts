@@ -5,11 +5,11 @@
 import { z } from 'zod';
 import { draftLimitBytes, proseSchema, sameProse, type Prose } from '#contract/attempt/draft.ts';
 import { encodeText, decodeText } from '#contract/text/codec.ts';
-import type { Actor } from '../session/actor.ts';
+import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../request/json-action.ts';
+import type { Actor } from '../session/actor.ts';
 import { sightOfAttempt } from '../visibility/sight.ts';
-import { decodeProse } from '#domain/attempt/stored-prose.ts';
 
 const copySchema = z.object({
   attempt: z.uuid(),

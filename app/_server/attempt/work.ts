@@ -2,13 +2,13 @@
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { KataTexts } from '#content/kata-files/read-kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
-import type { Language } from '#contract/language/languages.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
-import type { Attempt } from '#prisma/generated/client.ts';
-import { database } from '../database.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { untouched } from '#domain/attempt/untouched.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
+import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 
 /** Programs that read a draft's route may rely on a source in each of these. */

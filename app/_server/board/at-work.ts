@@ -1,11 +1,11 @@
 /** Lists a cohort's open attempts so that instructors can grant extra time. */
 import { cache } from 'react';
 import type { Mode } from '#contract/attempt/attempt.ts';
-import type { Actor } from '../session/actor.ts';
-import { now } from '#domain/clock.ts';
-import { database } from '../database.ts';
 import { isAtWork } from '#domain/attempt/state.ts';
+import { now } from '#domain/clock.ts';
 import { selectOptionalCohort } from '../cohort/queries.ts';
+import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 
 export type AtWork = {
   attempt: string;

@@ -1,8 +1,8 @@
 /** Which concepts a cohort misses in the spotting drill. */
 import type { MissedConcept } from '#content/concepts/spotting-results.ts';
 import { missedConcepts, type AlikeAnswers } from '#content/spotting/missed.ts';
-import { database } from '../database.ts';
 import type { SharingLearner } from '../cohort/managed.ts';
+import { database } from '../database.ts';
 
 /** Most missed first. The query returns one row per distinct answer, regardless of how many learners gave it. */
 export async function listMissedConcepts(learners: readonly SharingLearner[]): Promise<MissedConcept[]> {

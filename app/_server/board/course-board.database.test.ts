@@ -1,15 +1,15 @@
 /** A cohort's page measures what its instructors have set, and agrees with the learner's page. */
 import { beforeAll, expect, it } from 'vitest';
-import type { Prisma } from '#prisma/generated/client.ts';
 import { withClock } from '#domain/clock.ts';
-import type { Actor } from '../session/actor.ts';
-import { database } from '../database.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { selectOptionalPlace } from '../cohort/learner-place.ts';
+import { database } from '../database.ts';
 import { selectLearnerSheet } from '../learner/sheet.ts';
+import type { Actor } from '../session/actor.ts';
+import { bytes, minuteMs, now, violation } from '../standing/testing/random-history.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
 import { selectOptionalRule } from './rule.ts';
 import { selectOptionalBoard } from './select-board.ts';
-import { bytes, minuteMs, now, violation } from '../standing/testing/random-history.ts';
 
 withServerDatabase();
 

@@ -3,10 +3,10 @@
  * text.
  */
 import { z } from 'zod';
+import { answerWithStream } from '../event-stream/answer-with-stream.ts';
+import { answerNothing } from '../request/answers.ts';
 import { actorOf } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
-import { answerNothing } from '../request/answers.ts';
-import { answerWithStream } from '../event-stream/answer-with-stream.ts';
 import { membersIn, selectOptionalPulse } from './pulse.ts';
 
 /**

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { someAttempt } from '#prisma/testing/attempt.ts';
+import { makeCohort } from '../cohort/cohorts.ts';
+import { appointInstructor, joinCohort } from '../cohort/members.ts';
 import { database } from '../database.ts';
 import { selectInstallationSteps } from '../installation/first-steps.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { makeCohort } from '../cohort/cohorts.ts';
 import { selectFirstSteps } from './first-steps.ts';
-import { appointInstructor, joinCohort } from '../cohort/members.ts';
 
 withServerDatabase();
 

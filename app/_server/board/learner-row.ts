@@ -9,8 +9,8 @@ import { isWhole } from '#content/standing/evidence.ts';
 import type { RequirementStanding } from '#content/standing/standing.ts';
 import { stagesHeld } from '#content/trouble/progress.ts';
 import type { TryInLanguage } from '#content/trouble/rule-language.ts';
-import { sincePass, type Stuck } from '#content/trouble/stuck.ts';
 import type { StuckWords } from '#content/trouble/stuck-words.ts';
+import { sincePass, type Stuck } from '#content/trouble/stuck.ts';
 import type { BoardCell, BoardWork } from './board.ts';
 
 export interface RowTerms {

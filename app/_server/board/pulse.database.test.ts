@@ -1,15 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it, vi } from 'vitest';
-import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { withClock } from '#domain/clock.ts';
-import { database } from '../database.ts';
+import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { grant } from '../attempt/grant.ts';
-import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
-import { after, kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
-import { listening, statesOf } from '../testing/streams.ts';
 import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';
-import { cohortEvents } from './events.ts';
 import { joinCohort } from '../cohort/members.ts';
+import { database } from '../database.ts';
+import { after, kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
+import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
+import { listening, statesOf } from '../testing/streams.ts';
+import { cohortEvents } from './events.ts';
 import { selectOptionalPulse } from './pulse.ts';
 
 withServerDatabase();

@@ -1,9 +1,9 @@
 /** A short fingerprint of everything that a cohort's page shows. The page changes only if the fingerprint does. */
-import type { Actor } from '../session/actor.ts';
 import { now } from '#domain/clock.ts';
-import { database } from '../database.ts';
-import { isUuid } from '../uuid.ts';
 import { mayManageCohort } from '../cohort/policy.ts';
+import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
+import { isUuid } from '../uuid.ts';
 
 /** Inactivity makes a learner stuck but triggers no event, so the page checks for it at this interval. */
 const silenceMs = 60_000;

@@ -1,16 +1,16 @@
 /** A rule's page counts only shared work, and its figures match the submissions. */
 import { randomUUID } from 'node:crypto';
 import { beforeAll, expect, it } from 'vitest';
-import { medianOf } from '#content/trouble/broken-rules.ts';
 import { stories } from '#content/spotting/stories/stories.ts';
+import { medianOf } from '#content/trouble/broken-rules.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import type { Actor } from '../session/actor.ts';
+import { listSharing } from '../cohort/managed.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { listMissedConcepts } from './concepts.ts';
-import { listSharing } from '../cohort/managed.ts';
 import { selectOptionalClearest, selectOptionalRule } from './rule.ts';
 import { selectOptionalBoard } from './select-board.ts';
 

@@ -2,22 +2,22 @@
  * Shows a cohort's managers how it fares with one rule: who broke it, how often, and the clearest execution that breaks
  * it.
  */
-import { triedIn, type Tried } from '#content/course/measure.ts';
-import { clearestOf } from '#content/trouble/clearest.ts';
-import { familyOf, languageOfRule } from '#content/trouble/rule-language.ts';
 import { findKata } from '#content/catalogue.ts';
+import { triedIn, type Tried } from '#content/course/measure.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule, ruleIn, type RuleWords } from '#content/kata-files/read-rules.ts';
+import { clearestOf } from '#content/trouble/clearest.ts';
+import { familyOf, languageOfRule } from '#content/trouble/rule-language.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { violationSchema, type Violation } from '#contract/verdict/verdict.ts';
-import type { Actor } from '../session/actor.ts';
 import { readCourse } from '../assignment/read-course.ts';
-import { database } from '../database.ts';
-import { brokenIn } from './broken-rules.ts';
 import { uuids } from '../bulk-sql.ts';
 import { listSharing, selectManagedCohort, type ManagedCohort, type SharingLearner } from '../cohort/managed.ts';
+import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { readVersions } from '../standing/rows-by-learner.ts';
 import { readTries } from '../standing/tries.ts';
+import { brokenIn } from './broken-rules.ts';
 
 export interface CohortRule {
   cohort: ManagedCohort;

@@ -3,14 +3,10 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { variants } from '#content/catalogue.ts';
 import { forCohort } from '#content/standing/cohort-count.ts';
 import { standingOf } from '#content/standing/standard.ts';
-import type { Submission } from '#prisma/generated/client.ts';
-import type { Actor } from '../session/actor.ts';
 import { withClock } from '#domain/clock.ts';
+import type { Submission } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
-import { selectLearnerWork } from '../standing/work.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
-import type { Board } from './board.ts';
-import { selectOptionalBoard } from './select-board.ts';
+import type { Actor } from '../session/actor.ts';
 import {
   minuteMs,
   now,
@@ -20,6 +16,10 @@ import {
   bytes,
   violation,
 } from '../standing/testing/random-history.ts';
+import { selectLearnerWork } from '../standing/work.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
+import type { Board } from './board.ts';
+import { selectOptionalBoard } from './select-board.ts';
 
 withServerDatabase();
 

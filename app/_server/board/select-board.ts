@@ -1,21 +1,21 @@
 /** Builds a cohort's dashboard from a fixed number of queries and then pure functions. */
+import { variants } from '#content/catalogue.ts';
+import { hasPoints } from '#content/course/course.ts';
 import type { Measured } from '#content/course/measure.ts';
+import { kataOf, type Syllabus } from '#content/course/syllabus.ts';
 import { stuckWords } from '#content/trouble/stuck-words.ts';
 import { now } from '#domain/clock.ts';
+import { momentOf } from '../cohort/moment-of.ts';
+import { selectOptionalCohort, byName } from '../cohort/queries.ts';
 import type { Actor } from '../session/actor.ts';
+import { listLearnerFacts } from '../standing/learner-facts.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '../submission/rule-titles.ts';
 import { listAtWork } from './at-work.ts';
 import type { Board, BoardRow, BoardTable, BoardColumn } from './board.ts';
 import { rulesOf } from './broken-rules.ts';
-import { timesOf } from './times.ts';
 import { triesAt, workOf } from './learner-row.ts';
-import { listLearnerFacts } from '../standing/learner-facts.ts';
-import { selectOptionalCohort, byName } from '../cohort/queries.ts';
 import { readSyllabus, type CohortSyllabus } from './syllabus.ts';
-import { variants } from '#content/catalogue.ts';
-import { hasPoints } from '#content/course/course.ts';
-import { kataOf, type Syllabus } from '#content/course/syllabus.ts';
-import { momentOf } from '../cohort/moment-of.ts';
+import { timesOf } from './times.ts';
 
 /**
  * Returns null unless the actor manages the cohort. Also null while it is archived, when nobody sees its learners'

@@ -4,8 +4,8 @@ import type { Course } from '#content/course/course.ts';
 import { measure, type Activity, type Measured } from '#content/course/measure.ts';
 import { syllabusOf, type Syllabus } from '#content/course/syllabus.ts';
 import { now } from '#domain/clock.ts';
-import { momentOf } from '../cohort/moment-of.ts';
 import { readCourse, type CohortCourse } from '../assignment/read-course.ts';
+import { momentOf } from '../cohort/moment-of.ts';
 
 export interface CohortSyllabus extends Syllabus {
   course: CohortCourse;

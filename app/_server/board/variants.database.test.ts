@@ -2,15 +2,15 @@
 import Papa from 'papaparse';
 import { beforeAll, expect, test } from 'vitest';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
-import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withClock } from '#domain/clock.ts';
-import type { Actor } from '../session/actor.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
+import type { Actor } from '../session/actor.ts';
 import { selectProgress } from '../standing/progress.ts';
+import { minuteMs, now, violation } from '../standing/testing/random-history.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { selectOptionalBoard } from './select-board.ts';
-import { minuteMs, now, violation } from '../standing/testing/random-history.ts';
 
 withServerDatabase();
 

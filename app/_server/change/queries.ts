@@ -1,12 +1,12 @@
 /** Queries for the pages that show the change log. */
 import { z } from 'zod';
 import { notFound } from 'next/navigation';
+import { changeDetails, type ChangeKind, type ChangeOf } from '#domain/change/changes.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { mayManageAccounts } from '../account/policy.ts';
-import type { Actor } from '../session/actor.ts';
 import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
-import { changeDetails, type ChangeKind, type ChangeOf } from '#domain/change/changes.ts';
+import type { Actor } from '../session/actor.ts';
 
 type ChangeRow = ChangeOf & {
   id: string;

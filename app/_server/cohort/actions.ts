@@ -5,9 +5,11 @@ import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { emailSchema, nameSchema } from '#contract/account/fields.ts';
 import type { FormState } from '#contract/site/form-state.ts';
-import { requireActor, currentActor, type Actor } from '../session/session.ts';
-import { answerForm, type Outcome } from '../request/form-action.ts';
+import { typedCodeLimit } from '#domain/cohort/typed-code.ts';
 import { missing, type Refused } from '../refusal.ts';
+import { answerForm, type Outcome } from '../request/form-action.ts';
+import { answerJson } from '../request/json-action.ts';
+import { requireActor, currentActor, type Actor } from '../session/session.ts';
 import { answerSharing } from './agreement.ts';
 import { archiveCohort, makeCohort, renameCohort, replaceJoinCode, type CohortDone } from './cohorts.ts';
 import {
@@ -21,8 +23,6 @@ import {
 } from './members.ts';
 import { mayMakeCohort } from './policy.ts';
 import { timeZoneSchema } from './time-zone.ts';
-import { typedCodeLimit } from '#domain/cohort/typed-code.ts';
-import { answerJson } from '../request/json-action.ts';
 
 const cohort = z.uuid(missing.cohort);
 const yesOrNo = z.enum(['yes', 'no']);

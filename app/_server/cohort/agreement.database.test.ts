@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { Actor } from '../session/actor.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { receiveExplanation } from '../writing/submit.ts';
+import type { Actor } from '../session/actor.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
+import { receiveExplanation } from '../writing/submit.ts';
 import { answerSharing, listPlaces, selectOptionalQuestion } from './agreement.ts';
 import { archiveCohort, makeCohort } from './cohorts.ts';
 import { appointInstructor, joinCohort, leaveCohort } from './members.ts';

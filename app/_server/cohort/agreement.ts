@@ -1,12 +1,12 @@
 /** What learners have agreed to show their instructors, and how they agree to more. */
-import type { Actor } from '../session/actor.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { refused } from '../refusal.ts';
-import { isOfCohort } from './sharing.ts';
+import type { Actor } from '../session/actor.ts';
 import type { CohortDone } from './cohorts.ts';
 import { listOwnCohorts } from './own-memberships.ts';
 import { mayAnswerSharing } from './policy.ts';
+import { isOfCohort } from './sharing.ts';
 
 /** A user's membership of a cohort, as Settings describes it: who sees what. */
 export type Place = {

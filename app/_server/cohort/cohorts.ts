@@ -1,12 +1,12 @@
 /** Creates, renames and archives cohorts, and replaces their join codes. members.ts handles membership. */
-import type { Prisma } from '#prisma/generated/client.ts';
-import { tell } from '#domain/queue.ts';
-import type { Actor } from '../session/actor.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
-import { database } from '../database.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
+import { tell } from '#domain/queue.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { database } from '../database.ts';
 import { refused, missing, type Refused } from '../refusal.ts';
+import type { Actor } from '../session/actor.ts';
 import { mayMakeCohort, mayManageCohort } from './policy.ts';
 import { roleIn } from './roles.ts';
 

@@ -2,11 +2,11 @@
  * Shows which cohort a join code opens, before the user joins. A look-up counts as a try, or it could be used to guess
  * codes.
  */
-import type { Actor } from '../session/actor.ts';
-import { database } from '../database.ts';
 import { readJoinCode } from '#domain/cohort/join-code.ts';
+import { database } from '../database.ts';
 import { overLimit } from '../limit/over-limit.ts';
 import type { Refused } from '../refusal.ts';
+import type { Actor } from '../session/actor.ts';
 import { mayJoin } from './policy.ts';
 
 export type Joinable =

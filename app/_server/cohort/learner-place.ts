@@ -1,8 +1,8 @@
 /** A learner's membership of a cohort. Its managers can see it, and the learner sees the same view. */
 import { z } from 'zod';
-import type { Actor } from '../session/actor.ts';
-import { database } from '../database.ts';
 import type { ExtraTime } from '#contract/teaching/extra-time.ts';
+import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { mayManageCohort } from './policy.ts';
 
 export interface LearnerPlace {

@@ -1,6 +1,6 @@
 /** The little that a cohort's subpages need to know about it, for its managers. */
-import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
 import { mayManageCohort } from './policy.ts';
 import { sharing } from './sharing.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Actor } from '../session/actor.ts';
 import { selectOptionalCohortChanges } from '../change/queries.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { archiveCohort, makeCohort, renameCohort, replaceJoinCode } from './cohorts.ts';
 import { appointInstructor, dismissMember, findAppointee, joinCohort, stepDown } from './members.ts';

@@ -1,13 +1,13 @@
 /** Adds and removes a cohort's members. A membership is never deleted, so work done during it stays reviewed. */
-import type { Prisma } from '#prisma/generated/client.ts';
-import { tell } from '#domain/queue.ts';
-import type { Actor } from '../session/actor.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
+import { readJoinCode } from '#domain/cohort/join-code.ts';
+import { tell } from '#domain/queue.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { refused } from '../refusal.ts';
+import type { Actor } from '../session/actor.ts';
 import type { CohortDone } from './cohorts.ts';
-import { readJoinCode } from '#domain/cohort/join-code.ts';
 import { mayDismiss, mayJoin, mayManageCohort, mayStepDown } from './policy.ts';
 import { roleIn } from './roles.ts';
 

@@ -1,7 +1,7 @@
 /** Who may do what with cohorts. Pure functions. */
-import type { Actor } from '../session/actor.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { missing } from '../refusal.ts';
+import type { Actor } from '../session/actor.ts';
 
 /** A user's role in a cohort. Null if they never joined or have left. */
 export type Role = 'learner' | 'instructor' | null;

@@ -1,8 +1,8 @@
 /** A person's role in a cohort, and who instructs whom. */
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
-import type { Role } from './policy.ts';
 import type { Actor } from '../session/actor.ts';
+import type { Role } from './policy.ts';
 
 type Source = Pick<Prisma.TransactionClient, 'membership'>;
 

@@ -2,19 +2,19 @@
 import { randomUUID } from 'node:crypto';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import type { Actor } from '../session/actor.ts';
-import { listComparable } from '../history/comparable.ts';
 import { selectAttemptNews } from '../attempt/events.ts';
-import { listDrafts, selectOptionalDraft } from '../draft/queries.ts';
-import { sightOfAttempt, sightOfSubmission } from '../visibility/sight.ts';
 import { noteHint } from '../attempt/open-hint.ts';
 import { selectOptionalAttempt } from '../attempt/queries.ts';
-import { selectOptionalTimeline } from '../history/timeline.ts';
 import { database } from '../database.ts';
-import { listWritings, selectOptionalWriting } from '../writing/queries.ts';
+import { listDrafts, selectOptionalDraft } from '../draft/queries.ts';
+import { listComparable } from '../history/comparable.ts';
 import { selectSurroundings } from '../history/surroundings.ts';
+import { selectOptionalTimeline } from '../history/timeline.ts';
+import type { Actor } from '../session/actor.ts';
 import { listSubmissions, selectOptionalSubmission } from '../submission/queries.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
+import { sightOfAttempt, sightOfSubmission } from '../visibility/sight.ts';
+import { listWritings, selectOptionalWriting } from '../writing/queries.ts';
 
 withServerDatabase();
 

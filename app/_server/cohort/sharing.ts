@@ -1,6 +1,6 @@
 /** Decides whose work an instructor sees: only what the learners agreed to share. */
-import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 
 /**
  * Matches memberships whose work the cohort's managers see: the cohort is open, and the learner is still in it and has

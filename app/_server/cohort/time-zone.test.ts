@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { listZones, zoneWords } from '#contract/teaching/zones.ts';
 import { momentOf, nextClockChange } from './moment-of.ts';
 import { storedZone, timeZoneSchema } from './time-zone.ts';
-import { listZones, zoneWords } from '#contract/teaching/zones.ts';
 
 const read = (typed: string) => timeZoneSchema.safeParse(typed);
 

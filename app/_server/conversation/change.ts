@@ -1,8 +1,8 @@
 /** What all changes to a submission's conversations share. */
 import type { Discussed } from '#contract/teaching/conversation.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
 import { allowed, type Decision } from '#domain/decision.ts';
 import { tell } from '#domain/queue.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { refused } from '../refusal.ts';
 import { readDiscussion } from './discussion.ts';

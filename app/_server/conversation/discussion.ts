@@ -1,13 +1,13 @@
 /** The conversations on a submission, as one reader gets them: on a page, or as an event stream. */
 import type { Conversation, Discussion } from '#contract/teaching/conversation.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
-import { actorOf, type Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
+import { answerWithStream } from '../event-stream/answer-with-stream.ts';
+import { answerNothing } from '../request/answers.ts';
+import { actorOf, type Actor } from '../session/actor.ts';
+import type { Session } from '../session/session-token.ts';
 import { selectStandpoint, type Standpoint } from './standpoint.ts';
 import { placeOf } from './stored-place.ts';
-import type { Session } from '../session/session-token.ts';
-import { answerNothing } from '../request/answers.ts';
-import { answerWithStream } from '../event-stream/answer-with-stream.ts';
 
 /** Null if the actor may not see the submission. `submission` may be any string. */
 export async function selectDiscussion(actor: Actor, submission: string): Promise<Discussion | null> {

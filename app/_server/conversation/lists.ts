@@ -1,11 +1,11 @@
 /** Conversations across a learner's submissions, each list in one statement. */
 import type { Place, UnreadComment } from '#contract/teaching/conversation.ts';
-import { Prisma } from '#prisma/generated/client.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
-import type { Actor } from '../session/actor.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { isFromMemory } from '../announcement/audience.ts';
 import type { LearnerPlace } from '../cohort/learner-place.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { openingOf } from './open-requests.ts';
 import { placeOf, type StoredPlace } from './stored-place.ts';
 

@@ -1,11 +1,11 @@
 /** Where a reader stands towards the conversations on a submission. Every read and every change starts here. */
 import type { Discussion, Side } from '#contract/teaching/conversation.ts';
-import type { Actor } from '../session/actor.ts';
-import { listHidings } from '../visibility/hiding.ts';
 import { listOwnCohorts } from '../cohort/own-memberships.ts';
 import { sharing } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
+import { listHidings } from '../visibility/hiding.ts';
 
 export interface Standpoint {
   submission: { id: string; accountId: string; kata: string };

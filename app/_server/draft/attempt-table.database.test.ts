@@ -1,17 +1,17 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { someAttempt } from '#prisma/testing/attempt.ts';
-import type { Attempt } from '#prisma/generated/client.ts';
-import type { Actor } from '../session/actor.ts';
 import { withClock } from '#domain/clock.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { selectOpenAttempt } from '../attempt/queries.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { submitJob } from '../submission/submit.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
+import { listDrafts, selectOptionalDraft } from './queries.ts';
 import { answerDraftSave } from './requests.ts';
 import { saveDraft } from './save.ts';
 import type { SaveOutcome } from './table.ts';
-import { listDrafts, selectOptionalDraft } from './queries.ts';
-import { selectOpenAttempt } from '../attempt/queries.ts';
 
 withServerDatabase();
 

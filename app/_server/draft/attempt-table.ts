@@ -1,13 +1,13 @@
 /** Stores an attempt's draft as a history of revisions, under a lock on the attempt's row. */
 import { findKata } from '#content/catalogue.ts';
 import { draftSaveSchema } from '#contract/attempt/draft.ts';
-import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { endOf } from '#domain/attempt/mode.ts';
 import { takesWork } from '#domain/attempt/state.ts';
+import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { lockAttempt, lockNewest, openAttempt } from '../attempt/open.ts';
-import { keepRevision } from './revisions.ts';
 import { mayStart } from '../attempt/policy.ts';
 import { missing } from '../refusal.ts';
+import { keepRevision } from './revisions.ts';
 import { refused, type DraftTable, type Ended, type Lock, type LockedDraft } from './table.ts';
 
 type Transaction = Prisma.TransactionClient;

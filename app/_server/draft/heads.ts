@@ -1,8 +1,8 @@
 /** Caches the end of each attempt's history, so that a save need not read it. */
-import type { Attempt } from '#prisma/generated/client.ts';
 import { sizeOf } from '#domain/attempt/stored-draft.ts';
-import { keptPerMinute, type AttemptFacts, type Revision } from './revisions.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
+import { keptPerMinute, type AttemptFacts, type Revision } from './revisions.ts';
 
 /** Only a guess, which the save's statement checks. */
 export interface Head {

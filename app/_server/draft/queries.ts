@@ -1,9 +1,9 @@
 /** The revisions of an attempt's draft, for those who may see the attempt. */
 import { findKata } from '#content/catalogue.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
-import type { Actor } from '../session/actor.ts';
-import { database } from '../database.ts';
 import { draftDetail, type DraftDetail } from '../attempt/detail.ts';
+import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { sightOfAttempt } from '../visibility/sight.ts';
 
 export type DraftRow = {

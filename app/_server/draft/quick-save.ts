@@ -4,16 +4,16 @@
  */
 import { draftLimitBytes, draftSaveSchema } from '#contract/attempt/draft.ts';
 import { pagesChannel } from '#contract/job/queue.ts';
-import { Prisma } from '#prisma/generated/client.ts';
 import { sizeOf } from '#domain/attempt/stored-draft.ts';
-import { sessionHolds } from '../session/actor.ts';
-import type { Session } from '../session/session-token.ts';
-import { draftNews, mergerOf, keptPerMinute, type AttemptFacts, type Revision } from './revisions.ts';
-import { countDraft, hasQuotaLeft } from '../limit/quota.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
-import { holdsSame, largestPart, newDraftOf, saved, type Saved } from './table.ts';
+import { countDraft, hasQuotaLeft } from '../limit/quota.ts';
+import { sessionHolds } from '../session/actor.ts';
+import type { Session } from '../session/session-token.ts';
 import { forgetHead, headAfter, headAt, rememberHead, type Head } from './heads.ts';
+import { draftNews, mergerOf, keptPerMinute, type AttemptFacts, type Revision } from './revisions.ts';
+import { holdsSame, largestPart, newDraftOf, saved, type Saved } from './table.ts';
 
 /** Whether the save replaces the last revision. Only the database knows whether that was submitted since. */
 interface Merging {

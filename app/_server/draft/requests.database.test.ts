@@ -4,8 +4,8 @@ import { draftSchema } from '#contract/attempt/draft.ts';
 import { newestDraftSchema } from '#contract/attempt/newest-draft.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
-import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import type { Actor } from '../session/actor.ts';
+import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { answerDraftText } from './requests.ts';
 import { saveDraft } from './save.ts';
 

@@ -1,23 +1,23 @@
 /** The routes under /api/drafts. PUT saves a draft, and GET reads one for an editor that opens or follows another. */
+import { z } from 'zod';
 import { standaloneTextSchema, type DraftAnswer, type StandaloneText, type Draft } from '#contract/attempt/draft.ts';
+import type { NewestDraft } from '#contract/attempt/newest-draft.ts';
 import { now } from '#domain/clock.ts';
+import type { DraftDetail } from '../attempt/detail.ts';
+import { selectAttemptNews } from '../attempt/events.ts';
+import { selectOptionalAttempt } from '../attempt/queries.ts';
+import { missing, signInFirst } from '../refusal.ts';
+import { plain, json } from '../request/answers.ts';
+import { isSameOrigin } from '../request/same-origin.ts';
 import { actorOf, type Actor } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
-import { isSameOrigin } from '../request/same-origin.ts';
+import { isUuid } from '../uuid.ts';
+import { selectStandaloneDraft } from '../writing/standalone-drafts.ts';
 import { countWriters, paceMs } from './pace.ts';
+import { selectOptionalDraft } from './queries.ts';
 import { quickSave } from './quick-save.ts';
 import { saveDraft, type DraftTarget } from './save.ts';
 import { refused, type SaveOutcome, type Refused } from './table.ts';
-import { z } from 'zod';
-import { missing, signInFirst } from '../refusal.ts';
-import { isUuid } from '../uuid.ts';
-import type { NewestDraft } from '#contract/attempt/newest-draft.ts';
-import { plain, json } from '../request/answers.ts';
-import type { DraftDetail } from '../attempt/detail.ts';
-import { selectAttemptNews } from '../attempt/events.ts';
-import { selectOptionalDraft } from './queries.ts';
-import { selectOptionalAttempt } from '../attempt/queries.ts';
-import { selectStandaloneDraft } from '../writing/standalone-drafts.ts';
 
 /** `explanation` and a kata's slug, or another kind and the id of a writing or review. */
 export interface StandaloneAddress {

@@ -4,15 +4,15 @@
  */
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { pagesChannel, type PieceOfNews } from '#contract/job/queue.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { decodeText } from '#contract/text/codec.ts';
-import type { Attempt, Draft, Prisma } from '#prisma/generated/client.ts';
-import { sizeOf, type NewDraft } from '#domain/attempt/stored-draft.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { mayHaveArrivedAtOnce } from '#domain/attempt/pasted-percent.ts';
+import { sizeOf, type NewDraft } from '#domain/attempt/stored-draft.ts';
 import { untouched } from '#domain/attempt/untouched.ts';
-import { arrivedInTime } from '#contract/attempt/attempt.ts';
+import type { Attempt, Draft, Prisma } from '#prisma/generated/client.ts';
 
 type Transaction = Prisma.TransactionClient;
 type Times = Pick<Surroundings, 'lastSubmissionAt' | 'fullSince'>;

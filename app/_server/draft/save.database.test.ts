@@ -5,14 +5,14 @@ import { describe, expect, it, vi } from 'vitest';
 import { draftAnswerSchema, type Draft } from '#contract/attempt/draft.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
-import type { Actor } from '../session/actor.ts';
 import { selectOptionalAttempt } from '../attempt/queries.ts';
-import { dailyBytes } from '../limit/quota.ts';
 import { database, databaseUrl } from '../database.ts';
 import { limits } from '../limit/limits.ts';
-import { receiveExplanation } from '../writing/submit.ts';
-import { selectOptionalStandaloneDraft } from '../writing/standalone-drafts.ts';
+import { dailyBytes } from '../limit/quota.ts';
+import type { Actor } from '../session/actor.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
+import { selectOptionalStandaloneDraft } from '../writing/standalone-drafts.ts';
+import { receiveExplanation } from '../writing/submit.ts';
 import { answerDraftSave, type DraftAddress } from './requests.ts';
 
 withServerDatabase();

@@ -4,14 +4,14 @@
  */
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { draftLimitBytes, draftTooLarge, type StandaloneText } from '#contract/attempt/draft.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
 import { decodeDraft, sizeOf, type NewDraft } from '#domain/attempt/stored-draft.ts';
 import { now } from '#domain/clock.ts';
-import type { Actor } from '../session/actor.ts';
-import { admitDraft } from '../limit/quota.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
+import { admitDraft } from '../limit/quota.ts';
+import type { Actor } from '../session/actor.ts';
 import { attemptTable, type AttemptTarget } from './attempt-table.ts';
 import { standaloneTable } from './standalone-table.ts';
 import {

@@ -1,4 +1,5 @@
 /** Stores a standalone draft as one row per text, under a lock on the account's row. */
+import { standaloneSaveSchema, type StandaloneText } from '#contract/attempt/draft.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import {
   findStandaloneRow,
@@ -7,7 +8,6 @@ import {
   selectStandaloneState,
 } from '../writing/standalone-drafts.ts';
 import { refused, type DraftTable } from './table.ts';
-import { standaloneSaveSchema, type StandaloneText } from '#contract/attempt/draft.ts';
 
 /** Pages from earlier versions also send a language and an empty source. The schema ignores both. */
 const schema = standaloneSaveSchema.transform((save) => ({ ...save, language: null, source: '', unsavedMs: 0 }));

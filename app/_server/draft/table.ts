@@ -1,11 +1,11 @@
 /** The interface between saving a draft and storing it. A table locks, reads and writes; save.ts decides. */
 import type { z } from 'zod';
 import type { DraftAnswer, draftSaveSchema } from '#contract/attempt/draft.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
-import type { NewDraft, StoredDraft } from '#domain/attempt/stored-draft.ts';
-import type { Actor } from '../session/actor.ts';
 import { encodeText } from '#contract/text/codec.ts';
+import type { NewDraft, StoredDraft } from '#domain/attempt/stored-draft.ts';
 import { encodeProse, sameBytes } from '#domain/attempt/stored-prose.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import type { Actor } from '../session/actor.ts';
 
 /** The place where one draft lives: an attempt, or a standalone text. */
 export interface DraftTable {

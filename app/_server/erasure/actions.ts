@@ -2,18 +2,18 @@
 /** The forms of erasure: two in Settings, and two for operators. */
 import { refresh } from 'next/cache';
 import { z } from 'zod';
+import { plainEmail } from '#contract/account/email-address.ts';
+import { proofSchema } from '#contract/account/fields.ts';
 import { fieldLengthMax, type FormState } from '#contract/site/form-state.ts';
 import { plainText } from '#contract/text/plain-text.ts';
-import { plainEmail } from '#contract/account/email-address.ts';
 import { eraseAccount } from '#domain/erasure/erase.ts';
 import { ledgerIn } from '#domain/erasure/ledger.ts';
-import { proofSchema } from '#contract/account/fields.ts';
 import { mayManageAccounts } from '../account/policy.ts';
 import { refusalOfProof } from '../account/proof.ts';
-import { requireActor } from '../session/session.ts';
 import { database } from '../database.ts';
-import { answerForm } from '../request/form-action.ts';
 import { refused } from '../refusal.ts';
+import { answerForm } from '../request/form-action.ts';
+import { requireActor } from '../session/session.ts';
 import { backupDirectory } from '../settings.ts';
 import { askForErasure, declineRequest, mayAskForErasure, withdrawRequest } from './requests.ts';
 

@@ -1,11 +1,11 @@
 /** What pages show of erasure. */
-import type { ErasureRequest } from '#prisma/generated/client.ts';
 import type { Decision } from '#domain/decision.ts';
 import { mayErase } from '#domain/erasure/may-erase.ts';
 import { type Preview, previewErasure } from '#domain/erasure/preview.ts';
-import type { Actor } from '../session/actor.ts';
+import type { ErasureRequest } from '#prisma/generated/client.ts';
 import { mayManageAccounts } from '../account/policy.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
 import { type Copy, listCopies } from './copies.ts';
 

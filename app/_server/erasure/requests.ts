@@ -1,13 +1,13 @@
 /** A request for erasure: its owner makes and withdraws it, and an operator may decline it. */
-import type { Prisma } from '#prisma/generated/client.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, type Decision, denied } from '#domain/decision.ts';
 import { ledgerIn, readLedger } from '#domain/erasure/ledger.ts';
-import type { Actor } from '../session/actor.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
-import type { Outcome } from '../request/form-action.ts';
 import { refused } from '../refusal.ts';
+import type { Outcome } from '../request/form-action.ts';
+import type { Actor } from '../session/actor.ts';
 import { backupDirectory } from '../settings.ts';
 
 /** Someone must be there to decide. */

@@ -1,9 +1,9 @@
 /** What all event stream routes share: the site's news, and a status that follows from the first read. */
+import { z } from 'zod';
+import { answerNothing } from '../request/answers.ts';
 import type { Session } from '../session/session-token.ts';
 import { eventStream, type Watched } from './event-stream.ts';
 import { siteNews } from './news.ts';
-import { z } from 'zod';
-import { answerNothing } from '../request/answers.ts';
 
 /** `read` must also find nothing once the session has ended, because a stream outlives its request. */
 export type Streamed<State> = Omit<Watched<State>, 'account' | 'subscribe' | 'signal' | 'lastEventId'> & {

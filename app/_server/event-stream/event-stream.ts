@@ -2,8 +2,8 @@
  * Streams one object's state as server-sent events until it is done, or its account has too many streams. Every message
  * holds the whole state, so missing one does no harm.
  */
-import { encodeText } from '#contract/text/codec.ts';
 import type { PieceOfNews } from '#contract/job/queue.ts';
+import { encodeText } from '#contract/text/codec.ts';
 import type { Listener } from './news.ts';
 
 /** How to react to a piece of news: read the state now, read it soon, or do nothing. */

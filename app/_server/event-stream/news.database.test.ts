@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { eventually } from '#prisma/testing/eventually.ts';
 import type { PieceOfNews } from '#contract/job/queue.ts';
+import { eventually } from '#prisma/testing/eventually.ts';
 import { database, databaseUrl } from '../database.ts';
 import { withServerDatabase } from '../testing/database.ts';
 import { createNews } from './news.ts';

@@ -4,9 +4,9 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { standard } from '#content/standing/standard.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import type { Actor } from '../session/actor.ts';
 import { selectOptionalBoard } from '../board/select-board.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { selectOptionalExport } from './select-export.ts';
 

@@ -1,8 +1,8 @@
 /** Exports a cohort's unused invitation links as a file. */
-import type { Actor } from '../session/actor.ts';
-import { selectManagedCohort } from '../cohort/managed.ts';
 import { awaited } from '#contract/roster/person.ts';
+import { selectManagedCohort } from '../cohort/managed.ts';
 import { listPeople } from '../roster/queries.ts';
+import type { Actor } from '../session/actor.ts';
 import { byteOrderMark, csvLines } from './formats.ts';
 
 /**

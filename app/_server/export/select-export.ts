@@ -1,7 +1,7 @@
 /** Exports a cohort's work as a file, for its managers. */
 import { encodeText } from '#contract/text/codec.ts';
-import type { Actor } from '../session/actor.ts';
 import { selectOptionalCohort } from '../cohort/queries.ts';
+import type { Actor } from '../session/actor.ts';
 import { attempts } from './attempts.ts';
 import { fileNameOf, type ExportedFile } from './exported-file.ts';
 import { formats } from './formats.ts';

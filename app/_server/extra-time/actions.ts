@@ -1,8 +1,8 @@
 'use server';
 /** The form that sets a learner's extra time. */
 import type { FormState } from '#contract/site/form-state.ts';
-import { requireActor } from '../session/session.ts';
 import { answerForm } from '../request/form-action.ts';
+import { requireActor } from '../session/session.ts';
 import { extraTimeSchema, setExtraTime } from './set-extra-time.ts';
 
 /** Fields `cohort`, `account`, `percent` and `minutes`. `setExtraTime` checks that the actor manages the cohort. */

@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import type { Actor } from '../session/actor.ts';
+import { withClock } from '#domain/clock.ts';
 import { grant } from '../attempt/grant.ts';
 import { selectOpenAttempt } from '../attempt/queries.ts';
-import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
+import type { Actor } from '../session/actor.ts';
 import { after, deadlineAt, kata, started, startedAt } from '../testing/attempt.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
 import { extraTimeSchema, setExtraTime } from './set-extra-time.ts';
 
 withServerDatabase();

@@ -1,9 +1,9 @@
 /** Finds a learner's extra time, for their pages and their next attempt. */
 import { catalogue } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { listOwnMemberships, learnsIn, type OwnMembership } from '../cohort/own-memberships.ts';
 import { extraMinutesOf, type ExtraTime } from '#contract/teaching/extra-time.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { listOwnMemberships, learnsIn, type OwnMembership } from '../cohort/own-memberships.ts';
 
 /** The extra time from each open cohort that gives the learner any. `by` is the account that set it. */
 const extraTimesOf = (memberships: readonly OwnMembership[]): (ExtraTime & { by: string | null })[] =>

@@ -3,13 +3,13 @@
  * granted live.
  */
 import { z } from 'zod';
-import type { Actor } from '../session/actor.ts';
+import { extraWords, minutesMax, percentMax } from '#contract/teaching/extra-time.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
-import type { Outcome } from '../request/form-action.ts';
 import { refused, missing } from '../refusal.ts';
-import { extraWords, minutesMax, percentMax } from '#contract/teaching/extra-time.ts';
+import type { Outcome } from '../request/form-action.ts';
+import type { Actor } from '../session/actor.ts';
 
 /** An empty field is 0. */
 const upTo = (most: number, message: string) =>

@@ -2,10 +2,10 @@
 /** What instructors do before they submit grades. The functions behind these check that they manage the cohort. */
 import { z } from 'zod';
 import type { FormState } from '#contract/site/form-state.ts';
-import { currentActor, requireActor, type Actor } from '../session/session.ts';
+import { missing, type Refused } from '../refusal.ts';
 import { answerForm } from '../request/form-action.ts';
 import { answerJson } from '../request/json-action.ts';
-import { missing, type Refused } from '../refusal.ts';
+import { currentActor, requireActor, type Actor } from '../session/session.ts';
 import { excuseSchema, setExcuse } from './excuse.ts';
 import { caveatsOf, type Caveats } from './gradebook.ts';
 import { selectGradebook } from './select-gradebook.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Actor } from '../session/actor.ts';
-import { ownLists } from '../own-data/lists.ts';
 import { database } from '../database.ts';
+import { ownLists } from '../own-data/lists.ts';
+import type { Actor } from '../session/actor.ts';
 import { withServerDatabase } from '../testing/database.ts';
 import { excuseSchema, setExcuse } from './excuse.ts';
 import { isGraded } from './gradebook.ts';

@@ -6,12 +6,12 @@ import { findKata } from '#content/catalogue.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { tell } from '#domain/queue.ts';
-import type { Actor } from '../session/actor.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { roleIn } from '../cohort/roles.ts';
 import { database } from '../database.ts';
-import type { Outcome } from '../request/form-action.ts';
 import { missing, refused } from '../refusal.ts';
+import type { Outcome } from '../request/form-action.ts';
+import type { Actor } from '../session/actor.ts';
 
 export const excuseSchema = z.object({
   cohort: z.uuid(missing.cohort),

@@ -1,10 +1,10 @@
 import Papa from 'papaparse';
 import { expect, test } from 'vitest';
-import type { Actor } from '../session/actor.ts';
 import { selectOptionalPlace } from '../cohort/learner-place.ts';
-import { selectLearnerSheet } from '../learner/sheet.ts';
 import { database } from '../database.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
+import { selectLearnerSheet } from '../learner/sheet.ts';
+import type { Actor } from '../session/actor.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { caveatsOf } from './gradebook.ts';
 import { isGradebookFile, selectGradebook, selectGradebookFile } from './select-gradebook.ts';

@@ -3,8 +3,8 @@
  * meaning.
  */
 import { totalOf, type Lateness } from '#content/course/credit.ts';
-import { wallAt } from '../cohort/moment-of.ts';
 import { presentName, zoneWords } from '#contract/teaching/zones.ts';
+import { wallAt } from '../cohort/moment-of.ts';
 import { byteOrderMark, csvLines } from '../export/formats.ts';
 import { titleOf, type Grade } from './grade.ts';
 import { awaitsReview, isGraded, type Gradebook, type GradebookRow } from './gradebook.ts';

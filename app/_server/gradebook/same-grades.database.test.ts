@@ -1,19 +1,19 @@
 /** The gradebook, the cohort's page, a learner's page and their home must agree, for any history. */
 import { beforeAll, expect, test } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
-import { requiredKatas } from '#content/standing/required-katas.ts';
 import { totalOf, type Lateness } from '#content/course/credit.ts';
+import { requiredKatas } from '#content/standing/required-katas.ts';
+import { withClock } from '#domain/clock.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { withClock } from '#domain/clock.ts';
-import type { Actor } from '../session/actor.ts';
 import type { NextDate } from '../assignment/next-date.ts';
-import { selectOptionalPlace } from '../cohort/learner-place.ts';
-import { selectLearnerSheet } from '../learner/sheet.ts';
 import { selectOptionalBoard } from '../board/select-board.ts';
-import { minuteMs, now, someAttempt, someWriting } from '../standing/testing/random-history.ts';
+import { selectOptionalPlace } from '../cohort/learner-place.ts';
 import { database } from '../database.ts';
+import { selectLearnerSheet } from '../learner/sheet.ts';
+import type { Actor } from '../session/actor.ts';
 import { selectProgress } from '../standing/progress.ts';
+import { minuteMs, now, someAttempt, someWriting } from '../standing/testing/random-history.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { isGraded } from './gradebook.ts';
 import { selectGradebook } from './select-gradebook.ts';

@@ -1,13 +1,13 @@
 /** Reads a cohort's gradebook in a fixed number of queries, and writes it as a file. For the cohort's managers. */
 import { now } from '#domain/clock.ts';
-import type { Actor } from '../session/actor.ts';
 import { readCourse } from '../assignment/read-course.ts';
-import { listLearnerFacts } from '../standing/learner-facts.ts';
 import { selectOptionalCohort } from '../cohort/queries.ts';
 import { fileNameOf, type ExportedFile } from '../export/exported-file.ts';
 import { formats } from '../export/formats.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
 import { missing, refused, type Refused } from '../refusal.ts';
+import type { Actor } from '../session/actor.ts';
+import { listLearnerFacts } from '../standing/learner-facts.ts';
 import { gradesOf } from './grade.ts';
 import type { Gradebook } from './gradebook.ts';
 import { brightspaceCsv, canvasCsv, moodleCsv } from './lms-layouts.ts';

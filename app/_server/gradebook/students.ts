@@ -1,7 +1,7 @@
 /** Decides who has a row in a gradebook: the cohort's learners, and everyone else whom its roster lists. */
+import { nameFromAddress } from '#contract/roster/name-from-address.ts';
 import type { Member } from '../cohort/queries.ts';
 import { database } from '../database.ts';
-import { nameFromAddress } from '#contract/roster/name-from-address.ts';
 import type { Student, Ungraded } from './gradebook.ts';
 
 export type Enrolled = Student & ({ accountId: string } | { ungraded: Ungraded });

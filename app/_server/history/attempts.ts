@@ -3,13 +3,13 @@ import { progressIn } from '#content/trouble/progress.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import type { Actor } from '../session/actor.ts';
-import { now } from '#domain/clock.ts';
-import { database } from '../database.ts';
-import { listHidings, seenAttempts } from '../visibility/hiding.ts';
 import { inTime, usedMs } from '#domain/attempt/state.ts';
+import { now } from '#domain/clock.ts';
 import { attemptSummary, type AttemptSummary } from '../attempt/detail.ts';
+import { database } from '../database.ts';
 import { isProse } from '../draft/queries.ts';
+import type { Actor } from '../session/actor.ts';
+import { listHidings, seenAttempts } from '../visibility/hiding.ts';
 
 export type AttemptRow = AttemptSummary & {
   limitSeconds: number | null;

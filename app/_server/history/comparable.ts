@@ -3,11 +3,11 @@
  * kata.
  */
 import type { Mode } from '#contract/attempt/attempt.ts';
-import type { Actor } from '../session/actor.ts';
+import { modeOf } from '#domain/attempt/mode.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { listHidings, seenAttempts } from '../visibility/hiding.ts';
 import { sightOfAttempt } from '../visibility/sight.ts';
-import { modeOf } from '#domain/attempt/mode.ts';
 
 export type ComparableAttempt = {
   id: string;

@@ -4,12 +4,12 @@
  */
 import { z } from 'zod';
 import type { Actor } from '../session/actor.ts';
-import { listWritings, type WritingRow } from '../writing/queries.ts';
-import { standpointOf } from '../writing/standpoint.ts';
 import { isUuid } from '../uuid.ts';
 import { listHidings } from '../visibility/hiding.ts';
-import { listAttempts, type AttemptCursor, type AttemptRow } from './attempts.ts';
 import { maySeeOldWork, type Hiding } from '../visibility/policy.ts';
+import { listWritings, type WritingRow } from '../writing/queries.ts';
+import { standpointOf } from '../writing/standpoint.ts';
+import { listAttempts, type AttemptCursor, type AttemptRow } from './attempts.ts';
 
 export type HistoryEntry =
   | { kind: 'attempt'; at: Date; attempt: AttemptRow }

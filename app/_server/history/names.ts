@@ -1,11 +1,11 @@
 /** Just enough about an attempt or a submission for a page's title, under the same rules as the page. */
 import type { Language } from '#contract/language/languages.ts';
 import { shownOutcome, type ShownOutcome } from '#contract/verdict/shown-outcome.ts';
-import type { Actor } from '../session/actor.ts';
-import { sightOfSubmission, sightOfAttempt, type Sight } from '../visibility/sight.ts';
 import { selectWorkOwner } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import type { Gist } from '../submission/summary.ts';
+import { sightOfSubmission, sightOfAttempt, type Sight } from '../visibility/sight.ts';
 
 export type AttemptSubject =
   /** `learner`: null for the actor's own attempt. */

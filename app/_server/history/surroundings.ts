@@ -1,8 +1,8 @@
 /** The context of one submission in its learner's history. */
 import { type ShownOutcome, shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { listSubmissions, type SubmissionDetail, type SubmissionRow } from '../submission/queries.ts';
 import { quoted, readRuleTitles } from '../submission/rule-titles.ts';
 import type { Gist } from '../submission/summary.ts';

@@ -6,11 +6,11 @@ import { setImmediate } from 'node:timers/promises';
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { decodeText } from '#contract/text/codec.ts';
-import type { Attempt } from '#prisma/generated/client.ts';
-import { database } from '../database.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { untouched } from '#domain/attempt/untouched.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
 import { selectWork } from '../attempt/work.ts';
+import { database } from '../database.ts';
 
 /** In lines. */
 export type Change = { added: number; removed: number };

@@ -4,17 +4,17 @@ import { countWords } from '#content/prose/prose.ts';
 import type { End } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
-import type { Actor } from '../session/actor.ts';
-import { now } from '#domain/clock.ts';
-import { database } from '../database.ts';
-import { listWritings, type WritingRow } from '../writing/queries.ts';
-import { listSubmissions, type SubmissionRow } from '../submission/queries.ts';
-import { sightOfAttempt } from '../visibility/sight.ts';
 import { inTime, usedMs } from '#domain/attempt/state.ts';
-import { measureDrafts, type Measure } from './timeline-drafts.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
+import { now } from '#domain/clock.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { attemptSummary, type AttemptSummary } from '../attempt/detail.ts';
+import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
+import { listSubmissions, type SubmissionRow } from '../submission/queries.ts';
+import { sightOfAttempt } from '../visibility/sight.ts';
+import { listWritings, type WritingRow } from '../writing/queries.ts';
+import { measureDrafts, type Measure } from './timeline-drafts.ts';
 
 export type TimelineEvent = { at: Date } & (
   | { kind: 'started' }

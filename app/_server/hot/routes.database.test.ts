@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { fromThisMachineHeader } from '#contract/site/site-process.ts';
+import { database } from '../database.ts';
 import { endSessions } from '../session/end-sessions.ts';
 import { sealToken, type Session } from '../session/session-token.ts';
-import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { askRoute } from './testing/ask-route.ts';
 import { withSession } from './routes.ts';
+import { askRoute } from './testing/ask-route.ts';
 
 withServerDatabase();
 

@@ -3,21 +3,21 @@
  * they import may load Next. They are keyed as contract/access/addresses.ts is.
  */
 import type { Front } from '#contract/site/site-process.ts';
-import { isDueForRenewal, sealToken, type Session } from '../session/session-token.ts';
+import { now } from '#domain/clock.ts';
 import { answerInstructorNotes } from '../announcement/instructor-notes.ts';
 import { attemptEvents, attemptNow } from '../attempt/events.ts';
 import { cohortEvents } from '../board/events.ts';
 import { discussionEvents } from '../conversation/discussion.ts';
+import { database } from '../database.ts';
 import { answerDraftText, answerStandaloneDraft, answerDraftSave } from '../draft/requests.ts';
-import { jobEvents } from '../submission/events.ts';
 import { answerInspection } from '../inspection/request.ts';
 import { answerHealth, answerMetrics } from '../installation/monitor-requests.ts';
-import { answerSubmit, answerSubmissionList } from '../submission/requests.ts';
-import { now } from '#domain/clock.ts';
 import { actorOf } from '../session/actor.ts';
 import { cookieFor, sessionSecret, tokenIn, sessionIn } from '../session/session-cookie.ts';
 import { keepSeen } from '../session/session-rows.ts';
-import { database } from '../database.ts';
+import { isDueForRenewal, sealToken, type Session } from '../session/session-token.ts';
+import { jobEvents } from '../submission/events.ts';
+import { answerSubmit, answerSubmissionList } from '../submission/requests.ts';
 
 /** A route gets only the parameters that its address names. */
 export type Params = Record<'id' | 'attempt' | 'kind' | 'of' | 'slug', string>;

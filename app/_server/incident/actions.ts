@@ -2,9 +2,9 @@
 /** The server actions with which instructors choose a cohort's incidents and add their own. */
 import { z } from 'zod';
 import type { FormState } from '#contract/site/form-state.ts';
-import { currentActor, requireActor } from '../session/session.ts';
-import { answerForm } from '../request/form-action.ts';
 import { missing } from '../refusal.ts';
+import { answerForm } from '../request/form-action.ts';
+import { currentActor, requireActor } from '../session/session.ts';
 import { choose, type Chosen } from './choose.ts';
 import { saveOwn, type OwnSaved } from './save-own.ts';
 import { setWithdrawn } from './withdraw.ts';

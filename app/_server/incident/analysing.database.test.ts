@@ -7,12 +7,12 @@ import { archiveCohort } from '../cohort/cohorts.ts';
 import { joinCohort, leaveCohort } from '../cohort/members.ts';
 import { database } from '../database.ts';
 import { isStored, quotedIn, verbatimOf } from '../publication/queries.ts';
-import { receiveRevision } from '../writing/submit.ts';
-import { selectOptionalWriting } from '../writing/queries.ts';
 import { recordReview, recordSelfAssessment } from '../review/record-review.ts';
 import { listWaiting } from '../review/waiting.ts';
 import { selectLearnerWork, selectStanding } from '../standing/work.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
+import { selectOptionalWriting } from '../writing/queries.ts';
+import { receiveRevision } from '../writing/submit.ts';
 import { choose } from './choose.ts';
 import { listWithoutPoints, selectOptionalShown } from './for-learner.ts';
 import {

@@ -3,11 +3,11 @@ import { z } from 'zod';
 import { offersEnough, tooFewTicked } from '#content/course/incident-choice.ts';
 import { fieldLimits } from '#content/katas/outage-postmortem/structure.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
-import type { Actor } from '../session/actor.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
-import { answerJson } from '../request/json-action.ts';
 import { missing, refused, type Refused } from '../refusal.ts';
+import { answerJson } from '../request/json-action.ts';
+import type { Actor } from '../session/actor.ts';
 import { lockChoices } from './select-choice.ts';
 
 const slugs = z.array(z.string().max(fieldLimits.incident)).max(200);

@@ -5,10 +5,10 @@ import { findIncident } from '#content/katas/outage-postmortem/incidents/inciden
 import { isOwnIncident, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
-import type { Actor } from '../session/actor.ts';
 import { listOwnCohorts, listOwnMemberships } from '../cohort/own-memberships.ts';
 import { database } from '../database.ts';
 import { missing } from '../refusal.ts';
+import type { Actor } from '../session/actor.ts';
 import { managesIncident, selectOptionalOwnReport, type OwnReport } from './select-own.ts';
 
 export interface CohortOffer {

@@ -6,14 +6,14 @@ import {
   type OwnIncidentFields,
 } from '#content/course/own-incident-fields.ts';
 import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
-import type { Actor } from '../session/actor.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
-import { answerJson } from '../request/json-action.ts';
 import { missing, refused, type Refused } from '../refusal.ts';
+import { answerJson } from '../request/json-action.ts';
+import type { Actor } from '../session/actor.ts';
 import { lockChoices } from './select-choice.ts';
 import { fieldsOf, versionOf } from './select-own.ts';
 

@@ -3,9 +3,9 @@ import { isTicked, type Choosable } from '#content/course/incident-choice.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import type { Actor } from '../session/actor.ts';
 import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 
 export interface IncidentChoice extends Choosable {
   ticked: boolean;

@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import type { OwnIncidentFields } from '#content/course/own-incident-fields.ts';
 import { ownIdOf, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { OwnIncident } from '#prisma/generated/client.ts';
-import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { knownTo, managedBy } from './policy.ts';
 
 /** What the cohort's learners read. */

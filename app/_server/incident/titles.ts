@@ -2,8 +2,8 @@
 import { cache } from 'react';
 import { ownSlug, type IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { knownTo, managedBy } from './policy.ts';
 
 /** For `incidentName` and `writingName`. `cohortId` keeps only that cohort's. Read once per page. */

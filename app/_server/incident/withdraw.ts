@@ -2,10 +2,10 @@
 import { offersEnough } from '#content/course/incident-choice.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
-import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
-import type { Outcome } from '../request/form-action.ts';
 import { missing, refused } from '../refusal.ts';
+import type { Outcome } from '../request/form-action.ts';
+import type { Actor } from '../session/actor.ts';
 import { lockChoices } from './select-choice.ts';
 import { selectOptionalEdited } from './select-own.ts';
 

@@ -1,6 +1,6 @@
 /** Has a worker inspect a source, and waits for the answer. */
-import { inspectionSchema } from '#contract/language/inspection.ts';
 import type { InspectionReply, Postponement } from '#contract/language/inspecting.ts';
+import { inspectionSchema } from '#contract/language/inspection.ts';
 import { siteNews } from '../event-stream/news.ts';
 import { signedOut } from '../refusal.ts';
 import { collectAnswer, leaveLine, queueInspection, type Asked } from './rows.ts';

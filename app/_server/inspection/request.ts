@@ -2,15 +2,15 @@
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
-import { languageTraits, languageSchema } from '#contract/language/languages.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
+import { languageTraits, languageSchema } from '#contract/language/languages.ts';
 import { byteLength } from '#contract/text/codec.ts';
-import type { Session } from '../session/session-token.ts';
 import { limits } from '../limit/limits.ts';
 import { missing, refused, signedOut } from '../refusal.ts';
-import { isSameOrigin } from '../request/same-origin.ts';
-import { inspect, notYet, type Outcome, type Timeouts } from './inspect.ts';
 import { json } from '../request/answers.ts';
+import { isSameOrigin } from '../request/same-origin.ts';
+import type { Session } from '../session/session-token.ts';
+import { inspect, notYet, type Outcome, type Timeouts } from './inspect.ts';
 
 const askedSchema = z.object({ kata: z.string().max(100), language: languageSchema, source: z.string() });
 

@@ -1,13 +1,13 @@
 /** The site's statements on a learner's `Inspection` row. worker/inspections.ts has the worker's. */
+import { jobChannel } from '#contract/job/queue.ts';
+import { lackedByAll } from '#contract/job/turns.ts';
 import { inspectionWaits } from '#contract/language/inspecting.ts';
 import type { Language } from '#contract/language/languages.ts';
-import { jobChannel } from '#contract/job/queue.ts';
 import { encodeText } from '#contract/text/codec.ts';
-import { lackedByAll } from '#contract/job/turns.ts';
 import { Prisma } from '#prisma/generated/client.ts';
+import { database } from '../database.ts';
 import { sessionHolds } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
-import { database } from '../database.ts';
 
 export interface Asked {
   id: string;

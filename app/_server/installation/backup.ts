@@ -7,8 +7,8 @@ import {
   strayStatusFile,
   type BackupStatus,
 } from '#contract/installation/backup-status.ts';
-import { backupDirectory, dataDirectory, makesDailyBackups } from '../settings.ts';
 import { withIdleTimeout } from '#prisma/idle-timeout.ts';
+import { backupDirectory, dataDirectory, makesDailyBackups } from '../settings.ts';
 
 export interface Backup extends BackupStatus {
   daily: boolean;

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { readAddedLanguages } from '#contract/command/added-languages.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
+import { withIdleTimeout } from '#prisma/idle-timeout.ts';
 import { database } from '../database.ts';
 import { readMailFigures, type MailFigures } from '../mail/queries.ts';
 import { isDatabaseBuiltIn, choicePlace, siteUpSeconds } from '../settings.ts';
@@ -17,7 +18,6 @@ import { messageOf, timeoutMs, selectHealth } from './health.ts';
 import { readMigrationGap, installationStatus, type MigrationGap, type Wall } from './queries.ts';
 import { readQueue, readRecentJobs, type Queue, type RecentJobs } from './queue-figures.ts';
 import { readVerdicts, type Verdicts } from './verdict-figures.ts';
-import { withIdleTimeout } from '#prisma/idle-timeout.ts';
 
 export interface Figures {
   atMs: number;

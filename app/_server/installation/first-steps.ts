@@ -1,6 +1,6 @@
 /** The first steps for a new installation's operator, computed from its data and settings. */
-import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { isOpenToNetwork, publicUrl } from '../settings.ts';
 
 export interface InstallationSteps {

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { fromThisMachineHeader } from '#contract/site/site-process.ts';
 import { waitingFor, well } from '../testing/figures.ts';
-import { metricsAccess } from './monitor-requests.ts';
 import { metricsOf } from './metrics.ts';
+import { metricsAccess } from './monitor-requests.ts';
 import { worstFirst } from './warnings.ts';
 
 const samples = (text: string): string[] => text.split('\n').filter((line) => /^\w/.test(line));

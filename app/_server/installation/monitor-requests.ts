@@ -1,10 +1,10 @@
 /** The health check and the metrics. The front answers both, so that they get through when pages do not. */
+import { createHash, timingSafeEqual } from 'node:crypto';
 import { fromThisMachineHeader, type Front } from '#contract/site/site-process.ts';
 import { metricsToken } from '../settings.ts';
 import { readFigures } from './figures.ts';
 import { selectHealth } from './health.ts';
 import { metricsOf, metricsType } from './metrics.ts';
-import { createHash, timingSafeEqual } from 'node:crypto';
 
 const headers = { 'Cache-Control': 'no-store' };
 

@@ -1,9 +1,9 @@
 /** The installation's status, for its operator. */
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
 import { z } from 'zod';
 import { database } from '../database.ts';
 import { isDatabaseBuiltIn } from '../settings.ts';
-import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
 
 const wallSchema = z.object({ name: z.string(), holds: z.boolean(), note: z.string() });
 export type Wall = z.infer<typeof wallSchema>;

@@ -1,7 +1,7 @@
 /** The judge's queue and its recent work. Ages use the database's clock, which all machines share. */
-import type { Language } from '#contract/language/languages.ts';
 import { jobQueue } from '#contract/job/queue.ts';
 import { budgetMs, lackedByAll } from '#contract/job/turns.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 

@@ -1,8 +1,8 @@
 import { performance } from 'node:perf_hooks';
 import { expect, it, vi } from 'vitest';
+import { GET as getReady } from '#app/api/ready/route.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
 import { type SilentNetwork, startSilentNetwork } from '#prisma/testing/silent-network.ts';
-import { GET as getReady } from '#app/api/ready/route.ts';
 import { database } from '../database.ts';
 import { answerHealth } from './monitor-requests.ts';
 

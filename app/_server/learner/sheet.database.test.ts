@@ -3,10 +3,10 @@ import { randomUUID } from 'node:crypto';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import type { Actor } from '../session/actor.ts';
-import { database } from '../database.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
 import { selectOptionalPlace } from '../cohort/learner-place.ts';
+import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
 import { selectLearnerSheet, type LearnerSheet } from './sheet.ts';
 
 withServerDatabase();

@@ -1,6 +1,6 @@
 /** Illustrates what a learner is stuck on with one submission: the rule, the execution that breaks it, and the code. */
-import type { Stuck } from '#content/trouble/stuck.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
+import type { Stuck } from '#content/trouble/stuck.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { verdictSchema, type Counterexample, type Verdict, type Violation } from '#contract/verdict/verdict.ts';
 import { database } from '../database.ts';

@@ -1,7 +1,7 @@
 /** A cohort's wins in Break it, by level and by learner. It reads them afresh, in a fixed number of queries. */
 import { countWon, type LevelScore } from '#content/standing/level-scores.ts';
-import type { Actor } from '../session/actor.ts';
 import { listSharing, type ManagedCohort, type SharingLearner } from '../cohort/managed.ts';
+import type { Actor } from '../session/actor.ts';
 import { listLevels, type KataLevels } from './queries.ts';
 import { listScores } from './wins.ts';
 

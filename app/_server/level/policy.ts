@@ -1,7 +1,7 @@
 /** Who may play a level. A wrong program is nearly a solution, so the solutions' policy decides. */
 import { findKata } from '#content/catalogue.ts';
-import type { Level, LevelSet } from '#content/levels/level.ts';
 import { levelSets } from '#content/level-sets.ts';
+import type { Level, LevelSet } from '#content/levels/level.ts';
 import { selectSolutionAccess } from '../solution/access.ts';
 import type { SolutionAccess } from '../solution/policy.ts';
 import type { RefusedSolutions } from '../solution/queries.ts';

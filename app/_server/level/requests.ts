@@ -7,11 +7,11 @@ import { playLevel } from '#content/levels/play.ts';
 import { lessonOf, playableLevelOf } from '#content/levels/texts.ts';
 import type { Win } from '#contract/game/level.ts';
 import { movesMax, movesSchema, type Position } from '#contract/game/steering.ts';
-import type { Actor } from '../session/actor.ts';
-import { json } from '../request/answers.ts';
 import { overLimit, type LimitName } from '../limit/over-limit.ts';
 import { refused, signedOut } from '../refusal.ts';
+import { json } from '../request/answers.ts';
 import { isSameOrigin } from '../request/same-origin.ts';
+import type { Actor } from '../session/actor.ts';
 import { askForLevel, whyClosed, type AskedLevel } from './policy.ts';
 import { keepWin } from './wins.ts';
 

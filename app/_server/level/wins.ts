@@ -1,8 +1,8 @@
 /** Stores wins and reads them back. Nothing here checks a policy. */
 import { levelSets } from '#content/level-sets.ts';
 import type { KataScores } from '#content/standing/level-scores.ts';
-import type { Win } from '#prisma/generated/client.ts';
 import { now } from '#domain/clock.ts';
+import type { Win } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 
 /**

@@ -8,8 +8,8 @@ import {
   RateLimiterRes,
   type RateLimiterAbstract,
 } from 'rate-limiter-flexible';
-import { database } from '../database.ts';
 import { Prisma } from '#prisma/generated/client.ts';
+import { database } from '../database.ts';
 
 export type Taken =
   /** `left` is how many tries remain until the count resets, `resetsInMs` from now. */

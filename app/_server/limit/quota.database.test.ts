@@ -1,16 +1,16 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import type { Actor } from '../session/actor.ts';
 import { withClock } from '#domain/clock.ts';
+import { end } from '../attempt/end.ts';
 import { database } from '../database.ts';
+import { listDrafts, selectOptionalDraft } from '../draft/queries.ts';
 import { saveDraft } from '../draft/save.ts';
 import type { SaveOutcome } from '../draft/table.ts';
-import { receiveExplanation } from '../writing/submit.ts';
+import type { Actor } from '../session/actor.ts';
 import { submitJob } from '../submission/submit.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
 import { after, deadlineAt, kata, started, startedAt } from '../testing/attempt.ts';
-import { end } from '../attempt/end.ts';
-import { listDrafts, selectOptionalDraft } from '../draft/queries.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
+import { receiveExplanation } from '../writing/submit.ts';
 import { dailyBytes, selectQuota } from './quota.ts';
 
 withServerDatabase();

@@ -2,16 +2,16 @@
 /** The forms about one's own mail, and the operator's test. */
 import { refresh } from 'next/cache';
 import { z } from 'zod';
-import type { FormState } from '#contract/site/form-state.ts';
 import { mailIsOn } from '#contract/installation/mail-settings.ts';
+import type { FormState } from '#contract/site/form-state.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied } from '#domain/decision.ts';
 import { confirmAddress } from '#domain/mail/confirmation.ts';
 import { queueConfirmation } from '#domain/mail/outbox.ts';
-import { requireActor } from '../session/session.ts';
 import { database } from '../database.ts';
-import { answerForm, type Outcome } from '../request/form-action.ts';
 import { refused } from '../refusal.ts';
+import { answerForm, type Outcome } from '../request/form-action.ts';
+import { requireActor } from '../session/session.ts';
 import { confirmationWords } from './confirmation-words.ts';
 import { selectOwnMail } from './queries.ts';
 

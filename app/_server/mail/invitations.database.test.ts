@@ -1,5 +1,4 @@
 import { expect, it, vi } from 'vitest';
-import { currentActor } from '../session/session.ts';
 import { database } from '../database.ts';
 import { readFigures } from '../installation/figures.ts';
 import { warningsOf } from '../installation/warnings.ts';
@@ -12,6 +11,7 @@ import { importRoster } from '../roster/import-roster.ts';
 import { removeInvitation, replaceLink } from '../roster/invitation.ts';
 import { mailInvitations, withDeliveries } from '../roster/mail-invitations.ts';
 import { listPeople } from '../roster/queries.ts';
+import { currentActor } from '../session/session.ts';
 import { someActor } from '../testing/database.ts';
 import { readMailFigures } from './queries.ts';
 import { deliver, down, inMinutes, setMail, withOutbox } from './testing/outbox.ts';

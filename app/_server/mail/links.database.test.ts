@@ -1,10 +1,10 @@
 import { expect, it, vi } from 'vitest';
+import { changeEmail } from '#domain/account/change-email.ts';
 import { makePasswordLink, selectPasswordLink, usePasswordLink } from '#domain/account/password-link.ts';
 import { confirmAddress, selectConfirmation } from '#domain/mail/confirmation.ts';
 import { queueConfirmation } from '#domain/mail/outbox.ts';
-import { changeEmail } from '#domain/account/change-email.ts';
-import { listPeople } from '../account/people.ts';
 import { requestPassword } from '../account/password-links.ts';
+import { listPeople } from '../account/people.ts';
 import { database } from '../database.ts';
 import { someActor } from '../testing/database.ts';
 import { selectOwnMail } from './queries.ts';

@@ -2,9 +2,9 @@ import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
-import { kata, started } from '../testing/attempt.ts';
 import type { Actor } from '../session/actor.ts';
+import { kata, started } from '../testing/attempt.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
 import { exportOwnData } from './download.ts';
 
 withServerDatabase();

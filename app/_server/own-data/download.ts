@@ -1,9 +1,9 @@
 /** Exports a user's own account and work as one JSON file. */
-import { listHidings } from '../visibility/hiding.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { overLimit } from '../limit/over-limit.ts';
 import type { Actor } from '../session/actor.ts';
+import { listHidings } from '../visibility/hiding.ts';
 import { ownLists } from './lists.ts';
 
 export type OwnData =

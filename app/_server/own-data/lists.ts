@@ -3,9 +3,9 @@
  * never exported by accident.
  */
 import { decodeText } from '#contract/text/codec.ts';
-import type { Draft } from '#prisma/generated/client.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
+import type { Draft } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 
 type Rows = Promise<readonly object[]> | AsyncIterable<object>;

@@ -3,11 +3,11 @@
 import { z } from 'zod';
 import type { Verbatim } from '#content/katas/outage-postmortem/findings.ts';
 import { fieldLimits } from '#content/katas/outage-postmortem/structure.ts';
-import { currentActor } from '../session/session.ts';
-import { database } from '../database.ts';
 import { type Done, removeText, undoText } from '#domain/publication/keep-text.ts';
-import { answerJson } from '../request/json-action.ts';
+import { database } from '../database.ts';
 import type { Refused } from '../refusal.ts';
+import { answerJson } from '../request/json-action.ts';
+import { currentActor } from '../session/session.ts';
 import { mayManagePublications } from './policy.ts';
 import { verbatimOf } from './queries.ts';
 

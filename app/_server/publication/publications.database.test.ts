@@ -1,11 +1,11 @@
 import { beforeEach, expect, it } from 'vitest';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
+import { fileLimitBytes, type Report } from '#contract/text/saved-report.ts';
+import { keepText, removeText, undoDepth, undoText } from '#domain/publication/keep-text.ts';
+import { filler, github, page, reportOf } from '#domain/publication/testing/reports.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { keepText, removeText, undoDepth, undoText } from '#domain/publication/keep-text.ts';
 import { isStored, listPublications, selectOptionalPublication, verbatimOf } from './queries.ts';
-import { fileLimitBytes, type Report } from '#contract/text/saved-report.ts';
-import { filler, github, page, reportOf } from '#domain/publication/testing/reports.ts';
 import { answerUpload } from './upload.ts';
 
 withServerDatabase();

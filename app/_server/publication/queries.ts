@@ -4,12 +4,12 @@ import { findIncident, incidents } from '#content/katas/outage-postmortem/incide
 import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { decodeText } from '#contract/text/codec.ts';
-import type { Actor } from '../session/actor.ts';
+import { selectOptionalText, type StoredText } from '#domain/publication/stored-text.ts';
 import { database } from '../database.ts';
 import { selectOptionalOwnReport } from '../incident/select-own.ts';
+import type { Actor } from '../session/actor.ts';
 import type { WritingDetail } from '../writing/queries.ts';
 import { mayManagePublications } from './policy.ts';
-import { selectOptionalText, type StoredText } from '#domain/publication/stored-text.ts';
 
 export type PublicationRow = {
   incident: string;

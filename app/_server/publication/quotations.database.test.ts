@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
-import type { Actor } from '../session/actor.ts';
-import { end } from '../attempt/end.ts';
 import { submitRest } from '#domain/attempt/submit-rest.ts';
 import { withClock } from '#domain/clock.ts';
+import { end } from '../attempt/end.ts';
 import { database } from '../database.ts';
-import { quotedIn } from './queries.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
-import { after, deadlineAt, saved, started, startedAt } from '../testing/attempt.ts';
-import { receiveRevision } from '../writing/submit.ts';
-import { selectOptionalWriting } from '../writing/queries.ts';
 import { recordSelfAssessment } from '../review/record-review.ts';
+import type { Actor } from '../session/actor.ts';
+import { after, deadlineAt, saved, started, startedAt } from '../testing/attempt.ts';
+import { someActor, withServerDatabase } from '../testing/database.ts';
+import { selectOptionalWriting } from '../writing/queries.ts';
+import { receiveRevision } from '../writing/submit.ts';
+import { quotedIn } from './queries.ts';
 
 withServerDatabase();
 

@@ -1,14 +1,14 @@
 /** Answers the upload of a saved report. */
 import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import type { Actor } from '../session/actor.ts';
-import { boundedBytes } from '../request/bounded-body.ts';
+import { fileLimitBytes, fileTooLarge, type Refused, refused } from '#contract/text/saved-report.ts';
+import { type Done, type Doubted, keepText } from '#domain/publication/keep-text.ts';
+import { readApart } from '#domain/publication/reading/read-apart.ts';
 import { database } from '../database.ts';
 import { signedOut, missing } from '../refusal.ts';
+import { boundedBytes } from '../request/bounded-body.ts';
 import { isSameOrigin } from '../request/same-origin.ts';
-import { type Done, type Doubted, keepText } from '#domain/publication/keep-text.ts';
+import type { Actor } from '../session/actor.ts';
 import { mayManagePublications } from './policy.ts';
-import { readApart } from '#domain/publication/reading/read-apart.ts';
-import { fileLimitBytes, fileTooLarge, type Refused, refused } from '#contract/text/saved-report.ts';
 
 export type Uploaded = Done | Doubted | Refused;
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { Prisma } from '#prisma/generated/client.ts';
 import { encodeWriting } from '#domain/writing/texts.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { removeAndEndSessions } from '../session/end-sessions.ts';
-import { database } from '../database.ts';
 import { completeAlone } from '../standing/testing/self-assessed.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { makeRecord, withdrawRecord } from './make-record.ts';

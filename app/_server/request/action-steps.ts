@@ -4,9 +4,9 @@
  */
 import type { z } from 'zod';
 import type { Decision } from '#domain/decision.ts';
-import type { Actor, Visitor } from '../session/actor.ts';
 import { overLimit, type LimitName } from '../limit/over-limit.ts';
 import { refused, signedOut, type Refused } from '../refusal.ts';
+import type { Actor, Visitor } from '../session/actor.ts';
 
 type Awaitable<Value> = Value | Promise<Value>;
 

@@ -1,7 +1,7 @@
 /** A route's answers. Each is for one person at one moment, so no cache may keep it. */
+import { signInFirst } from '../refusal.ts';
 import { actorOf } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
-import { signInFirst } from '../refusal.ts';
 
 export const json = (status: number, body: object, headers?: Record<string, string>): Response =>
   Response.json(body, { status, headers: { 'Cache-Control': 'no-store', ...headers } });

@@ -1,8 +1,8 @@
 /** Answers a server action that an HTML form posts to, with or without JavaScript. */
 import { fieldLengthMax, type FormField, type FormState } from '#contract/site/form-state.ts';
+import { refused, type Refused } from '../refusal.ts';
 import type { Actor, Visitor } from '../session/actor.ts';
 import { runSteps, type Steps } from './action-steps.ts';
-import { refused, type Refused } from '../refusal.ts';
 
 export interface FormSteps<Input, Who, Subject = unknown> extends Steps<Input, Who, Subject, Outcome> {
   /** `requireActor`, which redirects a signed-out user to the sign-in page, or `anybody`. */

@@ -1,9 +1,9 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { z } from 'zod';
 import { allowed, denied } from '#domain/decision.ts';
-import { answerJson } from './json-action.ts';
 import { limits } from '../limit/limits.ts';
 import { refused, signedOut } from '../refusal.ts';
+import { answerJson } from './json-action.ts';
 
 const ada = { id: 'ada', name: 'Ada', email: 'ada@example.test', operator: false };
 const shelf = new Map(Object.entries({ mine: { owner: 'ada' }, theirs: { owner: 'grace' } }));

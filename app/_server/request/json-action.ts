@@ -3,9 +3,9 @@
  * redirect would lose the work on the page.
  */
 import { bodyTooLarge, rosterLimit } from '#contract/access/body-limits.ts';
+import { refused, signedOut, type Refused } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
 import { runSteps, type Steps } from './action-steps.ts';
-import { refused, signedOut, type Refused } from '../refusal.ts';
 
 interface JsonSteps<Input, Subject, Answer> extends Steps<Input, Actor, Subject, Answer> {
   /** The message for any input that the schema rejects. By default, the schema's own first message. */

@@ -1,19 +1,19 @@
 /** Accepts a page of explanations in one transaction, with the same number of statements for one as for a full page. */
 import { z } from 'zod';
 import { explanationsPerPage } from '#contract/teaching/review-limits.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
 import { keepChanges } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { queueReviewNotices } from '#domain/mail/outbox.ts';
 import { tellAll } from '#domain/queue.ts';
-import type { Actor } from '../session/actor.ts';
-import { database } from '../database.ts';
-import { answerJson } from '../request/json-action.ts';
-import { missing, refused, type Refused } from '../refusal.ts';
-import { readExplanations, type Explanation } from './explanation-versions.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { isOfCohort } from '../cohort/sharing.ts';
+import { database } from '../database.ts';
+import { missing, refused, type Refused } from '../refusal.ts';
+import { answerJson } from '../request/json-action.ts';
+import type { Actor } from '../session/actor.ts';
 import { mayReview } from '../writing/policy.ts';
 import { changeSince, type ChangeSince } from '../writing/state.ts';
+import { readExplanations, type Explanation } from './explanation-versions.ts';
 
 type Transaction = Prisma.TransactionClient;
 

@@ -1,7 +1,7 @@
 /** Finds the code that an argument argues about. */
-import type { Actor } from '../session/actor.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import type { WritingRow } from '../writing/queries.ts';
 
 export type ArgumentCode =

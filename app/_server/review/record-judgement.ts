@@ -1,18 +1,18 @@
 /** The transaction that records a review or a self-assessment. Only one runs at a time per writing. */
 import type { z } from 'zod';
 import type { Rubric } from '#content/prose/rubric.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
 import { now } from '#domain/clock.ts';
 import type { Decision } from '#domain/decision.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
-import type { Actor } from '../session/actor.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { refused, changedElsewhere, missing, type Refused } from '../refusal.ts';
-import { dropStandaloneDraft, standaloneRevision } from '../writing/standalone-drafts.ts';
+import type { Actor } from '../session/actor.ts';
 import type { Standpoint } from '../writing/policy.ts';
-import { writingState, withReviews, type remarksSchema } from '../writing/state.ts';
+import { dropStandaloneDraft, standaloneRevision } from '../writing/standalone-drafts.ts';
 import { standpointOf } from '../writing/standpoint.ts';
+import { writingState, withReviews, type remarksSchema } from '../writing/state.ts';
 
 type Transaction = Prisma.TransactionClient;
 

@@ -7,15 +7,15 @@ import { keepChange } from '#domain/change/keep-change.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { queueReviewNotices } from '#domain/mail/outbox.ts';
 import { tell } from '#domain/queue.ts';
-import type { Actor } from '../session/actor.ts';
-import { answerJson } from '../request/json-action.ts';
+import { cohortBetween } from '../cohort/roles.ts';
 import { refused, missing } from '../refusal.ts';
+import { answerJson } from '../request/json-action.ts';
+import type { Actor } from '../session/actor.ts';
 import { nextReview } from '../writing/judgement.ts';
-import { revisionField } from '../writing/standalone-drafts.ts';
 import { mayReview, maySelfAssess } from '../writing/policy.ts';
+import { revisionField } from '../writing/standalone-drafts.ts';
 import { remarksSchema, changeSince } from '../writing/state.ts';
 import { recordJudgement, type Reviewed, type Conclusion, type JudgedWriting } from './record-judgement.ts';
-import { cohortBetween } from '../cohort/roles.ts';
 
 const reviewSchema = z.object({
   writing: z.uuid(missing.writing),

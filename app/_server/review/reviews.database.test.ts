@@ -1,19 +1,19 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import type { Actor } from '../session/actor.ts';
-import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';
-import { appointInstructor, joinCohort, leaveCohort } from '../cohort/members.ts';
+import { start } from '../attempt/start.ts';
 import { listAtWork } from '../board/at-work.ts';
+import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';
 import { lookUpJoinCode } from '../cohort/join-code-lookup.ts';
+import { appointInstructor, joinCohort, leaveCohort } from '../cohort/members.ts';
 import { listCohorts, selectOptionalCohort } from '../cohort/queries.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { start } from '../attempt/start.ts';
 import { listEarlierVersions } from '../writing/earlier.ts';
-import { receiveExplanation, receiveRevision } from '../writing/submit.ts';
 import { listWritings, selectOptionalWriting } from '../writing/queries.ts';
-import { listWaiting } from './waiting.ts';
+import { receiveExplanation, receiveRevision } from '../writing/submit.ts';
 import { recordReview, recordSelfAssessment } from './record-review.ts';
+import { listWaiting } from './waiting.ts';
 
 withServerDatabase();
 

@@ -2,14 +2,14 @@
 import { z } from 'zod';
 import { remarkLengthMax, savedRemarksMax } from '#contract/teaching/review-limits.ts';
 import { plainText } from '#contract/text/plain-text.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
-import type { Actor } from '../session/actor.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { database } from '../database.ts';
-import { answerJson } from '../request/json-action.ts';
 import { refused, type Refused } from '../refusal.ts';
+import { answerJson } from '../request/json-action.ts';
+import type { Actor } from '../session/actor.ts';
 
 export type SavedRemark = { id: string; text: string };
 

@@ -1,8 +1,8 @@
 /** An actor's teaching role, which decides what the navigation bar offers and who can open the teachers' pages. */
 import { notFound } from 'next/navigation';
 import { cache } from 'react';
-import { requireActor, type Actor } from '../session/session.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
+import { requireActor, type Actor } from '../session/session.ts';
 import { countWaiting } from './waiting.ts';
 
 /** `waiting`: how many writings await this actor's review. */

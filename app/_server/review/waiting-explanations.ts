@@ -3,8 +3,8 @@ import type { Rubric } from '#content/prose/rubric.ts';
 import { explanationsPerPage } from '#contract/teaching/review-limits.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import { decodeWriting } from '#domain/writing/texts.ts';
-import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { readExplanations, type Explanation } from './explanation-versions.ts';
 import { countWaiting, listWaiting } from './waiting.ts';
 

@@ -1,9 +1,9 @@
 /** The texts that await an instructor's review. Each function is one statement, however long the queue is. */
-import { Prisma } from '#prisma/generated/client.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';
-import type { Actor } from '../session/actor.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { reviewableIn } from '../incident/policy.ts';
+import type { Actor } from '../session/actor.ts';
 import type { QueueFilter } from './queue-filter.ts';
 
 const { sql, empty } = Prisma;

@@ -1,9 +1,9 @@
 /** Joins a cohort through a personal link, with or without an account. Each link admits one learner. */
-import type { Prisma } from '#prisma/generated/client.ts';
-import { hashAccount, insertAccount, type NewAccount } from '../account/create-account.ts';
 import { now } from '#domain/clock.ts';
 import { readJoinCode } from '#domain/cohort/join-code.ts';
 import { personalLength } from '#domain/cohort/typed-code.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { hashAccount, insertAccount, type NewAccount } from '../account/create-account.ts';
 import { addLearner } from '../cohort/members.ts';
 import type { Role } from '../cohort/policy.ts';
 import { database } from '../database.ts';

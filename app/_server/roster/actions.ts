@@ -1,21 +1,6 @@
 'use server';
 /** The server actions for a cohort's People page. */
 import { z } from 'zod';
-import type { FormState } from '#contract/site/form-state.ts';
-import { counted } from '#contract/text/counted.ts';
-import { currentActor, requireActor, type Actor } from '../session/session.ts';
-import { selectManagedCohort } from '../cohort/managed.ts';
-import { answerForm, type Outcome } from '../request/form-action.ts';
-import { answerJson } from '../request/json-action.ts';
-import { overLimit } from '../limit/over-limit.ts';
-import { refused, missing } from '../refusal.ts';
-import { correctInvitation } from './correct-invitation.ts';
-import { importRoster, type Imported } from './import-roster.ts';
-import { removeInvitation, replaceLink, selectOptionalInvitation, type Invitation } from './invitation.ts';
-import { cohortMails, mailInvitations } from './mail-invitations.ts';
-import { matchLearner } from './match-learner.ts';
-import { readApart } from './reading/read-apart.ts';
-import type { Read } from './reading/read-roster.ts';
 import {
   columnsMax,
   fileBytesMax,
@@ -24,6 +9,21 @@ import {
   rowsMax,
   textTooLarge,
 } from '#contract/roster/row.ts';
+import type { FormState } from '#contract/site/form-state.ts';
+import { counted } from '#contract/text/counted.ts';
+import { selectManagedCohort } from '../cohort/managed.ts';
+import { overLimit } from '../limit/over-limit.ts';
+import { refused, missing } from '../refusal.ts';
+import { answerForm, type Outcome } from '../request/form-action.ts';
+import { answerJson } from '../request/json-action.ts';
+import { currentActor, requireActor, type Actor } from '../session/session.ts';
+import { correctInvitation } from './correct-invitation.ts';
+import { importRoster, type Imported } from './import-roster.ts';
+import { removeInvitation, replaceLink, selectOptionalInvitation, type Invitation } from './invitation.ts';
+import { cohortMails, mailInvitations } from './mail-invitations.ts';
+import { matchLearner } from './match-learner.ts';
+import { readApart } from './reading/read-apart.ts';
+import type { Read } from './reading/read-roster.ts';
 
 const managedCohort = {
   subject: (actor: Actor, { cohort }: { cohort: string }) => selectManagedCohort(actor, cohort),

@@ -1,16 +1,16 @@
 /** Corrects one person's name, email, student ID or section. Their link stays the same. */
 import { plainEmail } from '#contract/account/email-address.ts';
 import { nameSchema } from '#contract/account/fields.ts';
-import { keepChange } from '#domain/change/keep-change.ts';
-import { database } from '../database.ts';
-import type { Outcome } from '../request/form-action.ts';
-import { refused } from '../refusal.ts';
 import { detailsOf } from '#contract/roster/details.ts';
-import { isOpen, type Invitation } from './invitation.ts';
 import { isUnmatched } from '#contract/roster/person.ts';
 import { findProblems } from '#contract/roster/problems.ts';
-import { listPeople } from './queries.ts';
 import type { RosterRow } from '#contract/roster/row.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { database } from '../database.ts';
+import { refused } from '../refusal.ts';
+import type { Outcome } from '../request/form-action.ts';
+import { isOpen, type Invitation } from './invitation.ts';
+import { listPeople } from './queries.ts';
 
 /** `by` is the correcting account. The caller must have checked the policy. */
 export const correctInvitation = (

@@ -1,17 +1,17 @@
 /** Student IDs and sections, and the link from a learner to their row, through which a gradebook reads them. */
 import { expect, it } from 'vitest';
+import type { RosterRow } from '#contract/roster/row.ts';
 import { makeCohort } from '../cohort/cohorts.ts';
 import { joinCohort } from '../cohort/members.ts';
 import { database } from '../database.ts';
+import { selectOptionalLinks } from '../export/invitation-links.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { joinInvited } from './accept.ts';
 import { correctInvitation } from './correct-invitation.ts';
 import { importRoster } from './import-roster.ts';
 import { replaceLink, selectOptionalInvitation } from './invitation.ts';
-import { selectOptionalLinks } from '../export/invitation-links.ts';
 import { matchLearner } from './match-learner.ts';
 import { listPeople } from './queries.ts';
-import type { RosterRow } from '#contract/roster/row.ts';
 
 withServerDatabase();
 

@@ -1,21 +1,21 @@
 /** Turns a roster into invitations, either all of them or none. */
 import { plainEmail } from '#contract/account/email-address.ts';
-import { queueInvitations } from '#domain/mail/outbox.ts';
-import { tell } from '#domain/queue.ts';
 import { nameSchema } from '#contract/account/fields.ts';
-import { keepChange } from '#domain/change/keep-change.ts';
-import { now } from '#domain/clock.ts';
-import { newJoinCode } from '#domain/cohort/join-code.ts';
-import { personalLength } from '#domain/cohort/typed-code.ts';
-import { database } from '../database.ts';
-import { refused, type Refused } from '../refusal.ts';
 import { byAddress, compareRoster, mayDrop } from '#contract/roster/compare.ts';
 import { detailsOf } from '#contract/roster/details.ts';
 import { nameFromAddress } from '#contract/roster/name-from-address.ts';
 import type { Person } from '#contract/roster/person.ts';
 import { findProblems } from '#contract/roster/problems.ts';
-import { listPeople } from './queries.ts';
 import { invitationsMax, type RosterRow } from '#contract/roster/row.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { now } from '#domain/clock.ts';
+import { newJoinCode } from '#domain/cohort/join-code.ts';
+import { personalLength } from '#domain/cohort/typed-code.ts';
+import { queueInvitations } from '#domain/mail/outbox.ts';
+import { tell } from '#domain/queue.ts';
+import { database } from '../database.ts';
+import { refused, type Refused } from '../refusal.ts';
+import { listPeople } from './queries.ts';
 import { insertInvitations, type Kept, linkMembers, type Made, updateInvitations } from './store.ts';
 
 export interface Roster {

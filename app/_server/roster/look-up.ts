@@ -1,11 +1,11 @@
 /** Shows what an invitation link opens, before the user joins. */
-import type { Actor } from '../session/actor.ts';
 import { readJoinCode } from '#domain/cohort/join-code.ts';
 import { personalLength } from '#domain/cohort/typed-code.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
 import { overLimit } from '../limit/over-limit.ts';
 import { refused, type Refused } from '../refusal.ts';
+import type { Actor } from '../session/actor.ts';
 import { mayAccept } from './policy.ts';
 
 export type OpenedLink = { kind: 'open'; cohort: string; instructors: string[]; name: string; email: string } | Refused;

@@ -1,10 +1,10 @@
 /** Emails personal links at an instructor's request, and says what became of them. */
 import { deliveryOf } from '#contract/installation/mail-delivery.ts';
 import { mailIsOn } from '#contract/installation/mail-settings.ts';
+import type { Person } from '#contract/roster/person.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { queueInvitations } from '#domain/mail/outbox.ts';
 import { database } from '../database.ts';
-import type { Person } from '#contract/roster/person.ts';
 
 export const cohortMails = async (id: string): Promise<boolean> =>
   mailIsOn() && (await database().cohort.count({ where: { id, demo: false, archivedAt: null } })) > 0;

@@ -1,11 +1,11 @@
 /** Links a row of the roster to a learner who joined by the join code, under another email. */
+import { isUnmatched } from '#contract/roster/person.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { tell } from '#domain/queue.ts';
 import { database } from '../database.ts';
-import type { Outcome } from '../request/form-action.ts';
 import { refused } from '../refusal.ts';
+import type { Outcome } from '../request/form-action.ts';
 import type { Invitation } from './invitation.ts';
-import { isUnmatched } from '#contract/roster/person.ts';
 import { listPeople } from './queries.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** Decides whom an invitation link admits. */
-import type { Role } from '../cohort/policy.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
+import type { Role } from '../cohort/policy.ts';
 
 /** `invitation` is null if no invitation has the link's code. `role` is the signed-in user's role in its cohort. */
 export function mayAccept(invitation: { used: boolean; archived: boolean } | null, role: Role): Decision {

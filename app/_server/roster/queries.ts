@@ -1,8 +1,8 @@
 /** Roster queries for pages. */
-import type { Prisma } from '#prisma/generated/client.ts';
-import { showJoinCode } from '#domain/cohort/join-code.ts';
-import { database } from '../database.ts';
 import type { Person } from '#contract/roster/person.ts';
+import { showJoinCode } from '#domain/cohort/join-code.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { database } from '../database.ts';
 
 /** How many people a cohort's rosters have named, and how many of them have joined. */
 export async function countInvitations(cohortId: string): Promise<{ invited: number; joined: number }> {

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
-import type { Actor } from '../session/actor.ts';
+import type { RosterRow } from '#contract/roster/row.ts';
 import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';
 import { joinCohort, leaveCohort } from '../cohort/members.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { joinInvited, signUpInvited } from './accept.ts';
 import { correctInvitation } from './correct-invitation.ts';
@@ -10,7 +11,6 @@ import { importRoster } from './import-roster.ts';
 import { removeInvitation, replaceLink, selectOptionalInvitation } from './invitation.ts';
 import { lookUpInvitation } from './look-up.ts';
 import { countInvitations, listPeople } from './queries.ts';
-import type { RosterRow } from '#contract/roster/row.ts';
 
 withServerDatabase();
 

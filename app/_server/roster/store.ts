@@ -1,6 +1,6 @@
 /** Writes a roster's invitations, in one statement for all rows. With 2,000, Prisma would hold up the site. */
-import type { Prisma } from '#prisma/generated/client.ts';
 import type { Details } from '#contract/roster/details.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 
 export type Kept = Details & { name: string; email: string };
 export type Made = Kept & { code: string; invitedAt: Date; accountId?: string; joinedAt?: Date; unlistedAt?: Date };

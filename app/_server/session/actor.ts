@@ -1,11 +1,11 @@
 /** The signed-in user, as policies see them. Cohort roles are not stored here: policies read them from the cohort. */
-import { Prisma } from '#prisma/generated/client.ts';
-import { database } from '../database.ts';
-import type { Session } from './session-token.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
 import { now } from '#domain/clock.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+import { database } from '../database.ts';
 import { signOnSettings } from '../settings.ts';
+import type { Session } from './session-token.ts';
 
 export type Actor = {
   id: string;

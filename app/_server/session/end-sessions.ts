@@ -1,9 +1,9 @@
 /** Ends sessions: one by its id, or all of an account's by raising the version that each carries. */
-import type { PrismaClient } from '#prisma/generated/client.ts';
-import { keepChange } from '#domain/change/keep-change.ts';
 import { isStillOperator } from '#domain/account/operators.ts';
-import { sessionMaxAgeSeconds, type Session } from './session-token.ts';
 import { endPasswordLinks } from '#domain/account/set-password.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
+import { sessionMaxAgeSeconds, type Session } from './session-token.ts';
 
 const raised = { sessionVersion: { increment: 1 } };
 

@@ -1,6 +1,6 @@
 /** The cookie that carries a session. next-auth sets it at sign-in, and pages and hot routes renew it. */
-import { sessionMaxAgeSeconds, openToken, type Session } from './session-token.ts';
 import { now } from '#domain/clock.ts';
+import { sessionMaxAgeSeconds, openToken, type Session } from './session-token.ts';
 
 const isSecure = (): boolean => process.env['NEXTAUTH_URL']?.startsWith('https://') ?? false;
 

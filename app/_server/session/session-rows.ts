@@ -1,8 +1,8 @@
 /** Stores one row per browser session, so that users can see where they are signed in and end sessions. */
 import { randomUUID } from 'node:crypto';
 import Bowser from 'bowser';
-import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import { now } from '#domain/clock.ts';
+import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import { sessionLasts } from './actor.ts';
 import { sessionMaxAgeSeconds, type Session } from './session-token.ts';
 

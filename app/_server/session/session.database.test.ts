@@ -3,15 +3,15 @@ import { decode, encode } from 'next-auth/jwt';
 import { NextRequest } from 'next/server';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { GET } from '#app/api/auth/[...nextauth]/route.ts';
+import { setPassword } from '#domain/account/set-password.ts';
+import { authOptions } from '../account/auth-options.ts';
 import { endAttempt, startAttempt } from '../attempt/actions.ts';
 import { database } from '../database.ts';
 import { askRoute } from '../hot/testing/ask-route.ts';
 import { submitSolution } from '../submission/actions.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { authOptions } from '../account/auth-options.ts';
 import { endSessions, removeAndEndSessions } from './end-sessions.ts';
 import { currentActor } from './session.ts';
-import { setPassword } from '#domain/account/set-password.ts';
 
 /**
  * A browser with one cookie, which it drops on expiry. `inPage` means that a page is rendering, when Next cannot set

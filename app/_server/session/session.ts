@@ -5,16 +5,16 @@
 import { cookies, headers } from 'next/headers';
 import { notFound, redirect } from 'next/navigation';
 import { cache } from 'react';
+import { signInPath } from '#contract/account/own-path.ts';
 import { ownPathHeader } from '#contract/site/site-process.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
+import { addressOf } from '../limit/address.ts';
 import { actorOf, type Actor, type Visitor } from './actor.ts';
-import { signInPath } from '#contract/account/own-path.ts';
 import { rememberBrowser } from './known-browser.ts';
 import { sessionCookie, sessionSecret, sessionIn } from './session-cookie.ts';
-import { isDueForRenewal, sealToken, sessionMaxAgeSeconds, type Session } from './session-token.ts';
 import { keepSeen, listOwnSessions, recordSession, type OwnSession } from './session-rows.ts';
-import { addressOf } from '../limit/address.ts';
+import { isDueForRenewal, sealToken, sessionMaxAgeSeconds, type Session } from './session-token.ts';
 
 export type { Actor } from './actor.ts';
 

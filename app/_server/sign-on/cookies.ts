@@ -5,11 +5,11 @@
 import { decode, encode } from 'next-auth/jwt';
 import { cookies } from 'next/headers';
 import { z } from 'zod';
+import { purposes } from '#contract/account/sign-on-path.ts';
+import { limits } from '../limit/limits.ts';
 import { sessionCookie, sessionSecret } from '../session/session-cookie.ts';
 import { signOnCookieName } from '../session/shared-computer.ts';
-import { limits } from '../limit/limits.ts';
 import { signOnSettings } from '../settings.ts';
-import { purposes } from '#contract/account/sign-on-path.ts';
 import { personSchema } from './person.ts';
 import { whyNotAdmitted } from './policy.ts';
 

@@ -1,9 +1,9 @@
 /** How every successful sign-on ends. */
 import { now } from '#domain/clock.ts';
+import { database } from '../database.ts';
 import { endSession } from '../session/end-sessions.ts';
 import { beginSession, currentSession } from '../session/session.ts';
 import { markSignedOut } from '../session/shared-computer.ts';
-import { database } from '../database.ts';
 import { signOnSettings } from '../settings.ts';
 import { keepSignOn } from './identities.ts';
 import type { Person } from './person.ts';

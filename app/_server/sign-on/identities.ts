@@ -1,10 +1,10 @@
 /** Stores who is who at the provider. Only the issuer and the subject find an account, and an address never does. */
-import type { Account, Prisma } from '#prisma/generated/client.ts';
+import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
 import { selectPasswordLink } from '#domain/account/password-link.ts';
 import { replacePassword } from '#domain/account/set-password.ts';
-import { hashToken } from '#domain/hash-token.ts';
 import { now } from '#domain/clock.ts';
-import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
+import { hashToken } from '#domain/hash-token.ts';
+import type { Account, Prisma } from '#prisma/generated/client.ts';
 import { insertAccount } from '../account/create-account.ts';
 import { database } from '../database.ts';
 import { refused, type Refused } from '../refusal.ts';

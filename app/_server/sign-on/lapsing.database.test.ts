@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
-import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withClock } from '#domain/clock.ts';
-import { actorOf } from '../session/actor.ts';
-import type { Session } from '../session/session-token.ts';
-import { keepSeen, listOwnSessions, recordSession } from '../session/session-rows.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { selectNewsRow } from '../attempt/news-row.ts';
 import { database } from '../database.ts';
+import { actorOf } from '../session/actor.ts';
+import { keepSeen, listOwnSessions, recordSession } from '../session/session-rows.ts';
+import type { Session } from '../session/session-token.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { tokensWork } from '../token/bearer.ts';
 

@@ -1,7 +1,7 @@
 /** Reads what a provider says about a person. Only the subject is needed: any other claim may be absent or odd. */
 import { z } from 'zod';
-import { dialectOf } from '#contract/installation/sign-on-settings.ts';
 import { emailSchema, nameSchema } from '#contract/account/fields.ts';
+import { dialectOf } from '#contract/installation/sign-on-settings.ts';
 
 export const personSchema = z.object({
   issuer: z.string(),

@@ -1,12 +1,12 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { blocksOf } from '#ops/checks/manual/testing/pages.ts';
+import { signOnPath } from '#contract/account/sign-on-path.ts';
 import { withClock } from '#domain/clock.ts';
+import { blocksOf } from '#ops/checks/manual/testing/pages.ts';
 import { signOutEverywhere } from '../account/actions.ts';
 import { refusalOfProof } from '../account/proof.ts';
-import { optionalActor } from '../session/session.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
-import { signOnPath } from '#contract/account/sign-on-path.ts';
+import { optionalActor } from '../session/session.ts';
 import { problemPath } from './problems.ts';
 import { signOnStatus } from './status.ts';
 import { jar } from './testing/browser.ts';

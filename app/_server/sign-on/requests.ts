@@ -4,18 +4,18 @@
  */
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import { now } from '#domain/clock.ts';
 import { ownPath, signInPath } from '#contract/account/own-path.ts';
-import { currentSession, anybody } from '../session/session.ts';
-import { dropArrival, hasSignedOut } from '../session/shared-computer.ts';
+import { purposes } from '#contract/account/sign-on-path.ts';
+import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
+import { currentSession, anybody } from '../session/session.ts';
+import { dropArrival, hasSignedOut } from '../session/shared-computer.ts';
 import { signOnSettings } from '../settings.ts';
 import { type Answer, askProvider, readAnswer } from './code-flow.ts';
 import { keepArrival, keepTrip, takeTrip, type Trip } from './cookies.ts';
 import { enter } from './enter.ts';
 import { keepSignOn, selectOptionalOwner } from './identities.ts';
-import { purposes } from '#contract/account/sign-on-path.ts';
 import { isFresh, whyNotAdmitted } from './policy.ts';
 import { type Problem, problemPath } from './problems.ts';
 import { failureOf } from './provider.ts';

@@ -1,10 +1,10 @@
 /** The only way from a kata's solutions and its mistakes in the wild to a page. */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import type { Actor } from '../session/actor.ts';
+import { readSolutions, type KataSolution } from '#content/solution-files/read-solutions.ts';
 import { isOffered } from '../account/offered-languages.ts';
+import type { Actor } from '../session/actor.ts';
 import { selectSolutionAccess } from './access.ts';
 import type { SolutionAccess } from './policy.ts';
-import { readSolutions, type KataSolution } from '#content/solution-files/read-solutions.ts';
 import { listWild, type RuleInTheWild } from './wild.ts';
 
 export type { RuleInTheWild } from './wild.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
+import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { violation } from '../standing/testing/random-history.ts';
-import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { selectSolutions } from './queries.ts';
 

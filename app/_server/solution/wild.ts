@@ -2,9 +2,9 @@
 import { wild } from '#content/generated/wild.ts';
 import type { WildMistake } from '#content/kata-definition/kata.ts';
 import { brokenRulesOf } from '#content/trouble/broken-rules.ts';
+import { database } from '../database.ts';
 import { readVersions } from '../standing/rows-by-learner.ts';
 import { readTries } from '../standing/tries.ts';
-import { database } from '../database.ts';
 
 export interface RuleInTheWild {
   /** The id of a rule that the learner broke. */

@@ -3,14 +3,14 @@ import { z } from 'zod';
 import { conceptId, type ConceptId } from '#content/concepts/concept.ts';
 import { judgeSpotting } from '#content/spotting/judge-spotting.ts';
 import { nextReturn, nextStories, type SpottingAnswer } from '#content/spotting/next-stories.ts';
-import type { SpottingStory } from '#content/spotting/stories/story.ts';
 import { findStory } from '#content/spotting/stories/stories.ts';
+import type { SpottingStory } from '#content/spotting/stories/story.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
-import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
-import { answerJson } from '../request/json-action.ts';
 import type { Refused } from '../refusal.ts';
+import { answerJson } from '../request/json-action.ts';
+import type { Actor } from '../session/actor.ts';
 import { listAnswers } from './queries.ts';
 
 export interface SpottingResult {

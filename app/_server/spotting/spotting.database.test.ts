@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import { conceptIds } from '#content/concepts/concept.ts';
 import { introduction } from '#content/spotting/introduction.ts';
 import { newPerDay } from '#content/spotting/next-stories.ts';
 import { findStory } from '#content/spotting/stories/stories.ts';
-import { conceptIds } from '#content/concepts/concept.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';

@@ -4,8 +4,8 @@
  */
 import type { AttemptItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { database } from '../database.ts';
 import { ms, uuids } from '../bulk-sql.ts';
+import { database } from '../database.ts';
 import { rowsByLearner } from './rows-by-learner.ts';
 
 export type AttemptColumns = Pick<AttemptItem, 'kata' | 'end' | 'mode' | 'number' | 'incident'> & {

@@ -4,14 +4,14 @@ import { forCohort } from '#content/standing/cohort-count.ts';
 import { nextBestStep } from '#content/standing/next-best-step.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { NextBestStep, Standing } from '#content/standing/standing.ts';
-import type { Actor } from '../session/actor.ts';
+import { now } from '#domain/clock.ts';
 import { asOffered } from '../account/offered-languages.ts';
 import { agendaOf, type Agenda } from '../assignment/agenda.ts';
 import { courseProgressOf, type CourseProgress } from '../assignment/course-progress.ts';
 import { ownCoursesOf } from '../assignment/own-course.ts';
-import { now } from '#domain/clock.ts';
 import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { selectOwnKatas } from '../extra-time/queries.ts';
+import type { Actor } from '../session/actor.ts';
 import { selectLearnerWork, type LearnerWork } from './work.ts';
 
 /** The standing that a learner's cohorts count. It is the same in all of them. */

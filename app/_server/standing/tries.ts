@@ -5,8 +5,8 @@ import { progressIn } from '#content/trouble/progress.ts';
 import type { TryInLanguage } from '#content/trouble/rule-language.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { database } from '../database.ts';
 import { dateOf, ms, uuids } from '../bulk-sql.ts';
+import { database } from '../database.ts';
 import { rowsByLearner, type Versions } from './rows-by-learner.ts';
 
 interface Row {

@@ -1,14 +1,14 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { findRule } from '#content/kata-files/read-rules.ts';
-import { allOpen } from '#content/testing/work-items.ts';
 import { standingOf } from '#content/standing/standard.ts';
+import { allOpen } from '#content/testing/work-items.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
 import { encodeWriting } from '#domain/writing/texts.ts';
-import type { Actor } from '../session/actor.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { selectLearnerWork, selectStanding } from './work.ts';
 

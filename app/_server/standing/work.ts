@@ -1,20 +1,20 @@
 /** Reads the work behind a learner's standing and repetition, in a few queries and without any source or trace. */
 import type { RuleWords } from '#content/kata-files/read-rules.ts';
 import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
-import type { AttemptItem, Reviewer, WorkItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
-import type { Writing } from '#prisma/generated/client.ts';
-import { decodeWriting } from '#domain/writing/texts.ts';
-import { database } from '../database.ts';
-import { endOf } from '#domain/attempt/mode.ts';
-import type { Hiding } from '../visibility/policy.ts';
-import { usedMs } from '#domain/attempt/state.ts';
-import { erasedName } from '#domain/erasure/erased-name.ts';
-import { isOfCohort } from '../cohort/sharing.ts';
-import { selfAcceptance, writingState, type ReviewSummary } from '../writing/state.ts';
-import { summaryOf, rulesForUntitled, type Gist } from '../submission/summary.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { Standing } from '#content/standing/standing.ts';
+import type { AttemptItem, Reviewer, WorkItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
+import { endOf } from '#domain/attempt/mode.ts';
+import { usedMs } from '#domain/attempt/state.ts';
+import { erasedName } from '#domain/erasure/erased-name.ts';
+import { decodeWriting } from '#domain/writing/texts.ts';
+import type { Writing } from '#prisma/generated/client.ts';
 import { attemptFields } from '../attempt/detail.ts';
+import { isOfCohort } from '../cohort/sharing.ts';
+import { database } from '../database.ts';
+import { summaryOf, rulesForUntitled, type Gist } from '../submission/summary.ts';
+import type { Hiding } from '../visibility/policy.ts';
+import { selfAcceptance, writingState, type ReviewSummary } from '../writing/state.ts';
 
 export interface LearnerWork {
   /** Every attempt, oldest first, including those with nothing submitted. */

@@ -1,8 +1,8 @@
 'use server';
 /** The same as requests.ts, for programs that call server actions. Refusals are values, never redirects. */
+import type { SubmitAnswer } from '#contract/job/submit.ts';
 import { currentActor } from '../session/session.ts';
 import { submitJob, type JobRequest } from './submit.ts';
-import type { SubmitAnswer } from '#contract/job/submit.ts';
 
 /** Submits the source to be judged and kept. */
 export async function submitSolution(input: JobRequest): Promise<SubmitAnswer> {

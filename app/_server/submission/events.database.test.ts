@@ -1,17 +1,17 @@
 import { randomUUID } from 'node:crypto';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
-import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Job } from '#contract/job/queue.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { createJobStore, takeTurn } from '#worker/jobs/job-store.ts';
+import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
-import { database } from '../database.ts';
-import { submitJob } from './submit.ts';
 import { after, kata, started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { listening, statesOf } from '../testing/streams.ts';
 import { jobEvents } from './events.ts';
+import { submitJob } from './submit.ts';
 
 withServerDatabase();
 beforeEach(async () => void (await database().$executeRaw`delete from pgboss.job where name = 'judging'`));

@@ -1,18 +1,18 @@
 /** A job's event stream, which brings its place in the queue, its progress and its result back to the page. */
-import type { Session } from '../session/session-token.ts';
-import { placeOf } from './line.ts';
-import { isUuid } from '../uuid.ts';
-import { answerNothing } from '../request/answers.ts';
-import { answerWithStream, type Streamed } from '../event-stream/answer-with-stream.ts';
-import { jobKinds, type Job } from '#contract/job/queue.ts';
 import type { RunState, SubmissionState } from '#contract/job/progress.ts';
+import { jobKinds, type Job } from '#contract/job/queue.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { actorOf, sessionHolds } from '../session/actor.ts';
 import { hasJoined } from '../announcement/audience.ts';
 import { withInstructorNotes } from '../announcement/instructor-notes.ts';
-import { maySeeOldWork, type Hiding } from '../visibility/policy.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
+import { answerWithStream, type Streamed } from '../event-stream/answer-with-stream.ts';
+import { answerNothing } from '../request/answers.ts';
+import { actorOf, sessionHolds } from '../session/actor.ts';
+import type { Session } from '../session/session-token.ts';
+import { isUuid } from '../uuid.ts';
+import { maySeeOldWork, type Hiding } from '../visibility/policy.ts';
+import { placeOf } from './line.ts';
 import { shownState, runState, type ShownRow, type RunRow } from './state.ts';
 
 /** Waiting pages all learn their places on the second, so that they share one read of the queue. */

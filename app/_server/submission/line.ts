@@ -1,7 +1,7 @@
 /** Places in the queue. Each read sorts the whole queue, so all pages that wait in this process share one. */
-import type { Language } from '#contract/language/languages.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { lackedByAll, lineSql } from '#contract/job/turns.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { database } from '../database.ts';
 
 export type Queued = Extract<SubmissionState, { kind: 'queued' }>;

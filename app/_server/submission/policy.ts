@@ -1,8 +1,8 @@
 /** Access rules for submissions and runs. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
-import type { Actor } from '../session/actor.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
+import type { Actor } from '../session/actor.ts';
 
 /** Taking over runs the code in the actor's browser, so only its author may do it. */
 export const mayTakeOver = (actor: Actor, { owner }: { owner: string }): Decision =>

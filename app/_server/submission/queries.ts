@@ -1,22 +1,22 @@
 /** Queries about submissions, for pages. They treat forbidden work as if it did not exist. */
 import type { Mode } from '#contract/attempt/attempt.ts';
+import type { SubmissionState } from '#contract/job/progress.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
-import type { SubmissionState } from '#contract/job/progress.ts';
 import { decodeText } from '#contract/text/codec.ts';
-import { Prisma, type SubmittedBy } from '#prisma/generated/client.ts';
-import type { Actor } from '../session/actor.ts';
-import { withInstructorNotes } from '../announcement/instructor-notes.ts';
-import { listHidings } from '../visibility/hiding.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
-import { maySeeOldWork, maySeeWork } from '../visibility/policy.ts';
 import { inTime, usedMs } from '#domain/attempt/state.ts';
+import { Prisma, type SubmittedBy } from '#prisma/generated/client.ts';
+import { withInstructorNotes } from '../announcement/instructor-notes.ts';
 import { listOwnCohorts } from '../cohort/own-memberships.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
+import { isUuid } from '../uuid.ts';
+import { listHidings } from '../visibility/hiding.ts';
+import { maySeeOldWork, maySeeWork } from '../visibility/policy.ts';
 import { shownState } from './state.ts';
 import { summaryOf, rulesForUntitled, type Gist } from './summary.ts';
-import { isUuid } from '../uuid.ts';
 
 export type SubmissionDetail = {
   id: string;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { ReplayChoice } from '#contract/verdict/replay.ts';
 import { failedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import type { ReplayChoice } from '#contract/verdict/replay.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
-import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
+import type { Actor } from '../session/actor.ts';
 import { after, queuedJobs, kata, started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { submitJob, submitJobFrom } from './submit.ts';

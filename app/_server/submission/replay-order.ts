@@ -1,10 +1,10 @@
 /** Finds the counterexample that a learner asks to play again. */
 import type { ReplayChoice, ReplayOrder } from '#contract/verdict/replay.ts';
 import { type Counterexample, type Verdict, verdictSchema, violationsOf } from '#contract/verdict/verdict.ts';
+import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { maySeeOldWork } from '../visibility/policy.ts';
-import { database } from '../database.ts';
 
 /**
  * Null unless the submission is the actor's own, belongs to `kata`, is not hidden by an attempt from memory, and has

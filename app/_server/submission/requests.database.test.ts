@@ -1,14 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
-import { submitAnswerSchema, submissionListSchema } from '#contract/job/submit.ts';
 import type { Job } from '#contract/job/queue.ts';
+import { submitAnswerSchema, submissionListSchema } from '#contract/job/submit.ts';
+import { withClock } from '#domain/clock.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
-import { withClock } from '#domain/clock.ts';
-import type { Actor } from '../session/actor.ts';
-import type { Session } from '../session/session-token.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
+import type { Actor } from '../session/actor.ts';
+import type { Session } from '../session/session-token.ts';
 import { after, deadlineAt, queuedJobs, kata, started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { listSubmissions } from './queries.ts';

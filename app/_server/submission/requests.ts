@@ -1,15 +1,15 @@
 /** The workbench's routes: they accept a submission or a run, and list a learner's submissions. */
 import { findKata } from '#content/catalogue.ts';
-import { listedMax, type SubmitAnswer } from '#contract/job/submit.ts';
 import type { Job } from '#contract/job/queue.ts';
+import { listedMax, type SubmitAnswer } from '#contract/job/submit.ts';
 import { now } from '#domain/clock.ts';
+import { missing, refused, signedOut, signInFirst } from '../refusal.ts';
+import { plain, json } from '../request/answers.ts';
+import { isSameOrigin } from '../request/same-origin.ts';
 import { actorOf } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
-import { plain, json } from '../request/answers.ts';
-import { missing, refused, signedOut, signInFirst } from '../refusal.ts';
-import { isSameOrigin } from '../request/same-origin.ts';
-import { submitJobFrom } from './submit.ts';
 import { listSubmissions } from './queries.ts';
+import { submitJobFrom } from './submit.ts';
 
 function statusOf(answer: SubmitAnswer): number {
   if (answer.kind === 'accepted') return 202;

@@ -4,11 +4,11 @@ import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts'
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
-import { jobEvents } from './events.ts';
-import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { selectOptionalSubmissionName } from '../history/names.ts';
+import type { Actor } from '../session/actor.ts';
+import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
+import { jobEvents } from './events.ts';
 import { listSubmissions, selectOptionalSubmission } from './queries.ts';
 
 withServerDatabase();

@@ -3,6 +3,7 @@
  * leaves the server.
  */
 import type { z } from 'zod';
+import { readRules, ruleIn } from '#content/kata-files/read-rules.ts';
 import {
   runStateSchema,
   submissionStateSchema,
@@ -10,14 +11,13 @@ import {
   type SubmissionState,
   type Explained,
 } from '#contract/job/progress.ts';
-import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
-import type { Run, Submission } from '#prisma/generated/client.ts';
-import { placeOf } from './line.ts';
-import { readRules, ruleIn } from '#content/kata-files/read-rules.ts';
 import { languageSchema } from '#contract/language/languages.ts';
+import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { rulesOf, violationsOf, type RuleResult, type Verdict } from '#contract/verdict/verdict.ts';
-import type { Hiding } from '../visibility/policy.ts';
+import type { Run, Submission } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
+import type { Hiding } from '../visibility/policy.ts';
+import { placeOf } from './line.ts';
 
 export type ShownRow = StateRow & Pick<Submission, 'accountId' | 'createdAt' | 'language'>;
 

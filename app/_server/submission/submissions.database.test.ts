@@ -1,16 +1,16 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
-import type { Verdict } from '#contract/verdict/verdict.ts';
-import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { budgetMs } from '#contract/job/turns.ts';
-import { someAttempt } from '#prisma/testing/attempt.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
 import { queueJob } from '#domain/queue.ts';
-import type { Actor } from '../session/actor.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { submitJob } from './submit.ts';
 import { listSubmissions, selectOptionalSubmission } from './queries.ts';
 import { submissionState } from './state.ts';
+import { submitJob } from './submit.ts';
 
 withServerDatabase();
 

@@ -2,10 +2,10 @@
 import { randomUUID } from 'node:crypto';
 import type { SubmitAnswer } from '#contract/job/submit.ts';
 import type { Language } from '#contract/language/languages.ts';
-import type { ReplayOrder } from '#contract/verdict/replay.ts';
 import { encodeText } from '#contract/text/codec.ts';
-import { Prisma } from '#prisma/generated/client.ts';
+import type { ReplayOrder } from '#contract/verdict/replay.ts';
 import { queueingJob } from '#domain/queue.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { hasQuotaLeft } from '../limit/quota.ts';
 
 export interface Work {

@@ -1,11 +1,11 @@
 /** Test steps for a learner's attempt at kata 1: start, save and submit at times that the test chooses. */
 import { randomUUID } from 'node:crypto';
-import type { Actor } from '../session/actor.ts';
+import { withClock } from '#domain/clock.ts';
 import type { AttemptDetail } from '../attempt/detail.ts';
 import { start } from '../attempt/start.ts';
-import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { saveDraft } from '../draft/save.ts';
+import type { Actor } from '../session/actor.ts';
 import { submitJob } from '../submission/submit.ts';
 
 export const kata = 'logical-clocks';

@@ -1,11 +1,11 @@
 /** Points the server at a temporary database for the duration of a test file. */
 import { randomUUID } from 'node:crypto';
 import { withTestDatabase } from '#prisma/testing/database.ts';
+import { closeQueue } from '../attempt/deadline-queue.ts';
+import { database } from '../database.ts';
+import { siteNews } from '../event-stream/news.ts';
 import type { Actor } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
-import { database } from '../database.ts';
-import { closeQueue } from '../attempt/deadline-queue.ts';
-import { siteNews } from '../event-stream/news.ts';
 
 /** Call it once, at the top of a `*.database.test.ts`. */
 export function withServerDatabase(): void {

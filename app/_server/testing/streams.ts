@@ -1,7 +1,7 @@
 /** Reads event streams as a browser would. */
 import { randomUUID } from 'node:crypto';
-import { eventually } from '#prisma/testing/eventually.ts';
 import { tell } from '#domain/queue.ts';
+import { eventually } from '#prisma/testing/eventually.ts';
 import { database } from '../database.ts';
 import { siteNews } from '../event-stream/news.ts';
 

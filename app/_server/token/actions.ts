@@ -2,14 +2,14 @@
 /** The forms behind the list of tokens in Settings. */
 import { refresh } from 'next/cache';
 import { z } from 'zod';
+import { nameSchema, proofSchema } from '#contract/account/fields.ts';
 import { lifetimesDays, scopes } from '#contract/api/token.ts';
 import type { FormState } from '#contract/site/form-state.ts';
-import { nameSchema, proofSchema } from '#contract/account/fields.ts';
 import { refusalOfProof } from '../account/proof.ts';
-import { currentSession, requireActor } from '../session/session.ts';
 import { database } from '../database.ts';
-import { answerForm } from '../request/form-action.ts';
 import { refused, signedOut } from '../refusal.ts';
+import { answerForm } from '../request/form-action.ts';
+import { currentSession, requireActor } from '../session/session.ts';
 import { createToken, revokeToken } from './tokens.ts';
 
 const newTokenSchema = z.object({

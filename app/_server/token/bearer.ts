@@ -1,11 +1,11 @@
 /** Finds out who sent a token. They become the same `Actor` as in a browser, so the same policies apply. */
 import { isToken, type Scope } from '#contract/api/token.ts';
-import { hashToken } from '#domain/hash-token.ts';
 import { now } from '#domain/clock.ts';
-import type { Actor } from '../session/actor.ts';
+import { hashToken } from '#domain/hash-token.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { refused, type Refused } from '../refusal.ts';
-import { Prisma } from '#prisma/generated/client.ts';
+import type { Actor } from '../session/actor.ts';
 import { signOnSettings } from '../settings.ts';
 
 export interface Bearer {

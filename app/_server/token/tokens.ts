@@ -1,9 +1,9 @@
 /** An account's personal tokens. The database holds only a token's SHA-256, which is enough for 32 random bytes. */
 import { randomBytes } from 'node:crypto';
 import { type Scope, tokenPrefix, tokensMax } from '#contract/api/token.ts';
-import type { Account, PrismaClient } from '#prisma/generated/client.ts';
-import { hashToken } from '#domain/hash-token.ts';
 import { now } from '#domain/clock.ts';
+import { hashToken } from '#domain/hash-token.ts';
+import type { Account, PrismaClient } from '#prisma/generated/client.ts';
 import { database as siteDatabase } from '../database.ts';
 import { refused, signedOut, type Refused } from '../refusal.ts';
 

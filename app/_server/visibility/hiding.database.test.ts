@@ -2,21 +2,21 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import { someAttempt } from '#prisma/testing/attempt.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
-import type { Actor } from '../session/actor.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { end } from '../attempt/end.ts';
+import { attemptEvents, attemptNow, selectAttemptNews } from '../attempt/events.ts';
+import { grant } from '../attempt/grant.ts';
+import { selectKataTexts, selectOpenAttempt, selectOptionalAttempt, selectRuleGuide } from '../attempt/queries.ts';
 import { database } from '../database.ts';
+import { listDrafts, selectOptionalDraft } from '../draft/queries.ts';
 import { saveDraft } from '../draft/save.ts';
+import { listAttempts } from '../history/attempts.ts';
+import type { Actor } from '../session/actor.ts';
 import { jobEvents } from '../submission/events.ts';
 import { listSubmissions, selectOptionalSubmission } from '../submission/queries.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { statesOf } from '../testing/streams.ts';
-import { end } from '../attempt/end.ts';
-import { attemptEvents, attemptNow, selectAttemptNews } from '../attempt/events.ts';
-import { grant } from '../attempt/grant.ts';
-import { listAttempts } from '../history/attempts.ts';
-import { listDrafts, selectOptionalDraft } from '../draft/queries.ts';
-import { selectKataTexts, selectOpenAttempt, selectOptionalAttempt, selectRuleGuide } from '../attempt/queries.ts';
 
 withServerDatabase();
 

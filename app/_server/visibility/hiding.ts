@@ -1,8 +1,8 @@
 /** What an open from-memory attempt hides. Every query that returns old work checks this first. */
 import { cache } from 'react';
 import type { Prisma } from '#prisma/generated/client.ts';
-import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import type { Hiding } from './policy.ts';
 
 /**

@@ -3,11 +3,11 @@
  * learner's other cohorts learn only that it exists, and its state.
  */
 import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
-import type { Actor } from '../session/actor.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
-import { isUuid } from '../uuid.ts';
 import { managesIncident } from '../incident/select-own.ts';
+import type { Actor } from '../session/actor.ts';
+import { isUuid } from '../uuid.ts';
 
 /** Whether sharing lets the actor read the text of someone else's attempt or writing. */
 export const readsWork = async (actor: Actor, work: { accountId: string; incident: string | null }): Promise<boolean> =>

@@ -1,6 +1,6 @@
 /** Who may see which work, as pure functions. Every query for work checks them. */
-import type { Actor } from '../session/actor.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
+import type { Actor } from '../session/actor.ts';
 
 /** Actors may see their own work, and that of learners who share it with them. cohort/sharing.ts computes `shared`. */
 export const maySeeWork = (actor: Actor, owned: { accountId: string }, { shared }: { shared: boolean }): Decision =>

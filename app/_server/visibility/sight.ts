@@ -2,13 +2,13 @@
  * Decides whether a page about old work may be shown. It tells missing work from temporarily hidden work, because the
  * difference matters to a learner. Another person's work counts as missing unless they share it.
  */
-import type { Actor } from '../session/actor.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
+import { isUuid } from '../uuid.ts';
+import { listHidings } from './hiding.ts';
 import { readsWork } from './own-incident.ts';
 import { maySeeWork, maySeeOldWork } from './policy.ts';
-import { listHidings } from './hiding.ts';
-import { isUuid } from '../uuid.ts';
 
 export type Sight =
   /** `owner`: the id of the account that owns the work. */

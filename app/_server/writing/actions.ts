@@ -1,8 +1,8 @@
 'use server';
 /** The server actions for texts outside an attempt. Refusals are values, so that a redirect never loses a text. */
+import type { WritingResult } from '#domain/writing/submit.ts';
 import { currentActor } from '../session/session.ts';
 import { receiveExplanation, receiveRevision } from './submit.ts';
-import type { WritingResult } from '#domain/writing/submit.ts';
 
 /** Submits a one-sentence explanation of a kata. */
 export async function submitExplanation(given: unknown): Promise<WritingResult> {

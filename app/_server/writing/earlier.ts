@@ -1,12 +1,12 @@
 /** The earlier versions of a writing that answers a return. */
 import { decodeWriting, type WritingText } from '#domain/writing/texts.ts';
-import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
 import { readsWork } from '../visibility/own-incident.ts';
 import { maySeeWriting } from './policy.ts';
-import { detailsOf, withReviews, type ReviewDetail } from './state.ts';
 import type { WritingDetail } from './queries.ts';
 import { standpointOf } from './standpoint.ts';
+import { detailsOf, withReviews, type ReviewDetail } from './state.ts';
 
 export type EarlierVersion = { id: string; createdAt: Date; text: WritingText; reviews: ReviewDetail[] };
 

@@ -3,10 +3,10 @@ import type { Draft, StandaloneText } from '#contract/attempt/draft.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { maySeeKataTexts } from '../visibility/policy.ts';
-import { selectOptionalStandaloneDraft } from './standalone-drafts.ts';
 import { explanationOf, nextText } from './next-version.ts';
 import { mayResubmit } from './policy.ts';
 import { listWritings, selectOptionalWriting, type WritingDetail } from './queries.ts';
+import { selectOptionalStandaloneDraft } from './standalone-drafts.ts';
 
 export type ExplanationPage = {
   /** Newest first. */

@@ -4,8 +4,8 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../session/actor.ts';
 import { selectLatest, type StandaloneState, type ProseText } from './next-version.ts';
 import { mayReview, maySelfAssess } from './policy.ts';
-import { detailsOf, withReviews, writingState } from './state.ts';
 import { standpointOf } from './standpoint.ts';
+import { detailsOf, withReviews, writingState } from './state.ts';
 
 type Transaction = Prisma.TransactionClient;
 

@@ -4,10 +4,10 @@
  */
 import { findExplanationTask } from '#content/catalogue.ts';
 import { standaloneName, type StandaloneText } from '#contract/attempt/draft.ts';
+import { nameOrErased } from '#domain/erasure/erased-name.ts';
+import type { WritingKind } from '#domain/writing/texts.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { writingState, type WritingState } from './state.ts';
-import type { WritingKind } from '#domain/writing/texts.ts';
-import { nameOrErased } from '#domain/erasure/erased-name.ts';
 
 type Transaction = Prisma.TransactionClient;
 

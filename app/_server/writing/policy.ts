@@ -1,7 +1,7 @@
 /** Who may review prose, and who may see its key, as pure functions. */
-import type { Actor } from '../session/actor.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { missing } from '../refusal.ts';
+import type { Actor } from '../session/actor.ts';
 import type { WritingState } from './state.ts';
 
 /** The actor's relationship to the writer of a text. */

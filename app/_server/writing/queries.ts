@@ -2,19 +2,19 @@
 import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Rubric } from '#content/prose/rubric.ts';
 import { needsInstructor } from '#content/standing/cohort-count.ts';
+import { rubricOf } from '#domain/writing/rubric-of.ts';
 import { decodeWriting, type WritingKind, type WritingText } from '#domain/writing/texts.ts';
-import type { Actor } from '../session/actor.ts';
-import { listHidings } from '../visibility/hiding.ts';
-import type { Hiding } from '../visibility/policy.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { managesIncident, selectOptionalOwnKey } from '../incident/select-own.ts';
+import type { Actor } from '../session/actor.ts';
+import { isUuid } from '../uuid.ts';
+import { listHidings } from '../visibility/hiding.ts';
 import { readsWork } from '../visibility/own-incident.ts';
+import type { Hiding } from '../visibility/policy.ts';
 import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
-import { rubricOf } from '#domain/writing/rubric-of.ts';
 import { standpointOf } from './standpoint.ts';
 import { selfAcceptance, writingState, withReviews, detailsOf, type WritingState, type ReviewDetail } from './state.ts';
-import { isUuid } from '../uuid.ts';
 
 export type WritingRow = {
   id: string;

@@ -3,15 +3,15 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { draftSchema, standaloneName, type StandaloneText, type Prose } from '#contract/attempt/draft.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import type { Actor } from '../session/actor.ts';
 import { database } from '../database.ts';
 import { answerStandaloneDraft, answerDraftSave } from '../draft/requests.ts';
 import { saveDraft } from '../draft/save.ts';
+import { recordSelfAssessment } from '../review/record-review.ts';
+import type { Actor } from '../session/actor.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { selectExplanationPage } from './explanation-page.ts';
-import { receiveExplanation, receiveRevision } from './submit.ts';
 import { selectOptionalStandaloneDraft } from './standalone-drafts.ts';
-import { recordSelfAssessment } from '../review/record-review.ts';
+import { receiveExplanation, receiveRevision } from './submit.ts';
 
 withServerDatabase();
 

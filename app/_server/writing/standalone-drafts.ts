@@ -1,13 +1,13 @@
 /** Reads, writes and deletes standalone drafts. Each text has one row, which goes once the text is submitted. */
 import { z } from 'zod';
 import { standaloneName, type Draft, type StandaloneText } from '#contract/attempt/draft.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
 import { decodeDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
+import { allowed, type Decision } from '#domain/decision.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { maySeeKataTexts, type Hiding } from '../visibility/policy.ts';
-import { database } from '../database.ts';
-import { allowed, type Decision } from '#domain/decision.ts';
 import { selectJudgementState, nextReview } from './judgement.ts';
 import { selectProseState, type StandaloneState } from './next-version.ts';
 

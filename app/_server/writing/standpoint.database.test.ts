@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { encodeWriting } from '#domain/writing/texts.ts';
-import type { Actor } from '../session/actor.ts';
 import { withClock } from '#domain/clock.ts';
+import { encodeWriting } from '#domain/writing/texts.ts';
 import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';
 import { joinCohort, leaveCohort } from '../cohort/members.ts';
 import { database } from '../database.ts';
+import { recordReview, recordSelfAssessment } from '../review/record-review.ts';
+import { listWaiting } from '../review/waiting.ts';
+import type { Actor } from '../session/actor.ts';
 import { selectLearnerWork } from '../standing/work.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { receiveExplanation } from './submit.ts';
 import { selectOptionalWriting } from './queries.ts';
-import { listWaiting } from '../review/waiting.ts';
-import { recordReview, recordSelfAssessment } from '../review/record-review.ts';
+import { receiveExplanation } from './submit.ts';
 
 withServerDatabase();
 

@@ -1,12 +1,12 @@
 /** How a reader is related to a text's writer, through open cohorts. */
 import { ownIdOf } from '#content/katas/outage-postmortem/own-incident.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
-import type { Actor } from '../session/actor.ts';
-import { database } from '../database.ts';
-import { isOfCohort } from '../cohort/sharing.ts';
-import type { Standpoint } from './policy.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { instructsIn } from '../cohort/roles.ts';
+import { isOfCohort } from '../cohort/sharing.ts';
+import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
+import type { Standpoint } from './policy.ts';
 
 /** A text's subject, writer and submission time. */
 type Judged = {

@@ -3,8 +3,8 @@ import { z } from 'zod';
 import { marksSchema, type Marks } from '#content/prose/rubric.ts';
 import { remarkLengthMax } from '#contract/teaching/review-limits.ts';
 import { grouped } from '#contract/text/counted.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 
 export type ReviewSummary = {
   id: string;

@@ -1,17 +1,17 @@
 /** Submits prose outside an attempt: an explanation, or a revision of returned work. */
 import { z } from 'zod';
 import { findExplanationTask } from '#content/catalogue.ts';
-import { tell } from '#domain/queue.ts';
-import type { Actor } from '../session/actor.ts';
-import { quotaRefusal } from '../limit/quota.ts';
 import { now } from '#domain/clock.ts';
+import { tell } from '#domain/queue.ts';
+import { submitWriting, type WritingResult } from '#domain/writing/submit.ts';
 import { database } from '../database.ts';
-import { answerJson } from '../request/json-action.ts';
+import { quotaRefusal } from '../limit/quota.ts';
 import { refused, changedElsewhere, missing } from '../refusal.ts';
-import { dropStandaloneDraft, standaloneRevision, revisionField } from './standalone-drafts.ts';
+import { answerJson } from '../request/json-action.ts';
+import type { Actor } from '../session/actor.ts';
 import { explanationOf, nextText, selectLatest, type About } from './next-version.ts';
 import { mayResubmit } from './policy.ts';
-import { submitWriting, type WritingResult } from '#domain/writing/submit.ts';
+import { dropStandaloneDraft, standaloneRevision, revisionField } from './standalone-drafts.ts';
 
 const explanationSchema = z.object({ kata: z.string().max(100), sentence: z.string(), revision: revisionField });
 

@@ -4,8 +4,8 @@ import type { ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Notice } from '#contract/teaching/announcements.ts';
 import { icon } from '../signs/icon.ts';
-import { Moment } from '../time/moment.tsx';
 import { PlainText } from '../text/plain-text.tsx';
+import { Moment } from '../time/moment.tsx';
 import './announcement.css';
 
 interface NoticeLineProps {

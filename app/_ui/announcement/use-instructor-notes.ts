@@ -1,13 +1,13 @@
 'use client';
 /** Keeps the notes on a verdict up to date while an attempt's stream is open. */
 import { useEffect, useEffectEvent, useState } from 'react';
+import type { SubmissionState } from '#contract/job/progress.ts';
 import {
   breaksRules,
   type HeardCohort,
   type InstructorNote,
   instructorNoteSchema,
 } from '#contract/teaching/announcements.ts';
-import type { SubmissionState } from '#contract/job/progress.ts';
 import type { Followed } from '../job/job.ts';
 
 /** A whole class hears of a note at once, so each page waits for a random part of this before it asks. */

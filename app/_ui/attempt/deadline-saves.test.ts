@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
-import { saveAtDeadline } from './deadline-saves.ts';
 import { createDraftStore } from '../draft/draft-store.ts';
-import { FakeStorage } from '../draft/testing/fake-storage.ts';
 import type { SaveAnswer } from '../draft/send-draft.ts';
+import { FakeStorage } from '../draft/testing/fake-storage.ts';
+import { saveAtDeadline } from './deadline-saves.ts';
 
 const deadline = Date.UTC(2026, 10, 25, 19, 0);
 

@@ -5,8 +5,8 @@
  */
 import { useId, type ReactNode } from 'react';
 import { Button } from '../controls/button.tsx';
-import { RefusalNote } from '../controls/refusal-text.tsx';
 import { Modal } from '../controls/modal.tsx';
+import { RefusalNote } from '../controls/refusal-text.tsx';
 
 export type EndAs = 'handed-in' | 'abandoned';
 

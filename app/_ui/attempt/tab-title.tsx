@@ -3,13 +3,13 @@
 import { useSelectedLayoutSegments } from 'next/navigation';
 import { memo, useEffect } from 'react';
 import type { SubmissionState } from '#contract/job/progress.ts';
-import type { Followed } from '../job/job.ts';
-import type { PageClock } from './server-clock.ts';
-import { timingOf, type PageAttempt, type Timing } from './page-attempt.ts';
-import { useCountdown } from './use-countdown.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import type { Followed } from '../job/job.ts';
 import { outcomes } from '../signs/status.tsx';
 import { minutesLeft, type Countdown } from './countdown.ts';
+import { timingOf, type PageAttempt, type Timing } from './page-attempt.ts';
+import type { PageClock } from './server-clock.ts';
+import { useCountdown } from './use-countdown.ts';
 
 interface TabTitleProps {
   attempt: PageAttempt;

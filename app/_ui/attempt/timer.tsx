@@ -2,9 +2,9 @@
 /** The time left, as digits in the bar and as a rule across it. */
 import { useEffect, useRef, useState } from 'react';
 import { clockText, saidAfter, spokenText, timerText, type Countdown } from './countdown.ts';
-import type { PageClock } from './server-clock.ts';
 import { grantedText } from './mode-words.ts';
 import { timingOf, type PageAttempt, type Timing } from './page-attempt.ts';
+import type { PageClock } from './server-clock.ts';
 import { useCountdown } from './use-countdown.ts';
 import './timer.css';
 

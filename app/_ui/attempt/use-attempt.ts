@@ -5,13 +5,13 @@ import { attemptNewsSchema, type AttemptNews } from '#contract/attempt/attempt-e
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { useNotices } from '../announcement/use-notices.ts';
-import type { EndAs } from './end-dialog.tsx';
-import { afterNews, phaseOf, timingOf, type PageAttempt } from './page-attempt.ts';
 import { useEventStream } from '../browser/use-event-stream.ts';
+import { useRefresh } from '../browser/use-refresh.ts';
 import type { EditorDraft } from '../draft/use-draft.ts';
 import { saveAtDeadline } from './deadline-saves.ts';
+import type { EndAs } from './end-dialog.tsx';
+import { afterNews, phaseOf, timingOf, type PageAttempt } from './page-attempt.ts';
 import { useServerClock } from './use-countdown.ts';
-import { useRefresh } from '../browser/use-refresh.ts';
 
 type Answer = { kind: string; message?: string };
 /** The attempt that is now open: the requested one, or another that was already open. */

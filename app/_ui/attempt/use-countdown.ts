@@ -3,8 +3,8 @@
 import { useEffect, useState } from 'react';
 import { serverTimeSchema } from '#contract/attempt/attempt-events.ts';
 import { countdownAt, untilNextSecond, type Countdown } from './countdown.ts';
-import { createPageClock, type PageClock } from './server-clock.ts';
 import type { Timing } from './page-attempt.ts';
+import { createPageClock, type PageClock } from './server-clock.ts';
 
 /** A connection that died during a sleep never answers. Timing out lets the next request open a new one. */
 const timeoutMs = 8000;

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { z } from 'zod';
-import { followStream } from './event-stream.ts';
 import { listen } from '../job/use-job.ts';
+import { followStream } from './event-stream.ts';
 
 let sources: FakeSource[];
 let page: EventTarget & { visibilityState: DocumentVisibilityState };

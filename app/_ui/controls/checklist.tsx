@@ -1,8 +1,8 @@
 /** A list of first steps, ticked automatically. The first open step with an action gets the filled button. */
 import { Check, Circle } from 'lucide-react';
 import { useId } from 'react';
-import { buttonClass } from './button.tsx';
 import { icon } from '../signs/icon.ts';
+import { buttonClass } from './button.tsx';
 import { Link } from './link.tsx';
 
 export interface Step {

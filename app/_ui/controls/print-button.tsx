@@ -1,7 +1,7 @@
 'use client';
 import { Printer } from 'lucide-react';
-import { Button } from './button.tsx';
 import { smallIcon } from '../signs/icon.ts';
+import { Button } from './button.tsx';
 
 export function PrintButton() {
   return (

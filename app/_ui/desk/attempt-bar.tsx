@@ -6,12 +6,12 @@ import { attemptName } from '../attempt/mode-words.ts';
 import type { PageAttempt } from '../attempt/page-attempt.ts';
 import type { PageClock } from '../attempt/server-clock.ts';
 import { Timer, TimeRule } from '../attempt/timer.tsx';
-import type { DraftState } from '../draft/draft-store.ts';
-import { OfflineBar } from './offline-bar.tsx';
-import { SavedState } from '../draft/saved-state.tsx';
-import { smallIcon } from '../signs/icon.ts';
 import { Link } from '../controls/link.tsx';
+import type { DraftState } from '../draft/draft-store.ts';
+import { SavedState } from '../draft/saved-state.tsx';
 import { Brand } from '../shell/brand.tsx';
+import { smallIcon } from '../signs/icon.ts';
+import { OfflineBar } from './offline-bar.tsx';
 
 /** The attempt whose work is on the desk. */
 export interface ActiveAttempt {

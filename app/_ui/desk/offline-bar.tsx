@@ -4,13 +4,13 @@
  * bar may have no room for that.
  */
 import { TriangleAlert, WifiOff } from 'lucide-react';
-import { smallIcon } from '../signs/icon.ts';
-import type { DraftState } from '../draft/draft-store.ts';
-import { RefusalText } from '../controls/refusal-text.tsx';
-import type { PageClock } from '../attempt/server-clock.ts';
 import { timingOf, type PageAttempt, type Timing } from '../attempt/page-attempt.ts';
+import type { PageClock } from '../attempt/server-clock.ts';
 import { useCountdown } from '../attempt/use-countdown.ts';
+import { RefusalText } from '../controls/refusal-text.tsx';
+import type { DraftState } from '../draft/draft-store.ts';
 import { troubleOf } from '../draft/draft-sync.ts';
+import { smallIcon } from '../signs/icon.ts';
 import './desk.css';
 
 interface OfflineBarProps {

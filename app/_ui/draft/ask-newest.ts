@@ -1,8 +1,8 @@
 /** Asks the server for the current draft, for an editor that is opening or may be behind. */
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import { draftSchema } from '#contract/attempt/draft.ts';
-import type { Language } from '#contract/language/languages.ts';
 import { newestDraftSchema, type Work } from '#contract/attempt/newest-draft.ts';
+import type { Language } from '#contract/language/languages.ts';
 import type { ServerDraft } from './draft-sync.ts';
 import { draftFor, languageFor } from './prose-language.ts';
 

@@ -3,8 +3,8 @@
  * unsaved text in both. Pure.
  */
 import { draftLimitBytes } from '#contract/attempt/draft.ts';
-import type { Language } from '#contract/language/languages.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { byteLength } from '#contract/text/codec.ts';
 import type { DraftContent } from './draft-sync.ts';
 

@@ -1,8 +1,8 @@
 'use client';
 import { useEffect, useState } from 'react';
 import type { Language } from '#contract/language/languages.ts';
-import { loadEditor } from './load-editor.ts';
 import { untilOnline } from './files/start-worker.ts';
+import { loadEditor } from './load-editor.ts';
 
 /**
  * Loads the editor's script for a language, and tries again until it arrives. Renders after each try, and returns

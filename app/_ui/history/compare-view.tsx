@@ -4,12 +4,12 @@ import { ArrowDown, ArrowUp } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Language } from '#contract/language/languages.ts';
 import { Button } from '../controls/button.tsx';
+import { Link } from '../controls/link.tsx';
 import { DiffEditor } from '../editor/diff-editor.tsx';
 import type { DiffHandle } from '../editor/mount/mount-diff.ts';
-import { smallIcon } from '../signs/icon.ts';
-import { Link } from '../controls/link.tsx';
-import { PrintedText } from '../text/printed-text.tsx';
 import { isShortcut } from '../keyboard/shortcut.ts';
+import { smallIcon } from '../signs/icon.ts';
+import { PrintedText } from '../text/printed-text.tsx';
 import './compare.css';
 
 export interface ComparedSide {

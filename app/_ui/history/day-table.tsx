@@ -4,8 +4,8 @@
  * and have no times.
  */
 import type { ReactNode } from 'react';
-import { LedgerHead } from '../controls/ledger-head.tsx';
 import { useAwake } from '../browser/use-awake.ts';
+import { LedgerHead } from '../controls/ledger-head.tsx';
 import { byDay, timeOfDay } from './days.ts';
 import './day-table.css';
 

@@ -1,7 +1,7 @@
 /** Replaces earlier work while a from-memory attempt is open. */
 import { EyeOff } from 'lucide-react';
-import { smallIcon } from '../signs/icon.ts';
 import { Link } from '../controls/link.tsx';
+import { smallIcon } from '../signs/icon.ts';
 
 export function HiddenNote({ title, slug }: { title: string; slug: string }) {
   return (

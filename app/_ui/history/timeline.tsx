@@ -7,10 +7,10 @@ import { isWriting, shortcutOf } from '../keyboard/shortcut.ts';
 import { outcomes, toneClass } from '../signs/status.tsx';
 import { CompareForm } from './compare-form.tsx';
 import { suggestedPair, inTimeOrder, mark } from './compared-pair.ts';
-import { gapsBetween, type Gap } from './timeline-layout.ts';
 import { spanText, pauseText } from './time-words.ts';
-import { TimelineSign } from './timeline-sign.tsx';
 import type { TimelineItem } from './timeline-item.ts';
+import { gapsBetween, type Gap } from './timeline-layout.ts';
+import { TimelineSign } from './timeline-sign.tsx';
 import './timeline.css';
 
 interface TimelineProps {

@@ -2,10 +2,10 @@
 /** Connects a job to the network: a route accepts it, and an event stream reports its progress. */
 import { useCallback, useEffect, useReducer, useRef } from 'react';
 import type { ZodType } from 'zod';
+import { type SubmissionState, submissionStateSchema } from '#contract/job/progress.ts';
 import { followStream } from '../browser/event-stream.ts';
 import { follow, isUnderWay, type Followed, type Job, type JobEvent, type JobState, type Subject } from './job.ts';
 import { sendJob, type JobRequest } from './send-job.ts';
-import { type SubmissionState, submissionStateSchema } from '#contract/job/progress.ts';
 
 export interface JobWiring<State extends JobState> {
   /** One of `jobAddresses`. */

@@ -4,9 +4,9 @@ import { CircleDashed, X } from 'lucide-react';
 import { useEffect } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Delivery } from '#contract/installation/mail-delivery.ts';
-import { Moment } from '../time/moment.tsx';
-import { Held, Status } from '../signs/status.tsx';
 import { useRefresh } from '../browser/use-refresh.ts';
+import { Held, Status } from '../signs/status.tsx';
+import { Moment } from '../time/moment.tsx';
 
 export function DeliveryStatus({ delivery: { state, atMs, problem } }: { delivery: Delivery }) {
   return (

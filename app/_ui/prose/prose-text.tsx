@@ -6,11 +6,11 @@
 import type { ReactNode } from 'react';
 import ReactMarkdown, { type Components } from 'react-markdown';
 import remarkGfm from 'remark-gfm';
-import { piecesOf } from '#content/katas/outage-postmortem/citations.ts';
 import { isConceptId, type ConceptId } from '#content/concepts/concept.ts';
+import { conceptOf } from '#content/concepts/concepts.ts';
+import { piecesOf } from '#content/katas/outage-postmortem/citations.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { untranslated } from '../text/untranslated.tsx';
-import { conceptOf } from '#content/concepts/concepts.ts';
 
 /** The parts of a Markdown tree node that are used here. */
 interface Node {

@@ -2,9 +2,9 @@
 import { CircleDashed, ExternalLink, Flag, Quote } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Verbatim } from '#content/katas/outage-postmortem/findings.ts';
+import { bareQuotation } from '#content/katas/outage-postmortem/quotation.ts';
 import { smallIcon } from '../signs/icon.ts';
 import { Status } from '../signs/status.tsx';
-import { bareQuotation } from '#content/katas/outage-postmortem/quotation.ts';
 
 export function QuotationState({ state }: { state: Verbatim }) {
   switch (state) {

@@ -1,8 +1,8 @@
 /** The name of each kind of writing. */
 import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
-import type { WrittenText } from './writing-text.tsx';
 import { incidentInSentence } from './incident-name.ts';
+import type { WrittenText } from './writing-text.tsx';
 
 /** "Analysis of GitHub, 21 October 2018", "Argument, Idempotent payments", "Explanation, Raft election" */
 export function writingName(

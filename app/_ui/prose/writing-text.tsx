@@ -2,8 +2,8 @@
 import type { ReactNode } from 'react';
 import { concepts } from '#content/concepts/concepts.ts';
 import { citedIn } from '#content/katas/outage-postmortem/citations.ts';
-import { wordsPerAnswer, type Analysis } from '#content/katas/outage-postmortem/structure.ts';
 import { questions } from '#content/katas/outage-postmortem/questions.ts';
+import { wordsPerAnswer, type Analysis } from '#content/katas/outage-postmortem/structure.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import { ProseText } from './prose-text.tsx';

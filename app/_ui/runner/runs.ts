@@ -1,8 +1,8 @@
 /** Plays a kata's visible scenario in this browser. Client only. */
-import type { Language } from '#contract/language/languages.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
-import { type RunReport, runReportSchema } from '#contract/verdict/run-report.ts';
 import { worldFile } from '#contract/judge/runner.ts';
+import type { Language } from '#contract/language/languages.ts';
+import { type RunReport, runReportSchema } from '#contract/verdict/run-report.ts';
 import { openRunner } from './runner.ts';
 
 export interface Runs {

@@ -1,7 +1,7 @@
 /** Plays steered games on one program, in this browser. Client only. */
-import type { Language } from '#contract/language/languages.ts';
-import { steeringFile } from '#contract/judge/runner.ts';
 import { type Game, type Steered, steeredSchema } from '#contract/game/steering.ts';
+import { steeringFile } from '#contract/judge/runner.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { openRunner } from './runner.ts';
 
 export interface Steering {

@@ -1,10 +1,10 @@
 'use client';
 /** The signed-in user's name and account actions. */
 import { Activity, CircleHelp, FileText, GraduationCap, LogOut, ScrollText, Settings, Users } from 'lucide-react';
-import { signOut } from './auth-client.ts';
-import { icon } from '../signs/icon.ts';
-import { Link } from '../controls/link.tsx';
 import { Disclosure, panelItem } from '../controls/disclosure.tsx';
+import { Link } from '../controls/link.tsx';
+import { icon } from '../signs/icon.ts';
+import { signOut } from './auth-client.ts';
 import { initialsOf } from './initials.ts';
 
 export interface Person {

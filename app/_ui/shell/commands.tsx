@@ -2,9 +2,9 @@
 /** The global shortcuts and the two dialogs that they open. Wraps every signed-in page. */
 import { usePathname, useRouter } from 'next/navigation';
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
+import { isWriting, isShortcut } from '../keyboard/shortcut.ts';
 import { type Destination, mainPages, type Teaching } from './destinations.ts';
 import { GoTo } from './go-to.tsx';
-import { isWriting, isShortcut } from '../keyboard/shortcut.ts';
 import { KeySheet } from './key-sheet.tsx';
 
 interface Commands {

@@ -3,10 +3,10 @@
 import { Search } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { type KeyboardEvent, useId, useState } from 'react';
-import { smallIcon } from '../signs/icon.ts';
-import { type Destination, matching } from './destinations.ts';
 import { Modal } from '../controls/modal.tsx';
 import { shortcutOf } from '../keyboard/shortcut.ts';
+import { smallIcon } from '../signs/icon.ts';
+import { type Destination, matching } from './destinations.ts';
 
 export function GoTo({ destinations, onClose }: { destinations: readonly Destination[]; onClose: () => void }) {
   const id = useId();

@@ -2,6 +2,7 @@
 /** What `?` shows: the keys that work here. */
 import { useId } from 'react';
 import { Button } from '../controls/button.tsx';
+import { Modal } from '../controls/modal.tsx';
 import {
   cohorts,
   diagram,
@@ -17,7 +18,6 @@ import {
   viewer,
   workbench,
 } from './key-help.ts';
-import { Modal } from '../controls/modal.tsx';
 
 export function KeySheet({ path, onClose }: { path: string; onClose: () => void }) {
   const id = useId();

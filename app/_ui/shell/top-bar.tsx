@@ -3,13 +3,13 @@
 import { CircleHelp, Keyboard, Menu, Search } from 'lucide-react';
 import { usePathname } from 'next/navigation';
 import { buttonClass } from '../controls/button.tsx';
-import { icon, smallIcon } from '../signs/icon.ts';
+import { Disclosure, panelItem } from '../controls/disclosure.tsx';
 import { Link, useLinkStatus } from '../controls/link.tsx';
+import { icon, smallIcon } from '../signs/icon.ts';
 import { AccountMenu, type Person } from './account-menu.tsx';
 import { Brand } from './brand.tsx';
 import { useCommands } from './commands.tsx';
 import { isWithin, mainPages, teachingPages } from './destinations.ts';
-import { Disclosure, panelItem } from '../controls/disclosure.tsx';
 
 export function TopBar({ person }: { person: Person }) {
   const path = usePathname();

@@ -1,7 +1,7 @@
 /** Spotting accuracy per concept, in the glossary's order. */
 import { conceptOf } from '#content/concepts/concepts.ts';
-import { conceptNumber } from '#content/katas/outage-postmortem/citations.ts';
 import type { ConceptAccuracy } from '#content/concepts/spotting-results.ts';
+import { conceptNumber } from '#content/katas/outage-postmortem/citations.ts';
 import { LedgerHead } from '../controls/ledger-head.tsx';
 import { Link } from '../controls/link.tsx';
 

@@ -1,8 +1,8 @@
 /** Draws a standing in the shape of the logo: one node per requirement, with neighbours joined if both are met. */
+import { countInWords } from '#content/standing/count-in-words.ts';
 import type { RequirementState, Standing } from '#content/standing/standing.ts';
 import { requirementWord, RequirementNode } from './requirement-state.tsx';
 import { layoutRing, ringSizes, type RingSize } from './ring-layout.ts';
-import { countInWords } from '#content/standing/count-in-words.ts';
 
 interface RequirementRingProps {
   /** One for each requirement, in order. */

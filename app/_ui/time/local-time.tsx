@@ -1,7 +1,7 @@
 'use client';
 /** A time on the reader's clock. The server cannot know it, so figure spaces hold its place until hydration. */
-import { DatedOnPaper } from './dated-on-paper.tsx';
 import { useAwake } from '../browser/use-awake.ts';
+import { DatedOnPaper } from './dated-on-paper.tsx';
 
 const time = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' });
 const day = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' });

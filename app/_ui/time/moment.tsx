@@ -3,9 +3,9 @@
  * A short, unambiguous time in the reader's zone. The server cannot know that zone, so the space stays empty until
  * hydration.
  */
+import { useAwake } from '../browser/use-awake.ts';
 import { DatedOnPaper } from './dated-on-paper.tsx';
 import { momentLabel, utcLabel } from './moment-label.ts';
-import { useAwake } from '../browser/use-awake.ts';
 
 export function Moment({ ms }: { ms: number }) {
   const awake = useAwake();

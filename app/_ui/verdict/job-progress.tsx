@@ -1,10 +1,10 @@
 /** Shows a job's place in the queue, then the judge's progress. The verdict replaces it. */
 import { CircleDashed } from 'lucide-react';
-import { languageTraits } from '#contract/language/languages.ts';
 import type { RunState, SubmissionState } from '#contract/job/progress.ts';
 import { budgetMs } from '#contract/job/turns.ts';
-import { Status } from '../signs/status.tsx';
+import { languageTraits } from '#contract/language/languages.ts';
 import { grouped } from '#contract/text/counted.ts';
+import { Status } from '../signs/status.tsx';
 
 type Waiting = Extract<SubmissionState | RunState, { kind: 'queued' | 'running' }>;
 

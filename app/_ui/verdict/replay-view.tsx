@@ -3,24 +3,24 @@
 import { Check, Info, type LucideIcon } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { ofKata } from '#content/find-words.ts';
-import type { ReplayFinding, ReplayReport } from '#contract/verdict/run-report.ts';
 import { counted } from '#contract/text/counted.ts';
+import type { ReplayFinding, ReplayReport } from '#contract/verdict/run-report.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Counterexample, Violation } from '#contract/verdict/verdict.ts';
-import { DiamondX } from '../signs/diamond-x.ts';
-import { WithCode } from '../text/with-code.tsx';
-import { SpaceTime } from '../execution/diagram/space-time.tsx';
-import { Status } from '../signs/status.tsx';
-import { executionFound } from '../execution/story/execution.ts';
-import { StepThroughReplay } from './step-through.tsx';
-import { CitedSentence } from '../execution/story/cited-sentence.tsx';
-import { Place, Thrown, type LineLinks } from './ending-view.tsx';
-import { EventTable } from '../execution/inline/event-table.tsx';
-import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
 import { Fold } from '../controls/fold.tsx';
-import { LocalTime } from '../time/local-time.tsx';
-import { answerOf, type ReplayAnswer } from './replay-words.ts';
+import { SpaceTime } from '../execution/diagram/space-time.tsx';
+import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
+import { EventTable } from '../execution/inline/event-table.tsx';
+import { CitedSentence } from '../execution/story/cited-sentence.tsx';
+import { executionFound } from '../execution/story/execution.ts';
 import { withoutIdleTimers } from '../execution/story/trim.ts';
+import { DiamondX } from '../signs/diamond-x.ts';
+import { Status } from '../signs/status.tsx';
+import { WithCode } from '../text/with-code.tsx';
+import { LocalTime } from '../time/local-time.tsx';
+import { Place, Thrown, type LineLinks } from './ending-view.tsx';
+import { answerOf, type ReplayAnswer } from './replay-words.ts';
+import { StepThroughReplay } from './step-through.tsx';
 import { Pointers } from './violation-view.tsx';
 
 interface ReplayViewProps extends LineLinks {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { ReplayFinding } from '#contract/verdict/run-report.ts';
 import { failedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import type { ReplayFinding } from '#contract/verdict/run-report.ts';
 import type { RuleResult } from '#contract/verdict/verdict.ts';
 import { answerOf } from './replay-words.ts';
 

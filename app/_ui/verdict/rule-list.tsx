@@ -4,11 +4,11 @@ import type { RuleNotes } from '#contract/job/progress.ts';
 import { counted } from '#contract/text/counted.ts';
 import { rulesOf, type RuleResult, type Verdict } from '#contract/verdict/verdict.ts';
 import { NotesOn } from '../announcement/notes-on.tsx';
+import { Fold } from '../controls/fold.tsx';
 import { DiamondX } from '../signs/diamond-x.ts';
 import { smallIcon } from '../signs/icon.ts';
-import { WithCode } from '../text/with-code.tsx';
 import { toneClass, type Tone } from '../signs/status.tsx';
-import { Fold } from '../controls/fold.tsx';
+import { WithCode } from '../text/with-code.tsx';
 import { bonusesOf, ruleGroups, rulesShown, type RuleGroup } from './rule-groups.ts';
 
 type Outcome = RuleResult['outcome'];

@@ -4,19 +4,19 @@ import { Play } from 'lucide-react';
 import { useMemo } from 'react';
 import { ofKata, wordsOf } from '#content/find-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { counted } from '#contract/text/counted.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
-import { counted } from '#contract/text/counted.ts';
-import { WithCode } from '../text/with-code.tsx';
-import { outcomes, Status } from '../signs/status.tsx';
-import { sceneOf } from '../execution/story/scene.ts';
-import { EndingView, type LineLinks } from './ending-view.tsx';
-import { LocalTime } from '../time/local-time.tsx';
-import { Remarks } from './remarks.tsx';
 import { RunTrace } from '../execution/inline/run-trace.tsx';
-import { StageRow } from './stage-row.tsx';
+import { sceneOf } from '../execution/story/scene.ts';
 import { withoutIdleTimers } from '../execution/story/trim.ts';
+import { outcomes, Status } from '../signs/status.tsx';
+import { WithCode } from '../text/with-code.tsx';
+import { LocalTime } from '../time/local-time.tsx';
+import { EndingView, type LineLinks } from './ending-view.tsx';
+import { Remarks } from './remarks.tsx';
+import { StageRow } from './stage-row.tsx';
 import { headingOf, seconds, stagesOf, summariseUnfinished } from './words.ts';
 
 export interface RunViewProps extends LineLinks {

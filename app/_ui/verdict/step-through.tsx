@@ -6,10 +6,10 @@ import { createContext, use, type MouseEvent } from 'react';
 import { sampleName } from '#contract/verdict/execution.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { Button, buttonClass } from '../controls/button.tsx';
-import { smallIcon } from '../signs/icon.ts';
 import { Link, useLinkStatus } from '../controls/link.tsx';
-import { useKeys } from '../keyboard/use-keys.ts';
 import { executionPath, firstExecution } from '../execution/story/execution.ts';
+import { useKeys } from '../keyboard/use-keys.ts';
+import { smallIcon } from '../signs/icon.ts';
 
 /** What an attempt's workbench does with an execution of the verdict that it shows. Each takes the execution's name. */
 export interface ExecutionCommands {

@@ -2,30 +2,30 @@
 /** Shows a verdict of any kind: its heading, its findings and their evidence. */
 import { useMemo, useState, type ReactNode } from 'react';
 import { wordsOf, type KataTrace } from '#content/find-words.ts';
-import { crashName, sampleName } from '#contract/verdict/execution.ts';
 import type { Explained, RuleNotes } from '#contract/job/progress.ts';
+import { counted } from '#contract/text/counted.ts';
+import { crashName, sampleName } from '#contract/verdict/execution.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
-import { counted } from '#contract/text/counted.ts';
 import type { Counterexample, Verdict } from '#contract/verdict/verdict.ts';
-import { WithCode } from '../text/with-code.tsx';
+import { NotesOn } from '../announcement/notes-on.tsx';
 import { SpaceTime } from '../execution/diagram/space-time.tsx';
+import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
+import { withCode } from '../execution/story/cited-sentence.tsx';
 import { outcomes, Status } from '../signs/status.tsx';
-import { StepThrough } from './step-through.tsx';
+import { WithCode } from '../text/with-code.tsx';
+import { LocalTime } from '../time/local-time.tsx';
 import { Details } from './details.tsx';
 import { EndingView, type LineLinks } from './ending-view.tsx';
-import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
 import { findingsOf, type Finding } from './findings.ts';
 import { FurtherViolations } from './further-violations.tsx';
-import { LocalTime } from '../time/local-time.tsx';
 import { Remarks } from './remarks.tsx';
 import { countRules } from './rule-groups.ts';
 import { Bonuses, RuleList } from './rule-list.tsx';
 import { StageRow } from './stage-row.tsx';
+import { StepThrough } from './step-through.tsx';
 import { ViolationView, Pointers } from './violation-view.tsx';
 import { headingOf, seconds, stagesOf, summarisePassed, summariseUnfinished } from './words.ts';
-import { NotesOn } from '../announcement/notes-on.tsx';
-import { withCode } from '../execution/story/cited-sentence.tsx';
 import './verdict.css';
 
 export interface VerdictViewProps extends LineLinks {

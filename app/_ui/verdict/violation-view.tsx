@@ -3,12 +3,12 @@
 import { useState, type ReactNode } from 'react';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { NotesOn } from '../announcement/notes-on.tsx';
+import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
+import { CitedSentence } from '../execution/story/cited-sentence.tsx';
 import { RuleLinks } from '../prompt/rule-links.tsx';
 import { WithCode } from '../text/with-code.tsx';
-import { StepThrough } from './step-through.tsx';
-import { CitedSentence } from '../execution/story/cited-sentence.tsx';
 import { Place, type LineLinks } from './ending-view.tsx';
-import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
+import { StepThrough } from './step-through.tsx';
 
 export interface ViolationLinks extends LineLinks {
   /** The submission's id. */

@@ -2,13 +2,13 @@
  * The heading and summary of each kind of verdict. Numbers have units, and nothing reveals how the suite finds bugs.
  */
 import { wordsOfKata } from '#content/find-words.ts';
-import { partOnly } from '#content/words/verdict-titles.ts';
 import { textIn } from '#content/words/reading.ts';
+import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { counted } from '#contract/text/counted.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { notStartedSentence } from '#contract/verdict/stages.ts';
-import { counted } from '#contract/text/counted.ts';
 import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
 import { outcomes } from '../signs/status.tsx';
 

@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { testContentOf } from '#content/testing/content-contract.ts';
 import { countSentences, countWords } from '#content/prose/prose.ts';
+import { testContentOf } from '#content/testing/content-contract.ts';
 import { leastWordsPerAnswer } from './findings.ts';
 import { incidentSchema, type Incident } from './incident.ts';
 import { findIncident, incidents } from './incidents/incidents.ts';

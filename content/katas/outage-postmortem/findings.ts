@@ -2,8 +2,8 @@
  * The findings from checking an analysis. Each names the check and its state, and tells the author what to do in one
  * sentence.
  */
-import { counted } from '#contract/text/counted.ts';
 import { isConceptId } from '#content/concepts/concept.ts';
+import { counted } from '#contract/text/counted.ts';
 import { standsIn } from './quotation.ts';
 
 /** For all six answers together. The quotation field doesn't count. */

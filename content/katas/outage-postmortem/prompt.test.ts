@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { countWords } from '#content/prose/prose.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { countWords } from '#content/prose/prose.ts';
 import { readExample } from '#content/testing/prompt-example.ts';
 import { leastWordsForReview, leastWordsPerAnswer, quotationWords, totalWords } from './findings.ts';
 import { incidents } from './incidents/incidents.ts';

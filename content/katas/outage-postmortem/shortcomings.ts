@@ -2,8 +2,8 @@
  * What an analysis lacks, for its reviewer and its writer. Only the deadline submits one that lacks anything. Pure, and
  * derived from the stored text.
  */
-import { counted } from '#contract/text/counted.ts';
 import { wasCut } from '#content/prose/cut-to-limit.ts';
+import { counted } from '#contract/text/counted.ts';
 import { figure, leastWordsPerAnswer, listed, quotationWords, totalWords, type Finding } from './findings.ts';
 import { checkAnalysis, fieldLimits, type Analysis } from './structure.ts';
 

@@ -3,8 +3,8 @@ import { conceptIds } from '#content/concepts/concept.ts';
 import { leastWordsPerAnswer, totalWords } from './findings.ts';
 import { goodResolverAnalysis } from './samples/good-cloudflare-1111-2023-10-04.ts';
 import { goodGithubAnalysis } from './samples/good-github-2018-10-21.ts';
-import { structuralFailings } from './testing/structural-failings.ts';
 import { analysisSchema, checkAnalysis, fieldLimits, wordsPerAnswer, type Analysis } from './structure.ts';
+import { structuralFailings } from './testing/structural-failings.ts';
 
 const good = analysisSchema.parse(goodGithubAnalysis);
 const withAnswers = (answers: Readonly<Record<number, string>>): Analysis['answers'] =>

@@ -1,9 +1,9 @@
 /** Go as learners write it, through the real judge: unusual but right programs. Each edits one of the solutions. */
 import { expect, test } from 'vitest';
-import { sample } from '#contract/testing/depth.ts';
-import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { applied, type Edit } from '#content/testing/mutants.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
+import { sample } from '#contract/testing/depth.ts';
+import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 
 const kata = 'raft-election';
 const [timers, selects, sleeps] = ['after-func.go', 'select-loop.go', 'sleeping-ticker.go'];

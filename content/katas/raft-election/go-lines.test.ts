@@ -1,10 +1,10 @@
 /** The line that the real judge blames for a mistake in Go. */
 import { expect, test } from 'vitest';
+import { applied, type Edit } from '#content/testing/mutants.ts';
+import { solutionsOf } from '#content/testing/solutions.ts';
 import { sample } from '#contract/testing/depth.ts';
 import { violationsOf } from '#contract/verdict/verdict.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
-import { applied, type Edit } from '#content/testing/mutants.ts';
-import { solutionsOf } from '#content/testing/solutions.ts';
 
 const kata = 'raft-election';
 const [timers, selects, sleeps] = ['after-func.go', 'select-loop.go', 'sleeping-ticker.go'];

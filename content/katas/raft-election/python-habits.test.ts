@@ -1,8 +1,8 @@
 /** Python as learners write it, through the real judge: unusual but right programs, and mistakes that crash. */
 import { expect, test } from 'vitest';
-import { isFull, sample } from '#contract/testing/depth.ts';
 import { applied, type Edit } from '#content/testing/mutants.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
+import { isFull, sample } from '#contract/testing/depth.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 
 const kata = 'raft-election';

@@ -1,8 +1,8 @@
 /** Plays games on any trusted source, in the test's own process. */
 import type { Game, Position, Steered } from '#contract/game/steering.ts';
-import { type Steer, steered } from '#grader/kit/world/steering.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
+import { type Steer, steered } from '#grader/kit/world/steering.ts';
 
 export function positionIn(result: Steered): Position {
   if (result.kind !== 'position') throw new Error(`The game cannot be played: ${JSON.stringify(result)}`);

@@ -2,7 +2,6 @@
  * All stories, and the part of each that may be shown before it is answered. Server only: importing this imports
  * every answer.
  */
-import type { SpottingStory } from './story.ts';
 import { blastRadiusStories } from './blast-radius.ts';
 import { consensusStories } from './consensus.ts';
 import { failureDetectorStories } from './failure-detectors.ts';
@@ -16,6 +15,7 @@ import { partitionStories } from './partitions.ts';
 import { physicalClockStories } from './physical-clocks.ts';
 import { quorumStories } from './quorums.ts';
 import { replicationStories } from './replication.ts';
+import type { SpottingStory } from './story.ts';
 import { timingModelStories } from './timing-models.ts';
 import { vectorClockStories } from './vector-clocks.ts';
 

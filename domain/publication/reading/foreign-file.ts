@@ -1,7 +1,7 @@
 /** Names the files that people bring in place of a saved page, and says how to get one. */
+import { saveAsPage } from '#contract/text/saved-report.ts';
 import { type Format, formatOf } from '#domain/file/format.ts';
 import { evidentUnicode } from '#domain/file/unicode.ts';
-import { saveAsPage } from '#contract/text/saved-report.ts';
 
 const saveAsText = 'Save it as plain text (.txt) and import that file.';
 const unpack = 'Unpack it and import the page inside.';

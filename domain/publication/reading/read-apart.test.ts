@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { readApart } from './read-apart.ts';
 import { fileLimitBytes, fileTooLarge } from '#contract/text/saved-report.ts';
+import { readApart } from './read-apart.ts';
 
 const odd = { name: 'odd.html', bytes: Buffer.from('<b>'.repeat(3e6)) };
 

@@ -3,7 +3,6 @@
  */
 import { join } from 'node:path';
 import { z } from 'zod';
-import { runReader } from '#domain/file/run-reader.ts';
 import {
   fileLimitBytes,
   fileTooLarge,
@@ -13,6 +12,7 @@ import {
   type Reading,
   type SavedFile,
 } from '#contract/text/saved-report.ts';
+import { runReader } from '#domain/file/run-reader.ts';
 
 const readingSchema: z.ZodType<Reading> = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('refused'), message: z.string() }),

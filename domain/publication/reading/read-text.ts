@@ -4,10 +4,6 @@
  */
 import PostalMime from 'postal-mime';
 import { countWords } from '#content/prose/prose.ts';
-import { evidentUnicode } from '#domain/file/unicode.ts';
-import { decodePage } from './decode-page.ts';
-import { foreignFile, foreignText } from './foreign-file.ts';
-import { htmlText, markdownText, type PageText, plainText } from './page-text.ts';
 import {
   inWords,
   leastWords,
@@ -20,6 +16,10 @@ import {
   type Reading,
   type SavedFile,
 } from '#contract/text/saved-report.ts';
+import { evidentUnicode } from '#domain/file/unicode.ts';
+import { decodePage } from './decode-page.ts';
+import { foreignFile, foreignText } from './foreign-file.ts';
+import { htmlText, markdownText, type PageText, plainText } from './page-text.ts';
 import { syntaxOf } from './syntax.ts';
 
 const readers = { html: htmlText, markdown: markdownText, plain: plainText };

@@ -1,7 +1,7 @@
 /** Invented reports for tests. */
 import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import { readPublication } from '../reading/read-text.ts';
 import type { Report } from '#contract/text/saved-report.ts';
+import { readPublication } from '../reading/read-text.ts';
 
 export const github = findIncident('github-2018-10-21')!;
 

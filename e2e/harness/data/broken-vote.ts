@@ -1,6 +1,6 @@
 /** Stored submissions that break a Raft rule, so that no judge has to find the violation each time. */
-import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { TestAccount } from './account.ts';
 
 const brokenRule = 'durable-before-send';

@@ -7,10 +7,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { writeAddedLanguages } from '#contract/command/added-languages.ts';
+import { isLeftOut } from '#ops/checks/test-needs.ts';
 import { goStateOf } from '#ops/server/installation/added-go.ts';
 import { startInstallation } from '#ops/server/installation/installation.ts';
 import { readSettings } from '#ops/server/settings.ts';
-import { isLeftOut } from '#ops/checks/test-needs.ts';
 import { choosePort } from '#prisma/free-port.ts';
 
 export interface InstallationUnderTest {

@@ -7,8 +7,8 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Command } from '#ops/checks/manual/testing/commands.ts';
 import { root } from '#ops/build/root.ts';
+import type { Command } from '#ops/checks/manual/testing/commands.ts';
 import { choosePort } from '#prisma/free-port.ts';
 
 export interface Terminal extends Disposable {

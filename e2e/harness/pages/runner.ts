@@ -2,8 +2,8 @@ import { readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { JSHandle, Page } from '@playwright/test';
 import { build } from 'esbuild';
-import type { InPage } from '#ui/runner/testing/in-page.ts';
 import { namesOf } from '#ops/build/editor-bundle.ts';
+import type { InPage } from '#ui/runner/testing/in-page.ts';
 
 const root = join(import.meta.dirname, '../../..');
 

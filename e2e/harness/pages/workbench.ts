@@ -2,8 +2,8 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
-import type { RunReport } from '#contract/verdict/run-report.ts';
 import { isFull } from '#contract/testing/depth.ts';
+import type { RunReport } from '#contract/verdict/run-report.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 
 /** How long to wait for a result. Five seconds of CPU time may take a minute on a busy machine. */

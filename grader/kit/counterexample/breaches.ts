@@ -2,8 +2,8 @@
  * The failing schedules that a session keeps for each broken rule. It keeps several, because the first may not shrink
  * best.
  */
-import type { Finding } from '#grader/check/finding.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
+import type { Finding } from '#grader/check/finding.ts';
 import type { Outcome, Play } from '../scenario/scenario.ts';
 
 /** An execution that broke a rule. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { at, finding } from '#grader/check/finding.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
+import { at, finding } from '#grader/check/finding.ts';
 import { only } from './counterexample.ts';
 
 const trace: Trace = {

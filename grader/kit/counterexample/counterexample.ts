@@ -1,18 +1,18 @@
 /** Turns a failure into a counterexample: the smallest schedule found to fail in the same way, with its trace. */
-import { type Failing, shrink } from '#grader/check/shrink.ts';
-import type { Finding } from '#grader/check/finding.ts';
-import type { Steps } from '#grader/check/steps.ts';
 import type { Program, LocatedViolation } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Counterexample, Violation } from '#contract/verdict/verdict.ts';
-import { withoutIdleTimers, withinBounds } from './within-bounds.ts';
-import { tallyLog } from '../world/log.ts';
+import type { Finding } from '#grader/check/finding.ts';
+import { type Failing, shrink } from '#grader/check/shrink.ts';
+import type { Steps } from '#grader/check/steps.ts';
 import { mayBeObserved, playedClosely, playOnce } from '../scenario/playing.ts';
-import { withDetails } from './details.ts';
 import type { Play, Shown } from '../scenario/scenario.ts';
+import { tallyLog } from '../world/log.ts';
 import type { Crash, Subject } from '../world/subject.ts';
-import type { Breach, Broken } from './breaches.ts';
 import { partOf } from '../world/with-events.ts';
+import type { Breach, Broken } from './breaches.ts';
+import { withDetails } from './details.ts';
+import { withoutIdleTimers, withinBounds } from './within-bounds.ts';
 
 /** The failing program, and the budget for shrinking. The budget counts executions and events, never time. */
 export interface Shrinking {

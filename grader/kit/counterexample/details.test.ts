@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import { withDetails } from './details.ts';
 import { withEvents } from '../world/with-events.ts';
+import { withDetails } from './details.ts';
 
 const events = Array.from({ length: 20 }, (_, at): TraceEvent => ({ at, node: 0, kind: 'local', state: { at } }));
 const trace: Trace = { nodes: 2, events };

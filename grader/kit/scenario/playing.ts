@@ -1,10 +1,10 @@
 /** Plays one schedule, normally or under observation. */
-import type { Steps } from '#grader/check/steps.ts';
 import type { Program, Sights } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
+import type { Steps } from '#grader/check/steps.ts';
 import { type Log, tallyLog } from '../world/log.ts';
-import type { Outcome, Play } from './scenario.ts';
 import type { Subject } from '../world/subject.ts';
+import type { Outcome, Play } from './scenario.ts';
 
 interface Played {
   program: Program;

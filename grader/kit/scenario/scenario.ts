@@ -1,12 +1,12 @@
+import type { Trace } from '#contract/verdict/trace.ts';
+import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import type { Finding } from '#grader/check/finding.ts';
 import { isSteps, type Steps } from '#grader/check/steps.ts';
 import type { Random } from '#grader/sim/random.ts';
-import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
-import type { Trace } from '#contract/verdict/trace.ts';
-import type { Rule } from './rule.ts';
-import { Crash, type Subject } from '../world/subject.ts';
 import type { Log } from '../world/log.ts';
 import { type Entry, sameData } from '../world/schedule-data.ts';
+import { Crash, type Subject } from '../world/subject.ts';
+import type { Rule } from './rule.ts';
 
 /** How the schedule that is being shrunk failed. After a crash, `observed` is what `play` left in `Crash.observed`. */
 export type Shown<Observed> =

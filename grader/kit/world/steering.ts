@@ -1,6 +1,6 @@
 /** What a kata implements so that a person can steer its executions. */
-import type { Program } from '#contract/judge/judge-session.ts';
 import type { Game, Opening, Steered } from '#contract/game/steering.ts';
+import type { Program } from '#contract/judge/judge-session.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { type Subject, subjectOf } from './subject.ts';
 

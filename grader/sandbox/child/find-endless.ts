@@ -5,9 +5,9 @@
  */
 import ivm from 'isolated-vm';
 import type { JudgeRequest } from '../child-protocol.ts';
-import { type Entry, enterWith, type LoadedScript } from './isolate.ts';
 import type { Endless } from '../outcome.ts';
 import { goOn, type RealmCommand, type RealmReply, waiting } from '../realm-protocol.ts';
+import { type Entry, enterWith, type LoadedScript } from './isolate.ts';
 import { type Watcher, watcherOf } from './suspects.ts';
 
 /** Wall-clock milliseconds after which a step is stopped. */

@@ -1,9 +1,9 @@
 /** Opens the transport of a hosted or compiled program inside an isolate. */
 import { readFileSync } from 'node:fs';
 import ivm from 'isolated-vm';
+import type { AdmittedProgram } from '../admitted-program.ts';
 import { isIntact } from '../checksum.ts';
 import type { Limits } from '../limits.ts';
-import type { AdmittedProgram } from '../admitted-program.ts';
 
 /** By file. Isolates share a module's machine code, so only the first pays for compiling and optimising it. */
 const modules = new Map<string, ivm.ExternalCopy>();

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { admit } from '../javascript/engine.ts';
 import { bundleJudge } from '../bundle.ts';
 import type { ChildReply, JudgeRequest } from '../child-protocol.ts';
-import { judgeInIsolate, loadScript } from './isolate.ts';
+import { admit } from '../javascript/engine.ts';
 import { defaultLimits } from '../limits.ts';
+import { judgeInIsolate, loadScript } from './isolate.ts';
 
 const kata = join(import.meta.dirname, '../../../content/katas/idempotent-payments');
 const solution = readFileSync(join(kata, 'solutions/plain.js'), 'utf8');

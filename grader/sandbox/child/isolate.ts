@@ -4,12 +4,8 @@
  */
 import ivm from 'isolated-vm';
 import type { ChildReply, JudgeRequest } from '../child-protocol.ts';
-import { driveRealm } from './drive-realm.ts';
-import { hostProgram } from './host-program.ts';
 import { programFile } from '../module-wrapper.ts';
 import type { Outcome } from '../outcome.ts';
-import { type Pulse, startPulse } from './pulse.ts';
-import { describeThrownOut } from './thrown-out.ts';
 import {
   goOn,
   type RealmCommand,
@@ -18,6 +14,10 @@ import {
   type SuiteDescription,
   waiting,
 } from '../realm-protocol.ts';
+import { driveRealm } from './drive-realm.ts';
+import { hostProgram } from './host-program.ts';
+import { type Pulse, startPulse } from './pulse.ts';
+import { describeThrownOut } from './thrown-out.ts';
 
 export interface LoadedScript {
   code: string;

@@ -1,11 +1,11 @@
 /** Inspects a real sandbox process and its realm from inside, to tell the operator whether those walls hold. */
-import ivm from 'isolated-vm';
-import { programFile } from '../module-wrapper.ts';
-import { enter, type LoadedScript } from './isolate.ts';
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import ivm from 'isolated-vm';
 import type { ProbeFacts } from '../child-protocol.ts';
+import { programFile } from '../module-wrapper.ts';
+import { enter, type LoadedScript } from './isolate.ts';
 
 /** Whether Node passed the call on to the system, regardless of the system's answer. */
 function letThrough(attempt: () => unknown): boolean {

@@ -1,8 +1,8 @@
 /** Sees which of the learner's functions stays on the stack, in a way that suits the kind of program. */
 import type ivm from 'isolated-vm';
+import type { AdmittedProgram } from '../admitted-program.ts';
 import { programFile } from '../module-wrapper.ts';
 import type { Endless } from '../outcome.ts';
-import type { AdmittedProgram } from '../admitted-program.ts';
 
 type Suspect = Omit<Endless, 'schedule'>;
 

@@ -8,12 +8,12 @@
  */
 import type ivm from 'isolated-vm';
 import type { ChildReply, WarmReply, WarmRequest } from '../child-protocol.ts';
-import { type Ask, driveRealm } from './drive-realm.ts';
-import { compileProgram, enter, type Entry, type LoadedScript } from './isolate.ts';
 import type { Outcome } from '../outcome.ts';
 import type { RealmReply } from '../realm-protocol.ts';
 import { protectorsHold, roomyIsolate } from '../warm/v8-flags.ts';
 import { warmModuleOf } from '../warm/warm-module.ts';
+import { type Ask, driveRealm } from './drive-realm.ts';
+import { compileProgram, enter, type Entry, type LoadedScript } from './isolate.ts';
 
 type Report = (progress: ChildReply) => void;
 export type WarmJudge = (request: WarmRequest, report: Report) => Promise<WarmReply>;

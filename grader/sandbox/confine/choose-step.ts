@@ -1,8 +1,8 @@
 /** Finds by trial the strongest confinement in which the judge's children can work on this machine. */
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { keepLastWords } from './last-words.ts';
 import { packageFolders, parserCode, sandboxCode, staticSources } from './code-paths.ts';
+import { keepLastWords } from './last-words.ts';
 import { startConfined, type Launch } from './start-confined.ts';
 import { stepsFor, unconfined, type Step } from './steps.ts';
 

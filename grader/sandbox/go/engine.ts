@@ -8,12 +8,12 @@ import { createLanes } from '../processes/lanes.ts';
 import { exportsOf, mainOf } from './binding.ts';
 import { capModule } from './cap-module.ts';
 import { explainObjection, asProblem, objectionsTo, tooLarge, type Objection } from './objections.ts';
-import { importable } from './toolchain/importable.ts';
+import { ownName } from './own-name.ts';
 import { runBuilder, type Finding } from './run-builder.ts';
 import { findToolchain, type Toolchain } from './toolchain/find-toolchain.ts';
 import { goVersion } from './toolchain/hooks.ts';
+import { importable } from './toolchain/importable.ts';
 import { commonHash, contractPathOf, kataHash } from './toolchain/sources.ts';
-import { ownName } from './own-name.ts';
 
 /** `lanes` is how many sources it builds at once, and how many it checks. */
 export function createGoEngine(limits: Limits, lanes: number): Engine {

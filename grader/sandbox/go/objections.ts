@@ -3,10 +3,10 @@ import { type Problem, problemsMax } from '#contract/language/inspection.ts';
 import { printable } from '#contract/text/sanitise.ts';
 import type { Rejection } from '../engine.ts';
 import type { Limits } from '../limits.ts';
-import { type Export, exportOnLine } from './binding.ts';
-import { instead } from './toolchain/importable.ts';
-import { type Answer, fileMib, type Finding } from './run-builder.ts';
 import { characterAdvice, pasteMistake, wrongLanguage } from '../paste-mistakes.ts';
+import { type Export, exportOnLine } from './binding.ts';
+import { type Answer, fileMib, type Finding } from './run-builder.ts';
+import { instead } from './toolchain/importable.ts';
 
 export type Objection = Omit<Rejection, 'kind'>;
 

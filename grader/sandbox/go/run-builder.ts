@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { chooseStep } from '../confine/choose-step.ts';
+import { keepLastWords } from '../confine/last-words.ts';
 import { type Confined, startConfined } from '../confine/start-confined.ts';
 import { childId } from '../confine/steps.ts';
 import type { Limits } from '../limits.ts';
-import { keepLastWords } from '../confine/last-words.ts';
 import { putOnBill } from '../processes/processor-time.ts';
 import { within } from '../processes/watch-process.ts';
 

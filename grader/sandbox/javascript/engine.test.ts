@@ -1,9 +1,9 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { afterAll, describe, expect, test } from 'vitest';
+import { toySolution } from '../testing/toy.ts';
 import { admit, type Admission } from './engine.ts';
 import { sharedParser } from './parser.ts';
-import { toySolution } from '../testing/toy.ts';
 
 const contract = { Counter: 'class', total: 'function', label: 'string', steps: 'array' } as const;
 const admitted = (source: string, language: 'typescript' | 'javascript' = 'typescript') =>

@@ -4,16 +4,16 @@
  */
 import { init, parse as readModule, type Import } from 'es-module-lexer';
 import type { Loader } from 'esbuild';
-import { languageTraits, type EngineChoice, type Language } from '#contract/language/languages.ts';
 import type { ExportKind } from '#contract/judge/judge-session.ts';
+import { languageTraits, type EngineChoice, type Language } from '#contract/language/languages.ts';
 import { absentDefines, answerTypeof } from '../absent-globals.ts';
 import { tooDeep } from '../endings.ts';
-import { sharedParser, type Parsed, type Parser } from './parser.ts';
 import type { SourcePositions, Rejection, Engine } from '../engine.ts';
-import { lineStarts, sourcePositions } from './source-positions.ts';
 import { programFile, wrapModule } from '../module-wrapper.ts';
-import { missingExports } from './missing-exports.ts';
 import { characterAdvice, pasteMistake, looksLike, wrongLanguage } from '../paste-mistakes.ts';
+import { missingExports } from './missing-exports.ts';
+import { sharedParser, type Parsed, type Parser } from './parser.ts';
+import { lineStarts, sourcePositions } from './source-positions.ts';
 
 export const createJavaScriptEngine = (parser: Parser): Engine => ({
   versionFor() {

@@ -4,9 +4,9 @@ import { chooseStep } from '../confine/choose-step.ts';
 import { ownParser } from '../confine/code-paths.ts';
 import type { Attempt, HelperProcess } from '../processes/helper.ts';
 import { createInbox } from '../processes/inbox.ts';
-import type { Parsed, ParserText, ThreadMessage } from './parser-thread.ts';
 import { readUsage } from '../processes/process-usage.ts';
 import { within, type Allowance } from '../processes/watch-process.ts';
+import type { Parsed, ParserText, ThreadMessage } from './parser-thread.ts';
 
 /** An ordinary source of 64 kB takes about 20 ms and 25 MiB. */
 export const parserAllowance: Allowance = { cpuMs: 1_000, idleMs: 30_000, memoryMib: 256 };

@@ -8,9 +8,9 @@ import { once } from 'node:events';
 import { resolve as absolute } from 'node:path';
 import { parentPort } from 'node:worker_threads';
 import * as esbuild from 'esbuild';
+import { keepLastWords } from '../confine/last-words.ts';
 import { startConfined, type Confined } from '../confine/start-confined.ts';
 import type { Step } from '../confine/steps.ts';
-import { keepLastWords } from '../confine/last-words.ts';
 
 export type Parsed =
   | { kind: 'parsed'; code: string; map: string }

@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
 import { afterEach, describe, expect, test } from 'vitest';
 import { chooseStep } from '../confine/choose-step.ts';
+import { troubledParsers } from '../testing/troubled.ts';
 import { openParserProcess, parserAllowance, type ParserProcess } from './parser-process.ts';
 import { createParser, type Parser } from './parser.ts';
-import { troubledParsers } from '../testing/troubled.ts';
 
 const options = { loader: 'ts', format: 'esm', sourcemap: 'external', logLevel: 'silent', tsconfigRaw: '{}' } as const;
 const hostile = (name: string) => readFileSync(new URL(`../hostile/rejected-syntax/${name}`, import.meta.url), 'utf8');

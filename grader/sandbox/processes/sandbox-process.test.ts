@@ -6,10 +6,10 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { bundleJudge } from '../bundle.ts';
 import type { JudgeRequest } from '../child-protocol.ts';
 import { defaultLimits } from '../limits.ts';
-import { readUsage } from './process-usage.ts';
-import { openSandboxProcess, type SandboxProcess } from './sandbox-process.ts';
 import { toyKata } from '../testing/toy.ts';
 import { stopProcess } from '../testing/troubled.ts';
+import { readUsage } from './process-usage.ts';
+import { openSandboxProcess, type SandboxProcess } from './sandbox-process.ts';
 
 let opened: SandboxProcess[] = [];
 afterEach(async () => {

@@ -3,18 +3,18 @@
  * the process at a limit. Any misbehaviour comes back as a value.
  */
 import { createInterface } from 'node:readline';
-import { asLine, type ChildReply, type ChildRequest } from '../child-protocol.ts';
-import { diedOfMemory } from './died-of-memory.ts';
-import { keepLastWords } from '../confine/last-words.ts';
-import type { Limits } from '../limits.ts';
-import { readUsage } from './process-usage.ts';
-import { within, type Excess } from './watch-process.ts';
 import { fileURLToPath } from 'node:url';
 import { bundleChild } from '../bundle.ts';
+import { asLine, type ChildReply, type ChildRequest } from '../child-protocol.ts';
 import { chooseStep } from '../confine/choose-step.ts';
 import { sandboxCode } from '../confine/code-paths.ts';
+import { keepLastWords } from '../confine/last-words.ts';
 import { startConfined, type Confined } from '../confine/start-confined.ts';
 import { endsWithParent } from '../confine/steps.ts';
+import type { Limits } from '../limits.ts';
+import { diedOfMemory } from './died-of-memory.ts';
+import { readUsage } from './process-usage.ts';
+import { within, type Excess } from './watch-process.ts';
 
 export type Exchange =
   /**

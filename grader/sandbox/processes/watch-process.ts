@@ -1,7 +1,7 @@
 /** Enforces a process's limits for one request, by polling the operating system's counters. */
 import type { Exhausted } from '../outcome.ts';
-import { putOnBill } from './processor-time.ts';
 import { readUsage, usageSource, type Usage } from './process-usage.ts';
+import { putOnBill } from './processor-time.ts';
 
 /** What a process may use, on top of what it had used when the request began. */
 export interface Allowance {

@@ -1,6 +1,6 @@
 /** Adds what to do to a refusal of the interpreter's, if the cause lies in how the code was copied or saved. */
-import { characterAdvice, pasteMistake, wrongLanguage } from '../paste-mistakes.ts';
 import type { Rejection } from '../engine.ts';
+import { characterAdvice, pasteMistake, wrongLanguage } from '../paste-mistakes.ts';
 
 const docstrings = /("""|''')[^]*?(?:\1|$)/g;
 

@@ -10,9 +10,9 @@ import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { except, isFull } from '#contract/testing/depth.ts';
 import { createJudge, type Judge } from '#grader/judge.ts';
 import type { Limits } from '../limits.ts';
+import { complaints, judge as usual } from '../testing/shared-judge.ts';
 import { folderOf } from '../testing/verdict-folder.ts';
 import { imageFilesOf } from './image/images.ts';
-import { complaints, judge as usual } from '../testing/shared-judge.ts';
 
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
 const corpus = join(import.meta.dirname, '../hostile');

@@ -2,15 +2,15 @@
  * The judge's side of the isolate. Only one function crosses the wall: it takes a command and returns a string that the
  * judge built. So none of the program's values is ever copied out, and a later microtask cannot change the reply.
  */
-import type { Facade, Transport } from '#contract/judge/program-protocol.ts';
-import type { CrashSite, Program, JudgeSession, LocatedRemark, Suite } from '#contract/judge/judge-session.ts';
 import type { Game, Steered } from '#contract/game/steering.ts';
+import type { CrashSite, Program, JudgeSession, LocatedRemark, Suite } from '#contract/judge/judge-session.ts';
+import type { Facade, Transport } from '#contract/judge/program-protocol.ts';
 import type { Exhausted } from '../outcome.ts';
 import { goOn, type RealmCommand, type RealmReply, rejected, waiting } from '../realm-protocol.ts';
 import { furnish } from './furnish.ts';
-import { createProgram, createWarmProgram, textsOf, wrongKind } from './program.ts';
 import { harden } from './harden.ts';
 import type { OwnRealm, ProgramModule } from './own-realm.ts';
+import { createProgram, createWarmProgram, textsOf, wrongKind } from './program.ts';
 
 /** A submission comes as a module of this realm, with a realm of its own in a warm isolate, or behind a transport. */
 type Submission = ProgramModule | OwnRealm | Transport;

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
+import { troubledCheckers } from '../testing/troubled.ts';
 import { createStaticChecker } from './static-checker.ts';
 import { openStaticProcess, staticAllowance } from './static-process.ts';
-import { troubledCheckers } from '../testing/troubled.ts';
 
 const opened: { close(): Promise<void> }[] = [];
 afterEach(() => Promise.all(opened.splice(0).map((one) => one.close())));

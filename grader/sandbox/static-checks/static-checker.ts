@@ -4,9 +4,9 @@
  * ends without an answer.
  */
 import type { StaticFinding, StaticRule, Submitted } from '#contract/judge/static-checks.ts';
+import type { Broken, Exhausted } from '../outcome.ts';
 import { createHelper } from '../processes/helper.ts';
 import { createLanes } from '../processes/lanes.ts';
-import type { Broken, Exhausted } from '../outcome.ts';
 import { openStaticProcess, type StaticProcess } from './static-process.ts';
 
 export type StaticOutcome =

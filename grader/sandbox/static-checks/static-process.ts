@@ -5,11 +5,11 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { StaticFinding, StaticRule, Submitted } from '#contract/judge/static-checks.ts';
 import { chooseStep } from '../confine/choose-step.ts';
 import { packageFolders, staticSources } from '../confine/code-paths.ts';
+import { keepLastWords } from '../confine/last-words.ts';
 import { startConfined, type Confined } from '../confine/start-confined.ts';
 import { diedOfMemory } from '../processes/died-of-memory.ts';
 import type { Attempt, HelperProcess } from '../processes/helper.ts';
 import { createInbox } from '../processes/inbox.ts';
-import { keepLastWords } from '../confine/last-words.ts';
 import { within, type Allowance } from '../processes/watch-process.ts';
 
 /** Messages from the process. */

@@ -1,8 +1,8 @@
 /** A standalone program: judges a payment that loops for ever after an await, and prints the sandbox process's id. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { admit } from '../javascript/engine.ts';
 import { bundleJudge } from '../bundle.ts';
+import { admit } from '../javascript/engine.ts';
 import { defaultLimits } from '../limits.ts';
 import { openSandboxProcess } from '../processes/sandbox-process.ts';
 

@@ -1,7 +1,7 @@
 /** Helpers that get killed or stopped in the middle of a request, as can happen in production. */
 import { execFileSync } from 'node:child_process';
-import type { HelperProcess } from '../processes/helper.ts';
 import { openParserProcess, parserAllowance, type ParserProcess } from '../javascript/parser-process.ts';
+import type { HelperProcess } from '../processes/helper.ts';
 import { openStaticProcess, staticAllowance, type StaticProcess } from '../static-checks/static-process.ts';
 
 type Trouble = 'SIGKILL' | 'SIGSTOP';

@@ -14,8 +14,8 @@ import type { Host } from './environment.ts';
 import { EventQueue } from './event-queue.ts';
 import type { WorldFault } from './faults.ts';
 import { Guard } from './guard.ts';
-import type { Ending, Fate, Flight, Instance, Observer, Protocol, Step, WorldSchedule } from './schedule.ts';
 import { Places } from './places.ts';
+import type { Ending, Fate, Flight, Instance, Observer, Protocol, Step, WorldSchedule } from './schedule.ts';
 import { crashed, type Item, type Slot, type Timer } from './slot.ts';
 import { Wire } from './wire.ts';
 

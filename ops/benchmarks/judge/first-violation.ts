@@ -1,8 +1,8 @@
 /**
  * How soon a session finds a violation, in schedules and CPU-bound time. It runs in this process, without a sandbox.
  */
-import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import type { SessionResult, Suite } from '#contract/judge/judge-session.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 
 export interface FirstViolation {

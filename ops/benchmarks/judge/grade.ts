@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Judge } from '#grader/judge.ts';
-import type { MeasuredKata, Program } from './katas.ts';
 import { root } from '#ops/build/root.ts';
+import type { MeasuredKata, Program } from './katas.ts';
 
 export const grade = (
   judge: Judge,

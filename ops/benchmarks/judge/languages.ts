@@ -8,12 +8,12 @@ import { engineOf, type Program } from '#content/testing/solutions.ts';
 import { findTwins, type Twins } from '#content/testing/twins.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { createJudge, billed, type Judge, type JudgeOptions } from '#grader/judge.ts';
+import { createGoEngine } from '#grader/sandbox/go/engine.ts';
+import { defaultLimits } from '#grader/sandbox/limits.ts';
 import { atMost, type Figure, figuresOf, median, type Row } from './figures.ts';
 import { grade } from './grade.ts';
 import type { FurtherLanguage, MeasuredKata } from './katas.ts';
 import { withProcessorTime } from './processor-time.ts';
-import { createGoEngine } from '#grader/sandbox/go/engine.ts';
-import { defaultLimits } from '#grader/sandbox/limits.ts';
 
 const seeds = [1, 2, 3, 4, 5];
 const pythonTimesMax = 3;

@@ -11,13 +11,13 @@ import { judgedKatas } from '#content/catalogue.ts';
 import { type Mutant, mutantsOf } from '#content/testing/mutants.ts';
 import { engineOf, isFurtherLanguage } from '#content/testing/solutions.ts';
 import { languages } from '#contract/language/languages.ts';
-import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
-import type { Judge } from '#grader/judge.ts';
 import { type Violation, violationsOf } from '#contract/verdict/verdict.ts';
-import { grade } from './grade.ts';
-import type { MeasuredKata, Program } from './katas.ts';
+import type { Judge } from '#grader/judge.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { root } from '#ops/build/root.ts';
+import { grade } from './grade.ts';
+import type { MeasuredKata, Program } from './katas.ts';
 
 /** Events, by kata, mutant and broken rule. */
 export type ShortestKnown = Record<string, Record<string, Record<string, number>>>;

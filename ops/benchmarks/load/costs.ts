@@ -6,9 +6,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { OperatorError } from '#contract/command/failure.ts';
 import { type CpuTime, cpuTimeOf } from './cpu-time.ts';
 import { gather, type TouredSite } from './gather.ts';
+import type { Options } from './options.ts';
 import { type Learner, pagesOf } from './people/learner.ts';
 import { createLedger } from './people/ledger.ts';
-import type { Options } from './options.ts';
 import { openWorkbench, type Workbench } from './people/workbench.ts';
 
 export const requestKinds = ['save', 'page', 'first-visit', 'run', 'submission'] as const;

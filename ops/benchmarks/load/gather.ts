@@ -8,9 +8,9 @@ import { sessionCookie } from '#ops/server/installation/measured-site.ts';
 import { type Browser, openBrowser } from './people/browser.ts';
 import type { Learner } from './people/learner.ts';
 import type { Ledger } from './people/ledger.ts';
+import { bareTour, recordTour, type Tour } from './people/tour.ts';
 import { type Cohort, enrol } from './rows.ts';
 import type { RunningSite } from './running-site.ts';
-import { bareTour, recordTour, type Tour } from './people/tour.ts';
 
 export interface TouredSite extends RunningSite {
   /** By kata. */

@@ -3,16 +3,16 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { randomOf } from '#grader/sim/random.ts';
 import { type CpuTime, cpuTimeOf } from './cpu-time.ts';
 import { gather, signIn, type TouredSite } from './gather.ts';
-import { habitsByName } from './people/habits.ts';
-import { watchCohort } from './people/instructor.ts';
 import { type Kill, killInTurn, killMoments } from './kills.ts';
-import { work } from './people/learner.ts';
-import { createLedger, type WaitKind, waitKinds } from './people/ledger.ts';
 import { canMeter } from './meter.ts';
 import type { Options } from './options.ts';
-import { readStored, recordWrites } from './rows.ts';
+import { habitsByName } from './people/habits.ts';
+import { watchCohort } from './people/instructor.ts';
+import { work } from './people/learner.ts';
+import { createLedger, type WaitKind, waitKinds } from './people/ledger.ts';
 import { type Faults, findFaults, type Spread, spreadOf } from './people/tally.ts';
 import { pause } from './people/visit.ts';
+import { readStored, recordWrites } from './rows.ts';
 
 export interface LessonFigures {
   waits: Record<WaitKind, Spread | null>;

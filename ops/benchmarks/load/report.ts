@@ -1,13 +1,13 @@
 /** The figures in words. */
 import { type Costs, type RequestKind, requestKinds } from './costs.ts';
 import { type CpuTime, parts, siteOf } from './cpu-time.ts';
-import { shareOfServerRuns } from './people/habits.ts';
 import type { Kill, Victim } from './kills.ts';
-import { type WaitKind, waitKinds } from './people/ledger.ts';
 import type { LessonFigures } from './lesson.ts';
 import type { LoadFigures } from './measure-load.ts';
-import { coresPerMachine, mostBusy, type Sizing } from './sizing.ts';
+import { shareOfServerRuns } from './people/habits.ts';
+import { type WaitKind, waitKinds } from './people/ledger.ts';
 import type { Faults } from './people/tally.ts';
+import { coresPerMachine, mostBusy, type Sizing } from './sizing.ts';
 
 const waitNames: Record<WaitKind, string> = {
   page: 'page',

@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { beforeAll, expect, it } from 'vitest';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { createJobStore } from '#worker/jobs/job-store.ts';
-import { someAttempt } from '#prisma/testing/attempt.ts';
 import { digestOf } from './people/ledger.ts';
-import { enrol, readStored, recordWrites } from './rows.ts';
 import { findFaults } from './people/tally.ts';
+import { enrol, readStored, recordWrites } from './rows.ts';
 
 withServerDatabase();
 beforeAll(() => recordWrites(database()));

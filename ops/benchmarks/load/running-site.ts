@@ -7,16 +7,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { OperatorError } from '#contract/command/failure.ts';
+import { readNote } from '#ops/server/data-directory.ts';
+import { type MeasuredSite, sessionsWith } from '#ops/server/installation/measured-site.ts';
+import { environment } from '#ops/server/settings.ts';
 import { createPrisma } from '#prisma/client.ts';
 import { startEmbedded } from '#prisma/embedded/server.ts';
 import { choosePort } from '#prisma/free-port.ts';
 import { folderUntilExit } from '../judge/check-out.ts';
-import { readNote } from '#ops/server/data-directory.ts';
-import { type MeasuredSite, sessionsWith } from '#ops/server/installation/measured-site.ts';
-import { environment } from '#ops/server/settings.ts';
 import type { Role } from './cpu-time.ts';
-import { type Dialect, readDialect } from './people/dialect.ts';
 import { type Meter, openMeter } from './meter.ts';
+import { type Dialect, readDialect } from './people/dialect.ts';
 import type { Version } from './versions.ts';
 
 export interface RunningSite extends Omit<MeasuredSite, 'databaseUrl'> {

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findCommit } from './versions.ts';
 import { root } from '#ops/build/root.ts';
+import { findCommit } from './versions.ts';
 
 test.runIf(existsSync(join(root, '.git')))('--against accepts this commit and refuses an unknown one', () => {
   expect(findCommit('HEAD')).toMatch(/^[0-9a-f]{7,}$/);

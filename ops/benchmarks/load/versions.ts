@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { OperatorError } from '#contract/command/failure.ts';
-import { folderUntilExit, resolve, unpack } from '../judge/check-out.ts';
 import { root as ownRoot } from '#ops/build/root.ts';
+import { folderUntilExit, resolve, unpack } from '../judge/check-out.ts';
 
 export interface Version {
   name: string;

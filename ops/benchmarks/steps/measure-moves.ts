@@ -1,8 +1,8 @@
 /** Wins every level of Break it by keyboard, and times each move. Then it times an Undo and a new start. */
 import type { Page } from '@playwright/test';
+import { levelSets } from '#content/level-sets.ts';
 import type { Level, LevelSet } from '#content/levels/level.ts';
 import { playLevel } from '#content/levels/play.ts';
-import { levelSets } from '#content/level-sets.ts';
 import { summaryOf, timeKey, type WaitFigures } from './time-key.ts';
 import type { Visit } from './visit.ts';
 

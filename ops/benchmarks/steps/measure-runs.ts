@@ -5,9 +5,9 @@
 import { join } from 'node:path';
 import { randomUUID } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
+import { root } from '#ops/build/root.ts';
 import { summaryOf, timeKey, type WaitFigures } from './time-key.ts';
 import type { Visit } from './visit.ts';
-import { root } from '#ops/build/root.ts';
 
 /** One kata of each family. */
 const solutions = {

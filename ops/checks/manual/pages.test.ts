@@ -2,9 +2,9 @@ import { existsSync, globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { addresses as served } from '#contract/access/addresses.ts';
+import { root } from '#ops/build/root.ts';
 import { commandsOf, excused } from './testing/commands.ts';
 import { anchorsOf, captures, codeIn, pages, proseOf, tableOf, textOf } from './testing/pages.ts';
-import { root } from '#ops/build/root.ts';
 
 const scripts = Object.keys(JSON.parse(textOf('package.json')).scripts);
 const siteFiles = globSync('app/**/*.{ts,tsx}', { cwd: root }).filter((file) => !file.includes('.test.'));

@@ -1,9 +1,9 @@
 import { globSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { root } from '#ops/build/root.ts';
 import { pictureNames } from '#ops/commands/pictures/tours.ts';
 import { captures, pages, proseOf } from './testing/pages.ts';
-import { root } from '#ops/build/root.ts';
 
 const taken = pictureNames.map((name) => `docs/pictures/${name}.png`).sort();
 

@@ -1,13 +1,8 @@
 /** The manual's tables and lists, compared with the code they describe. */
 import { expect, test } from 'vitest';
-import { keptPerMinute } from '#server/draft/revisions.ts';
-import { dailyBytes } from '#server/limit/quota.ts';
-import { fileLimitBytes } from '#contract/text/saved-report.ts';
 import { catalogue } from '#content/catalogue.ts';
 import { standard } from '#content/standing/standard.ts';
 import { stuckRules } from '#content/trouble/stuck-words.ts';
-import { exitCodes } from '#ops/commands/grade/exit-code.ts';
-import { graceMs } from '#contract/attempt/attempt.ts';
 import {
   draftLimit,
   reportLimit,
@@ -16,17 +11,22 @@ import {
   usualLimit,
   workLimit,
 } from '#contract/access/body-limits.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
 import { draftLimitBytes } from '#contract/attempt/draft.ts';
-import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { budgetMs } from '#contract/job/turns.ts';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
+import { fileLimitBytes } from '#contract/text/saved-report.ts';
 import { rejectionReasons, resources, verdictSchema } from '#contract/verdict/verdict.ts';
 import { absentGlobals } from '#grader/sandbox/absent-globals.ts';
-import { defaultLimits } from '#grader/sandbox/limits.ts';
 import { parserAllowance } from '#grader/sandbox/javascript/parser-process.ts';
+import { defaultLimits } from '#grader/sandbox/limits.ts';
+import { cpuFactor } from '#grader/sandbox/processes/watch-process.ts';
 import { allowedGlobals } from '#grader/sandbox/realm/harden.ts';
 import { staticAllowance } from '#grader/sandbox/static-checks/static-process.ts';
-import { cpuFactor } from '#grader/sandbox/processes/watch-process.ts';
+import { exitCodes } from '#ops/commands/grade/exit-code.ts';
 import { environment, readSettings } from '#ops/server/settings.ts';
+import { keptPerMinute } from '#server/draft/revisions.ts';
+import { dailyBytes } from '#server/limit/quota.ts';
 import { captures, codeIn, sectionOf, tableOf, textOf } from './testing/pages.ts';
 
 const seconds = (ms: number) => `${ms / 1000} s`;

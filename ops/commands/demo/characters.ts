@@ -3,8 +3,13 @@
  */
 import { goodResolverAnalysis } from '#content/katas/outage-postmortem/samples/good-cloudflare-1111-2023-10-04.ts';
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { judgeSpotting } from '#content/spotting/judge-spotting.ts';
+import { dailyStories } from '#content/spotting/next-stories.ts';
+import { findStory } from '#content/spotting/stories/stories.ts';
 import { analyse } from './analysis.ts';
+import { minuteMs } from './calendar.ts';
 import type { Step } from './learner.ts';
+import { idAt } from './rows.ts';
 import { solve } from './solving.ts';
 import { explanations } from './texts.ts';
 import {
@@ -18,11 +23,6 @@ import {
   writesPayments,
 } from './trouble.ts';
 import { submitText } from './writing.ts';
-import { minuteMs } from './calendar.ts';
-import { idAt } from './rows.ts';
-import { judgeSpotting } from '#content/spotting/judge-spotting.ts';
-import { dailyStories } from '#content/spotting/next-stories.ts';
-import { findStory } from '#content/spotting/stories/stories.ts';
 
 /**
  * Takes the step, then asks at the line that the last verdict blames. Without an `answer`, the question still waits.

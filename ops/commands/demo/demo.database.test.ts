@@ -1,14 +1,14 @@
 /** The demo in a database with real people. */
 import { expect, it } from 'vitest';
+import { levelSets } from '#content/level-sets.ts';
+import { withClock } from '#domain/clock.ts';
+import { installationIsNew } from '#server/account/queries.ts';
 import { selectOptionalBoard } from '#server/board/select-board.ts';
 import { joinCohort } from '#server/cohort/members.ts';
-import { installationIsNew } from '#server/account/queries.ts';
-import { withClock } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import { claim } from '#server/level/testing/player.ts';
 import { submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { levelSets } from '#content/level-sets.ts';
 import { removeDemo } from './remove.ts';
 import { seedDemo } from './seed.ts';
 import { someApproaches } from './testing/some-approaches.ts';

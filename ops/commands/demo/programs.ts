@@ -7,8 +7,8 @@ import { mutantOf, withoutHead } from '#content/testing/mutants.ts';
 import { type Language, languageOfFile } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { createJudge } from '#grader/judge.ts';
-import { approaches } from './approaches.ts';
 import { root } from '#ops/build/root.ts';
+import { approaches } from './approaches.ts';
 
 export interface Program {
   kata: string;

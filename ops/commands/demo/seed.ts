@@ -1,11 +1,11 @@
 /** Generates a term with fresh secrets, and writes it. */
 import { randomBytes } from 'node:crypto';
+import { catalogue } from '#content/catalogue.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { hashPassword } from '#domain/account/password.ts';
 import { contentHash } from '#domain/attempt/content-hash.ts';
 import { now } from '#domain/clock.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
-import { catalogue } from '#content/catalogue.ts';
-import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { Approach } from './programs.ts';
 import { termOf, type TermOptions } from './term.ts';

@@ -2,10 +2,10 @@
 import { findKata } from '#content/catalogue.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Random } from '#grader/sim/random.ts';
+import { addCodeAttempt, type Try } from './attempt.ts';
 import { minuteMs } from './calendar.ts';
 import type { Learner, Step } from './learner.ts';
 import type { Approach, Program } from './programs.ts';
-import { addCodeAttempt, type Try } from './attempt.ts';
 import { paymentArguments } from './texts.ts';
 import { submitText } from './writing.ts';
 

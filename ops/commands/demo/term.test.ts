@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';
 import type { Rows } from './rows.ts';
-import { someApproaches } from './testing/some-approaches.ts';
 import { termOf } from './term.ts';
+import { someApproaches } from './testing/some-approaches.ts';
 
 const termAt = (now: Date, size: { learners: number; submissions?: number } = { learners: 40 }): Rows =>
   termOf({

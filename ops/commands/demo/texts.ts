@@ -1,6 +1,6 @@
 /** What learners of the demo write, and what its instructor answers. */
-import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { goodResolverAnalysis } from '#content/katas/outage-postmortem/samples/good-cloudflare-1111-2023-10-04.ts';
+import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 
 /** Texts about one thing. A weak one is returned with `reason`. */

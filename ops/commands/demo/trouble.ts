@@ -1,8 +1,8 @@
 /** How demo learners get stuck, one way per reason in content/trouble/stuck.ts, and what others are working on now. */
+import { addCodeAttempt, type AttemptPlan } from './attempt.ts';
 import { minuteMs } from './calendar.ts';
 import type { Learner, Step } from './learner.ts';
 import type { Approach, Program } from './programs.ts';
-import { addCodeAttempt, type AttemptPlan } from './attempt.ts';
 import { inOrder, limitMsOf, someMistakes } from './solving.ts';
 
 const raft = 'raft-election';

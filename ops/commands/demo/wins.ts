@@ -1,7 +1,7 @@
 /** Wins in Break it, which some learners play right after a timed pass. The site would accept every one. */
+import { levelSets } from '#content/level-sets.ts';
 import type { Level, LevelSet } from '#content/levels/level.ts';
 import { playLevel } from '#content/levels/play.ts';
-import { levelSets } from '#content/level-sets.ts';
 import { offeredIn } from '#contract/game/steering.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { minuteMs } from './calendar.ts';

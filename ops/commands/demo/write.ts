@@ -1,7 +1,7 @@
 /** Writes a term in one transaction. Sources and verdicts are sent once, and the database copies them. */
+import { findKata } from '#content/catalogue.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
-import { findKata } from '#content/catalogue.ts';
 import type { Program } from './programs.ts';
 import type { DraftRow, Rows, SubmissionRow } from './rows.ts';
 

@@ -1,7 +1,7 @@
 /** Submitted texts and their fates: accepted, returned and resubmitted, or awaiting review. */
-import { parseText, type WritingKind, encodeWriting } from '#domain/writing/texts.ts';
-import { rubricOf } from '#domain/writing/rubric-of.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
+import { rubricOf } from '#domain/writing/rubric-of.ts';
+import { parseText, type WritingKind, encodeWriting } from '#domain/writing/texts.ts';
 import { dayMs } from './calendar.ts';
 import type { Learner } from './learner.ts';
 import { idAt } from './rows.ts';

@@ -3,8 +3,8 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { diagnose, exitCodeOf, inWords, type Diagnosis } from './diagnosis.ts';
 import { root } from '#ops/build/root.ts';
+import { diagnose, exitCodeOf, inWords, type Diagnosis } from './diagnosis.ts';
 
 const run = (file: string, args: string[], env: Record<string, string> = {}) =>
   spawnSync(process.execPath, [join(root, file), ...args], {

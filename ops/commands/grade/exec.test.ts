@@ -7,9 +7,9 @@ import { gradeRequestSchema } from '#contract/judge/request.ts';
 import { byDepth, isFull } from '#contract/testing/depth.ts';
 import { kataFile, wrapping } from '#grader/exec/testing/commands.ts';
 import { isAlive, scratchFile, withChild } from '#grader/exec/testing/grading.ts';
+import { root } from '#ops/build/root.ts';
 import { gradeExec, shellWord } from './exec.ts';
 import { readCommand } from './read-command.ts';
-import { root } from '#ops/build/root.ts';
 
 const cli = join(root, 'ops/commands/grade.ts');
 

@@ -6,11 +6,11 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { gradeProgram, type ProgramRequest, type ProgramResult } from '#grader/exec/grade-program.ts';
 import { defaultTimeouts } from '#grader/exec/protocol.ts';
 import type { Progress } from '#grader/exec/sittings.ts';
+import { root } from '#ops/build/root.ts';
 import { stopSignal } from '#ops/server/stop-signal.ts';
+import { UsageError } from './exit-code.ts';
 import { shown } from './paint.ts';
 import { type ExecRequest, gradeLine } from './read-command.ts';
-import { UsageError } from './exit-code.ts';
-import { root } from '#ops/build/root.ts';
 
 /** `args` are the command's own. `notes` are the lines that follow the verdict. */
 export async function gradeExec(request: ExecRequest, args: string[]): Promise<{ verdict: Verdict; notes: string[] }> {

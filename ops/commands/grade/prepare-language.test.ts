@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
 import { OperatorError } from '#contract/command/failure.ts';
 import { NoGo } from '#ops/build/find-go.ts';
-import { prepareLanguage } from './prepare-language.ts';
 import { UsageError } from './exit-code.ts';
+import { prepareLanguage } from './prepare-language.ts';
 
 test('grade downloads no Go, and treats only a missing Go as a usage error', async () => {
   const ensureGo = vi

@@ -2,11 +2,11 @@
 import { parseArgs } from 'node:util';
 import { findKata, judgedKatas } from '#content/catalogue.ts';
 import { commandLine } from '#contract/command/command-line.ts';
-import { findLanguageOfFile, languageTraits, languages } from '#contract/language/languages.ts';
 import { type GradeRequest, seedSchema } from '#contract/judge/request.ts';
+import { findLanguageOfFile, languageTraits, languages } from '#contract/language/languages.ts';
+import { UsageError } from './exit-code.ts';
 import { chooseReplay, parseSaved } from './read-replay.ts';
 import { readSource, whyUnreadable } from './read-source.ts';
-import { UsageError } from './exit-code.ts';
 
 /** Without --silent, npm prints lines of its own before the verdict. */
 export const gradeLine = (args: string): string => commandLine('grade', args).replace(/^npm run/, '$& --silent');

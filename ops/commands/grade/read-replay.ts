@@ -1,7 +1,7 @@
 /** Picks the counterexample to replay from a saved verdict, or from an execution that the site exported. */
 import { z } from 'zod';
-import { type Replay, replaySchema } from '#contract/verdict/replay.ts';
 import { printable } from '#contract/text/sanitise.ts';
+import { type Replay, replaySchema } from '#contract/verdict/replay.ts';
 import { type Verdict, verdictSchema, violationsOf } from '#contract/verdict/verdict.ts';
 import { UsageError } from './exit-code.ts';
 

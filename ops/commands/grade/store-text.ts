@@ -8,6 +8,7 @@ import {
   replyInWords,
   sendsAgain,
 } from '#content/families/payments/words/calls.ts';
+import { keyInShort } from '#content/families/payments/words/orders.ts';
 import {
   changesIn,
   expiryInWords,
@@ -15,7 +16,6 @@ import {
   valueInShort,
 } from '#content/families/payments/words/own-format/entries.ts';
 import { remarksOn } from '#content/families/payments/words/own-format/notes.ts';
-import { keyInShort } from '#content/families/payments/words/orders.ts';
 import { store as dynamodb } from '#content/katas/payments-on-dynamodb/words/words.ts';
 import { store as redis } from '#content/katas/payments-on-redis/words/words.ts';
 import { enumerated } from '#content/words/reading.ts';

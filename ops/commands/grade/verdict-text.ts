@@ -1,7 +1,7 @@
 /** A verdict as a person reads it in a terminal. */
 import { partOnly } from '#content/words/verdict-titles.ts';
-import { isUnfinished, notStartedSentence } from '#contract/verdict/stages.ts';
 import { counted } from '#contract/text/counted.ts';
+import { isUnfinished, notStartedSentence } from '#contract/verdict/stages.ts';
 import {
   harmFirst,
   rulesOf,

@@ -2,8 +2,8 @@
 import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { findIncident, incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { commandLine } from '#contract/command/command-line.ts';
-import { closeAddresses } from '../operator/close-addresses.ts';
 import { OperatorError } from '#contract/command/failure.ts';
+import { closeAddresses } from '../operator/close-addresses.ts';
 
 const forms = {
   '': 'lists the incidents and what is stored',

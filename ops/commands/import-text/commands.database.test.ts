@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import { database } from '#server/database.ts';
 import { github, reportOf } from '#domain/publication/testing/reports.ts';
+import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { list, remove, show, store, undo } from './commands.ts';
 import type { Terminal } from './terminal.ts';

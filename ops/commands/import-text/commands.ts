@@ -1,4 +1,8 @@
 /** What `npm run import-text` does. Each command returns the text to print, or throws an OperatorError. */
+import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
+import { commandLine } from '#contract/command/command-line.ts';
+import { OperatorError } from '#contract/command/failure.ts';
+import { openingOf, type Refused, summaryOf } from '#contract/text/saved-report.ts';
 import {
   keepText,
   nothingStored,
@@ -8,12 +12,8 @@ import {
   type Doubted,
   type Import,
 } from '#domain/publication/keep-text.ts';
-import { openingOf, type Refused, summaryOf } from '#contract/text/saved-report.ts';
 import { selectOptionalText } from '#domain/publication/stored-text.ts';
-import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import { commandLine } from '#contract/command/command-line.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import { OperatorError } from '#contract/command/failure.ts';
 import type { Terminal } from './terminal.ts';
 
 export async function store(database: PrismaClient, given: Omit<Import, 'by'>, terminal: Terminal): Promise<string> {

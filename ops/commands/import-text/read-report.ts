@@ -2,9 +2,9 @@
 import { createReadStream } from 'node:fs';
 import { resolve } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { readApart } from '#domain/publication/reading/read-apart.ts';
-import { fileLimitBytes, type Report } from '#contract/text/saved-report.ts';
 import { OperatorError } from '#contract/command/failure.ts';
+import { fileLimitBytes, type Report } from '#contract/text/saved-report.ts';
+import { readApart } from '#domain/publication/reading/read-apart.ts';
 import { root } from '#ops/build/root.ts';
 
 const reasons: Partial<Record<string, string>> = {

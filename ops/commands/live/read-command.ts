@@ -2,8 +2,8 @@
 import { parseArgs } from 'node:util';
 import { commandLine } from '#contract/command/command-line.ts';
 import { findLanguageOfFile, type Language, languageTraits, languages } from '#contract/language/languages.ts';
-import { readSource, whyUnreadable } from '../grade/read-source.ts';
 import { UsageError } from '../grade/exit-code.ts';
+import { readSource, whyUnreadable } from '../grade/read-source.ts';
 import { type Installed, type Machine, thisMachine } from './servers/installed.ts';
 import { type Family, liveKatas } from './servers/products.ts';
 

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { readAddedLanguages, writeAddedLanguages } from '#contract/command/added-languages.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { emptyMachine } from '#prisma/embedded/builds/testing/machine.ts';
 import { goStateOf, goStateWords } from '#ops/server/installation/added-go.ts';
+import { emptyMachine } from '#prisma/embedded/builds/testing/machine.ts';
 import { addLanguage, removeLanguage } from './language-commands.ts';
 import { findFault } from './prove-go.ts';
 

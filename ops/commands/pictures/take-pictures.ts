@@ -2,12 +2,12 @@
 import { join } from 'node:path';
 import { chromium, type Locator, type Page } from '@playwright/test';
 import sharp from 'sharp';
+import { root } from '#ops/build/root.ts';
+import { type MeasuredSite, sessionCookie, withMeasuredSite } from '#ops/server/installation/measured-site.ts';
 import { instructorEmail } from '../demo/names.ts';
 import type { Approach } from '../demo/programs.ts';
 import { seedDemo } from '../demo/seed.ts';
-import { type MeasuredSite, sessionCookie, withMeasuredSite } from '#ops/server/installation/measured-site.ts';
 import { tours } from './tours.ts';
-import { root } from '#ops/build/root.ts';
 
 interface Order {
   wanted: readonly string[];

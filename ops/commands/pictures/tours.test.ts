@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { violationsOf } from '#contract/verdict/verdict.ts';
+import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { tutorialCode } from './tours.ts';
 
 const grade = (source: string) => judge.grade({ kata: 'logical-clocks', language: 'typescript', source, seed: 1 });

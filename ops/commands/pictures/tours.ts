@@ -1,8 +1,8 @@
 /** Every picture in the manual, and the way to it through the site. */
-import type { Locator, Page } from '@playwright/test';
-import { requestFor } from '#ops/build/judge-example.ts';
 import { join } from 'node:path';
 import { readFileSync } from 'node:fs';
+import type { Locator, Page } from '@playwright/test';
+import { requestFor } from '#ops/build/judge-example.ts';
 import { root } from '#ops/build/root.ts';
 
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');

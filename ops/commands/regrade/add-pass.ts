@@ -1,7 +1,7 @@
 /** Gives a submission the pass that today's suite found, dated at submission. */
 import { keepChange } from '#domain/change/keep-change.ts';
-import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { tell } from '#domain/queue.ts';
+import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 
 /**
  * Standing, times, repetition and dashboards are all computed from verdicts and submission times, so replacing the

@@ -1,9 +1,9 @@
 /** Judges stored failures with today's suite, one at a time, and only while no learner's job is waiting. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { languageSchema } from '#contract/language/languages.ts';
-import type { GradeRequest } from '#contract/judge/request.ts';
-import { decodeText } from '#contract/text/codec.ts';
 import { lackedByAll, lineSql } from '#contract/job/turns.ts';
+import type { GradeRequest } from '#contract/judge/request.ts';
+import { languageSchema } from '#contract/language/languages.ts';
+import { decodeText } from '#contract/text/codec.ts';
 import type { Judge } from '#grader/judge.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import type { StoredFailure } from './stored-failures.ts';

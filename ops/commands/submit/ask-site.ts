@@ -1,8 +1,8 @@
 /** One request to a site's API, repeated through a short outage. */
 import type { z } from 'zod';
 import { apiRoot, errorSchema } from '#contract/api/errors.ts';
-import { shown } from '../grade/paint.ts';
 import { UsageError } from '../grade/exit-code.ts';
+import { shown } from '../grade/paint.ts';
 
 export interface Site {
   origin: string;

@@ -3,11 +3,11 @@ import { parseArgs } from 'node:util';
 import { type Practice, sourceTooLarge } from '#contract/api/submissions.ts';
 import { isToken, tokenPrefix } from '#contract/api/token.ts';
 import { commandLine } from '#contract/command/command-line.ts';
-import { findLanguageOfFile } from '#contract/language/languages.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
+import { findLanguageOfFile } from '#contract/language/languages.ts';
 import { byteLength } from '#contract/text/codec.ts';
-import { readFile, unknownLanguage } from '../grade/read-command.ts';
 import { UsageError } from '../grade/exit-code.ts';
+import { readFile, unknownLanguage } from '../grade/read-command.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, expect, test } from 'vitest';
 import { errorBody } from '#contract/api/errors.ts';
-import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
-import { verdictText } from '../grade/verdict-text.ts';
+import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { serve } from '#ops/server/front/testing/serve.ts';
+import { verdictText } from '../grade/verdict-text.ts';
 import { submit } from './submit.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-submit-'));

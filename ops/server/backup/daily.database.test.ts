@@ -1,12 +1,12 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { readBackup } from '#server/installation/backup.ts';
 import { verifyBackup } from '#prisma/backup/read.ts';
 import { withConnection } from '#prisma/connect.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { scratchDatabase, scratchFolder } from '#prisma/testing/scratch.ts';
 import { query } from '#prisma/testing/tables.ts';
+import { readBackup } from '#server/installation/backup.ts';
 import { readSettings } from '../settings.ts';
 import { readStatus, surplus } from './daily-files.ts';
 import { backUpIfDue, startDailyBackups } from './daily.ts';

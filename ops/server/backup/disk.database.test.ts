@@ -6,16 +6,16 @@ import files from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { root } from '#ops/build/root.ts';
 import { writeBackup } from '#prisma/backup/write.ts';
 import { withConnection } from '#prisma/connect.ts';
-import { applyMigrations } from '#prisma/upgrade/migrate.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { scratchDatabase, scratchFolder } from '#prisma/testing/scratch.ts';
 import { query } from '#prisma/testing/tables.ts';
+import { applyMigrations } from '#prisma/upgrade/migrate.ts';
 import { readSettings } from '../settings.ts';
 import { readStatus } from './daily-files.ts';
 import { backUpIfDue } from './daily.ts';
-import { root } from '#ops/build/root.ts';
 
 /** Pretends that every folder is alone on a disk of 10 GB. Returns the least free space that was ever seen. */
 function diskWith(freeBytes: number): () => number {

@@ -2,8 +2,8 @@
 import { dirname } from 'node:path';
 import type pg from 'pg';
 import { OperatorError } from '#contract/command/failure.ts';
-import { reasonOf } from '#prisma/backup/reason.ts';
 import { addToLedger, entriesOf, ledgerIn, readLedger } from '#domain/erasure/ledger.ts';
+import { reasonOf } from '#prisma/backup/reason.ts';
 import type { Settings } from '../settings.ts';
 
 type Folders = Pick<Settings, 'backupDir' | 'dataDir'>;

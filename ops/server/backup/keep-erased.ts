@@ -5,13 +5,13 @@
 import { commandLine } from '#contract/command/command-line.ts';
 import { OperatorError } from '#contract/command/failure.ts';
 import { counted } from '#contract/text/counted.ts';
+import { addToLedger, readLedger } from '#domain/erasure/ledger.ts';
 import { reasonOf } from '#prisma/backup/reason.ts';
 import { withConnection } from '#prisma/connect.ts';
 import { withIdleTimeout } from '#prisma/idle-timeout.ts';
-import { addToLedger, readLedger } from '#domain/erasure/ledger.ts';
 import type { Settings } from '../settings.ts';
-import { accountsAmong, ledgersOf, noteErased, readErased } from './erased-ids.ts';
 import { withPrisma } from '../with-prisma.ts';
+import { accountsAmong, ledgersOf, noteErased, readErased } from './erased-ids.ts';
 
 interface Keeping {
   settings: Pick<Settings, 'backupDir' | 'dataDir'>;

@@ -4,13 +4,13 @@
  */
 import { existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { OperatorError } from '#contract/command/failure.ts';
 import { reasonOf } from '#prisma/backup/reason.ts';
 import { type LastStep, restoreBackup } from '#prisma/backup/restore.ts';
 import { syncFolder } from '#prisma/backup/sync-folder.ts';
 import { stopOrphan } from '#prisma/embedded/orphan.ts';
 import { startEmbedded } from '#prisma/embedded/server.ts';
 import { keepSecret, openDataDirectory } from '../data-directory.ts';
-import { OperatorError } from '#contract/command/failure.ts';
 import { lockDataDirectory } from '../lock.ts';
 import { restoreFolders } from './unfinished-restore.ts';
 

@@ -3,12 +3,12 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
+import { root } from '#ops/build/root.ts';
 import { runModule, scratchFolder } from '#prisma/testing/scratch.ts';
 import { releasedBackup } from '#prisma/testing/tables.ts';
 import { openDatabase } from '../database/database.ts';
 import { readSettings } from '../settings.ts';
 import { restoreBuiltIn } from './restore-built-in.ts';
-import { root } from '#ops/build/root.ts';
 
 const longWait = { timeout: 100_000, interval: 5 };
 

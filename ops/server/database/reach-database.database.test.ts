@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { scratchFolder } from '#prisma/testing/scratch.ts';
 import { query } from '#prisma/testing/tables.ts';
+import { readSettings } from '../settings.ts';
 import { openDatabase } from './database.ts';
 import { withUnchangedDatabase } from './reach-database.ts';
-import { readSettings } from '../settings.ts';
 
 async function start(dataDir: string) {
   const database = await openDatabase(readSettings({ DATA_DIR: dataDir }), () => {});

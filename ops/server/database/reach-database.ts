@@ -2,18 +2,18 @@
 import { lstatSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { commandLine } from '#contract/command/command-line.ts';
+import { OperatorError } from '#contract/command/failure.ts';
 import { withConnection } from '#prisma/connect.ts';
 import { role } from '#prisma/embedded/cluster.ts';
 import { findHolder } from '#prisma/embedded/orphan.ts';
 import { readPidFile } from '#prisma/embedded/pid-file.ts';
-import { applyMigrations } from '#prisma/upgrade/migrate.ts';
 import { readSchemaVersion, refuseNewerDatabase } from '#prisma/schema-version.ts';
+import { applyMigrations } from '#prisma/upgrade/migrate.ts';
 import { precautions } from '../backup/precautions.ts';
 import { readNote } from '../data-directory.ts';
-import { openDatabase } from './database.ts';
 import { holdsOwnLock } from '../lock.ts';
-import { OperatorError } from '#contract/command/failure.ts';
 import type { Settings } from '../settings.ts';
+import { openDatabase } from './database.ts';
 
 type Work<T> = (databaseUrl: string) => Promise<T>;
 

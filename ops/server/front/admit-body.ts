@@ -1,8 +1,8 @@
 /** Holds a request back until its body is known to be within its limit, whatever length it declares. */
 import type { IncomingMessage } from 'node:http';
-import { hasBody, readUpTo } from './read-up-to.ts';
 import { type BodyLimit, bodyLimits, usualLimit } from '#contract/access/body-limits.ts';
 import { routeOf } from '../route-of.ts';
+import { hasBody, readUpTo } from './read-up-to.ts';
 
 /** A file stays `unread` in the request, until its route has checked who sent it. */
 export type Body = { kind: 'none' } | { kind: 'read'; bytes: Buffer } | { kind: 'unread' };

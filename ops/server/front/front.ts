@@ -9,23 +9,23 @@ import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { resolve } from 'node:path';
 import { collectDefaultMetrics, Registry } from 'prom-client';
-import { findRoute } from '#server/hot/find-route.ts';
 import { OperatorError } from '#contract/command/failure.ts';
 import { fromThisMachineHeader, type Front } from '#contract/site/site-process.ts';
-import { normaliseForwarding, pathOf, prepareForPage } from './request-headers.ts';
+import { root } from '#ops/build/root.ts';
+import { findRoute } from '#server/hot/find-route.ts';
+import type { PageProcesses } from '../pages/page-processes.ts';
+import { checkEveryMs, watchPages } from '../pages/watch-pages.ts';
 import { readSettings, type Settings } from '../settings.ts';
+import { isDevelopment, openSiteLog, stopWhenTold } from '../site-process.ts';
+import { watchRequests } from '../watch-requests.ts';
 import { answerFailure, answerHot } from './answer-hot.ts';
 import { isFromThisMachine } from './from-this-machine.ts';
-import type { PageProcesses } from '../pages/page-processes.ts';
 import { passOn, passOnUpgrade } from './pass-on.ts';
+import { normaliseForwarding, pathOf, prepareForPage } from './request-headers.ts';
 import { contentSecurityPolicy, runnerPolicy, securityHeaders, webAssemblyPolicy } from './security-headers.ts';
 import { siteMetrics } from './site-metrics.ts';
-import { isDevelopment, openSiteLog, stopWhenTold } from '../site-process.ts';
 import { staticFiles } from './static-files.ts';
 import { turnAway } from './turn-away.ts';
-import { checkEveryMs, watchPages } from '../pages/watch-pages.ts';
-import { watchRequests } from '../watch-requests.ts';
-import { root } from '#ops/build/root.ts';
 
 /**
  * How long an idle connection stays open: longer than proxies keep theirs (nginx and AWS load balancers: 60 s). A form

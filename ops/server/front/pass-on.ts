@@ -3,12 +3,12 @@ import { type IncomingHttpHeaders, type IncomingMessage, request as send, type S
 import { connect } from 'node:net';
 import { type Duplex, pipeline } from 'node:stream';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Body } from './admit-body.ts';
-import { sendCompressed } from './compress-answer.ts';
 import { choose, end, type PageProcess, type PageProcesses } from '../pages/page-processes.ts';
 import { headerBytesMax } from '../pages/page-socket.ts';
-import { pagesAway } from './refusal.ts';
 import { routeOf } from '../route-of.ts';
+import type { Body } from './admit-body.ts';
+import { sendCompressed } from './compress-answer.ts';
+import { pagesAway } from './refusal.ts';
 import { type Exchange, refuse } from './turn-away.ts';
 
 type Pages = Pick<PageProcesses, 'running'>;

@@ -9,8 +9,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { addresses } from '#contract/access/addresses.ts';
 import { bodyLimits, bodyTooLarge, usualLimit, workLimit } from '#contract/access/body-limits.ts';
 import { draftLimitBytes } from '#contract/attempt/draft.ts';
-import { turnAway } from './turn-away.ts';
 import { root } from '#ops/build/root.ts';
+import { turnAway } from './turn-away.ts';
 
 let reached = 0;
 const server = createServer(async (arrived, response) => {

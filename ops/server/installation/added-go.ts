@@ -6,9 +6,9 @@ import { readAddedLanguages, type ChoicePlace } from '#contract/command/added-la
 import { commandLine } from '#contract/command/command-line.ts';
 import { OperatorError } from '#contract/command/failure.ts';
 import { isToolchainBuilt } from '#grader/sandbox/go/toolchain/index.ts';
-import { readNote, writeNote } from '../data-directory.ts';
 import { ensureGo } from '#ops/build/ensure-go.ts';
 import type { Search } from '#ops/build/find-go.ts';
+import { readNote, writeNote } from '../data-directory.ts';
 
 type Log = (line: string) => void;
 

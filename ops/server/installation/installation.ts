@@ -2,20 +2,20 @@
  * Starts and stops a database, the site and a worker in order, for `npm start`, `npm run dev` and the browser tests.
  */
 import { availableParallelism, totalmem } from 'node:os';
+import { OperatorError } from '#contract/command/failure.ts';
 import { createLog } from '#contract/log/log.ts';
 import { whyNoJudge } from '#grader/sandbox/why-no-judge.ts';
+import { requireDatabase } from '#prisma/connect.ts';
 import { tryPort } from '#prisma/free-port.ts';
 import { applyMigrations } from '#prisma/upgrade/migrate.ts';
-import { requireDatabase } from '#prisma/connect.ts';
 import { startDailyBackups } from '../backup/daily.ts';
 import { keepErased } from '../backup/keep-erased.ts';
 import { precautions } from '../backup/precautions.ts';
 import { writeNote } from '../data-directory.ts';
 import { openDatabase } from '../database/database.ts';
-import { OperatorError } from '#contract/command/failure.ts';
+import { pageProcessCount } from '../pages/page-process-count.ts';
 import { processEnvironment, type Settings } from '../settings.ts';
 import { supervise, type Supervised } from '../supervise.ts';
-import { pageProcessCount } from '../pages/page-process-count.ts';
 
 export interface Installation {
   databaseUrl: string;

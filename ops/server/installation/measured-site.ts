@@ -6,9 +6,9 @@ import { encode } from 'next-auth/jwt';
 import { withScratchPostgres } from '#prisma/embedded/server.ts';
 import { choosePort } from '#prisma/free-port.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import { type InstallationOptions, startInstallation } from './installation.ts';
 import { readSettings } from '../settings.ts';
 import { withPrisma } from '../with-prisma.ts';
+import { type InstallationOptions, startInstallation } from './installation.ts';
 
 const authSecret = 'of a benchmark on this machine alone';
 /**

@@ -6,10 +6,10 @@ import { createServer } from 'node:http';
 import next from 'next';
 import { collectDefaultMetrics, Registry } from 'prom-client';
 import { runCommand } from '#contract/command/failure.ts';
-import { headerBytesMax, listenForFront, metricsMethod } from './page-socket.ts';
+import { root } from '#ops/build/root.ts';
 import { isDevelopment, openSiteLog, stopWhenTold } from '../site-process.ts';
 import { duringRequest } from '../watch-requests.ts';
-import { root } from '#ops/build/root.ts';
+import { headerBytesMax, listenForFront, metricsMethod } from './page-socket.ts';
 
 async function main(): Promise<void> {
   openSiteLog();

@@ -4,12 +4,12 @@ import { existsSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { root } from '#ops/build/root.ts';
+import { passOn } from '../front/pass-on.ts';
+import { serve } from '../front/testing/serve.ts';
 import { pageProcessCount } from './page-process-count.ts';
 import { choose, startPageProcesses } from './page-processes.ts';
 import { type Listening, newSocketPath, removeSocket } from './page-socket.ts';
-import { passOn } from '../front/pass-on.ts';
-import { serve } from '../front/testing/serve.ts';
-import { root } from '#ops/build/root.ts';
 
 const toy = 'ops/server/pages/testing/toy-page.ts';
 

@@ -5,13 +5,13 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { OperatorError } from '#contract/command/failure.ts';
-import { builtInMajor } from './version.ts';
 import { condaForge } from './conda-forge.ts';
 import { failedLately, fetchBuild, type Fetcher } from './fetch-build.ts';
 import { npmCopy } from './npm-copy.ts';
 import { probe, type Probe, type User } from './probe.ts';
 import { foldersWith, type Source } from './source.ts';
 import { storesOf } from './store.ts';
+import { builtInMajor } from './version.ts';
 
 export interface Build {
   bin: string;

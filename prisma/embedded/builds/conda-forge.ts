@@ -1,7 +1,7 @@
 /** conda-forge's build, fetched with the machine's micromamba. We never install micromamba ourselves. */
 import { join } from 'node:path';
-import { builtInMajor } from './version.ts';
 import { foldersWith, runQuietly, type Environment, type Fetching, type Source } from './source.ts';
+import { builtInMajor } from './version.ts';
 
 /** These could choose other channels, packages or folders. A proxy's settings and certificates still apply. */
 const steersMicromamba = /^(?!\w+_SSL_VERIFY$)(CONDA|MAMBA|XDG_)/i;

@@ -2,10 +2,10 @@
 import { rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { reasonOf } from '#prisma/backup/reason.ts';
-import { builtInMajor } from './version.ts';
 import { probe, type Probe, type User } from './probe.ts';
 import type { Environment, Source } from './source.ts';
 import { keepBuild, openStore, type Stores } from './store.ts';
+import { builtInMajor } from './version.ts';
 
 export interface Fetcher {
   env: Environment;

@@ -1,11 +1,11 @@
 import type { Metadata } from 'next';
 import { visibleText } from '#content/words/visible-text.ts';
 import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
-import { mailsLinks, shutLinkWords } from '#server/account/password-links.ts';
 import { selectPasswordLink } from '#domain/account/password-link.ts';
-import { currentActor } from '#server/session/session.ts';
+import { mailsLinks, shutLinkWords } from '#server/account/password-links.ts';
 import { database } from '#server/database.ts';
 import { linkToken } from '#server/request/link-token.ts';
+import { currentActor } from '#server/session/session.ts';
 import { signOnSettings } from '#server/settings.ts';
 import { isLinked } from '#server/sign-on/identities.ts';
 import { Link } from '#ui/controls/link.tsx';

@@ -2,14 +2,14 @@
  * What a visitor sees at the site's root. Its links load whole pages, because the layout above it was rendered without
  * a session.
  */
+import { WayIn } from '#app/(account)/_enter/way-in.tsx';
 import { catalogue } from '#content/catalogue.ts';
 import { isVariant } from '#content/kata-definition/variants.ts';
-import { selectOptionalDemo, installationIsNew } from '#server/account/queries.ts';
 import { maySignUp } from '#server/account/policy.ts';
+import { selectOptionalDemo, installationIsNew } from '#server/account/queries.ts';
 import { signUpSetting } from '#server/settings.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Mark } from '#ui/shell/brand.tsx';
-import { WayIn } from '#app/(account)/_enter/way-in.tsx';
 import { LazyPlayer } from './lazy-player.tsx';
 import { fixedVersion, wrongVersion } from './versions.tsx';
 import '#ui/execution/diagram/svg/diagram.css';

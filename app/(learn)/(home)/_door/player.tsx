@@ -1,10 +1,10 @@
 /** Steps through the example, and switches between the wrong line and its fix. It never plays by itself. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { Button } from '#ui/controls/button.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
-import { useKeys } from '#ui/keyboard/use-keys.ts';
 import { useAwake } from '#ui/browser/use-awake.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { useKeys } from '#ui/keyboard/use-keys.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { Figure, Legend } from './figure.tsx';
 import type { Step } from './steps.ts';
 

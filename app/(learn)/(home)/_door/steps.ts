@@ -1,8 +1,8 @@
 /** Turns one of the example's traces into the steps that the front door draws and tells, in the kata's own words. */
 import type { EventWords } from '#content/words/telling.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import { tellingOf } from '#ui/execution/story/telling.ts';
 import { causeNumber, type Citing } from '#ui/execution/story/citations.ts';
+import { tellingOf } from '#ui/execution/story/telling.ts';
 
 export interface Step {
   /** Virtual milliseconds. */

@@ -1,10 +1,10 @@
 /** The example's two programs, each with its lines, its verdict and its steps. Server only. */
 import { example } from '#content/front-door/example.ts';
-import { DiamondX } from '#ui/signs/diamond-x.ts';
-import { colourLines } from '#ui/listing/colour-lines.ts';
-import { Held, Status } from '#ui/signs/status.tsx';
 import { CauseNumber } from '#ui/execution/story/cause-number.tsx';
 import { citedParts } from '#ui/execution/story/citations.ts';
+import { colourLines } from '#ui/listing/colour-lines.ts';
+import { DiamondX } from '#ui/signs/diamond-x.ts';
+import { Held, Status } from '#ui/signs/status.tsx';
 import type { Version } from './player.tsx';
 import { stepsOf } from './steps.ts';
 

@@ -1,8 +1,15 @@
 /** The home page: the next step, a row per kata, and the learner's standing. */
-import { requireActor } from '#server/session/session.ts';
+import { noticeOf } from '#server/announcement/heard-cohorts.ts';
 import { selectOptionalQuestion } from '#server/cohort/agreement.ts';
+import { listOwnCohorts } from '#server/cohort/own-memberships.ts';
+import { listUnread } from '#server/conversation/lists.ts';
+import { requireActor } from '#server/session/session.ts';
+import { NoticeLine } from '#ui/announcement/notice-line.tsx';
+import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { Checklist } from '#ui/controls/checklist.tsx';
+import { UnreadNote } from '#ui/conversation/unread-note.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
+import { fillingWords, type Disk } from '#ui/text/disk-words.ts';
 import { HideSteps } from './hide-steps.tsx';
 import { HomeFrame } from './home-frame.tsx';
 import { listInstallationSteps } from './installation-steps.ts';
@@ -14,13 +21,6 @@ import { RepetitionLine } from './repetition-line.tsx';
 import { selectChores } from './select-chores.ts';
 import { ShareQuestion } from './share-question.tsx';
 import { StandingPanel } from './standing-panel.tsx';
-import { noticeOf } from '#server/announcement/heard-cohorts.ts';
-import { listOwnCohorts } from '#server/cohort/own-memberships.ts';
-import { NoticeLine } from '#ui/announcement/notice-line.tsx';
-import { listUnread } from '#server/conversation/lists.ts';
-import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
-import { UnreadNote } from '#ui/conversation/unread-note.tsx';
-import { fillingWords, type Disk } from '#ui/text/disk-words.ts';
 
 export async function Home() {
   const actor = await requireActor();

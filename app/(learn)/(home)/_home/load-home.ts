@@ -1,16 +1,16 @@
 /** Computes everything on the home page from one read of the learner's work. */
+import { ofKata } from '#content/find-words.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { countsLess } from '#content/standing/cohort-count.ts';
 import { secondWayFor, type SecondWay } from '#content/standing/distinctions.ts';
 import { nextBestStep, stepForKata, type RequirementStep } from '#content/standing/next-best-step.ts';
-import type { WorkItem } from '#content/standing/work.ts';
 import type { Standing } from '#content/standing/standing.ts';
-import { ofKata } from '#content/find-words.ts';
+import type { WorkItem } from '#content/standing/work.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
-import type { Actor } from '#server/session/actor.ts';
-import type { CourseProgress } from '#server/assignment/course-progress.ts';
 import { now } from '#domain/clock.ts';
+import type { CourseProgress } from '#server/assignment/course-progress.ts';
 import { selectOwnRecord } from '#server/record/queries.ts';
+import type { Actor } from '#server/session/actor.ts';
 import { selectProgress, type CohortStanding } from '#server/standing/progress.ts';
 import { selectOptionalSubmission } from '#server/submission/queries.ts';
 import { type KataSummary, summariseKata } from './kata/kata-summary.ts';

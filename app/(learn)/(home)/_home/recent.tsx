@@ -5,11 +5,11 @@ import { findKata } from '#content/catalogue.ts';
 import type { WorkItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
-import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import { Link } from '#ui/controls/link.tsx';
-import { Moment } from '#ui/time/moment.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
+import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import { OutcomeStatus, outcomes, Status } from '#ui/signs/status.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { whyNotCounted, recentEntries, type RecentAttempt } from './recent-entries.ts';
 
 export function Recent({ work }: { work: readonly WorkItem[] }) {

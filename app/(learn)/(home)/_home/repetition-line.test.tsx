@@ -1,8 +1,8 @@
-import { dueWords, RepetitionLine } from './repetition-line.tsx';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { catalogue, findKata } from '#content/catalogue.ts';
 import { variantsOf } from '#content/kata-definition/variants.ts';
+import { dueWords, RepetitionLine } from './repetition-line.tsx';
 
 const kata = findKata('raft-election')!;
 const variants = variantsOf(kata, catalogue);

@@ -1,13 +1,13 @@
 /** The next repetition, for a learner who has met the standard. */
 import { Fragment } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
+import { onService } from '#content/kata-definition/variants.ts';
 import type { SecondWay } from '#content/standing/distinctions.ts';
 import { wayInto } from '#content/standing/next-best-step.ts';
-import { onService } from '#content/kata-definition/variants.ts';
-import { Link } from '#ui/controls/link.tsx';
-import type { Home } from './load-home.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
+import { Link } from '#ui/controls/link.tsx';
+import type { Home } from './load-home.ts';
 
 const dayMs = 86_400_000;
 

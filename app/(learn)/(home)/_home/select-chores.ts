@@ -1,9 +1,9 @@
 /** What the home page asks an operator to see to. Server only. */
 import { cookies } from 'next/headers';
 import { cache } from 'react';
-import type { Actor } from '#server/session/actor.ts';
 import { readDisk } from '#server/installation/disk.ts';
 import { type InstallationSteps, selectInstallationSteps } from '#server/installation/first-steps.ts';
+import type { Actor } from '#server/session/actor.ts';
 import type { Disk } from '#ui/text/disk-words.ts';
 import { stepsCookie } from './installation-steps.ts';
 

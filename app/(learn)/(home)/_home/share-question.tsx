@@ -10,9 +10,9 @@ import { idle, type FormState } from '#contract/site/form-state.ts';
 import { answerSharingByForm } from '#server/cohort/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
+import { Told } from '#ui/controls/told.tsx';
 import { SeenList } from '#ui/sharing/seen-list.tsx';
 import { neverSeen, reachOfSharing, seenOfSharedWork } from '#ui/sharing/what-instructors-see.ts';
-import { Told } from '#ui/controls/told.tsx';
 
 /** `cohort` is the one to ask about, or null if there is nothing left to ask. */
 export function ShareQuestion({ cohort }: { cohort: { id: string; name: string } | null }) {

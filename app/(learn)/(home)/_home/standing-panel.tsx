@@ -1,10 +1,10 @@
 /** A compact standing, beside the katas. */
 import { awaited, type Standing } from '#content/standing/standing.ts';
+import { counted } from '#contract/text/counted.ts';
 import type { CohortStanding } from '#server/standing/progress.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { RequirementGlyph, requirementWord } from '#ui/standing/requirement-state.tsx';
 import { StandingRing } from '#ui/standing/ring.tsx';
-import { counted } from '#contract/text/counted.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
 
 interface StandingPanelProps {

@@ -1,22 +1,22 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
-import { requireActor } from '#server/session/session.ts';
-import { sightOfAttempt } from '#server/visibility/sight.ts';
-import { selectOptionalTimeline } from '#server/history/timeline.ts';
 import { now } from '#domain/clock.ts';
 import { selectWorkOwner } from '#server/cohort/sharing.ts';
+import { selectOptionalTimeline } from '#server/history/timeline.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
+import { requireActor } from '#server/session/session.ts';
 import { isWithheld } from '#server/visibility/own-incident.ts';
+import { sightOfAttempt } from '#server/visibility/sight.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
-import { compareLines } from '#ui/text/line-difference.ts';
-import { Timeline } from '#ui/history/timeline.tsx';
 import { Link } from '#ui/controls/link.tsx';
+import { Timeline } from '#ui/history/timeline.tsx';
 import { Withheld, withheldTitle } from '#ui/prose/withheld.tsx';
+import { compareLines } from '#ui/text/line-difference.ts';
 import { AttemptHead } from '../_history/attempt-head.tsx';
 import { attemptTitle } from '../_history/attempt-title.ts';
-import { HistoryPageFrame } from '../_history/page-frame.tsx';
 import { HiddenPage } from '../_history/hidden-page.tsx';
+import { HistoryPageFrame } from '../_history/page-frame.tsx';
 import { describeEvent } from './describe-event.ts';
 
 interface AttemptPageProps {

@@ -2,13 +2,13 @@
  * Loads the version that a comparison's URL names: `d12` is this attempt's draft 12, `ID.d12` is a draft of another
  * attempt at the same kata, and anything else is a submission's id. Server only.
  */
-import type { Language } from '#contract/language/languages.ts';
-import type { Actor } from '#server/session/session.ts';
-import { selectOptionalDraft } from '#server/draft/queries.ts';
-import { sightOfAttempt } from '#server/visibility/sight.ts';
-import { selectOptionalSubmission } from '#server/submission/queries.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
+import type { Language } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import { selectOptionalDraft } from '#server/draft/queries.ts';
+import type { Actor } from '#server/session/session.ts';
+import { selectOptionalSubmission } from '#server/submission/queries.ts';
+import { sightOfAttempt } from '#server/visibility/sight.ts';
 
 export interface Side {
   id: string;

@@ -4,12 +4,12 @@ import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incide
 import type { Timeline } from '#server/history/timeline.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { AttemptOutcomeStatus, outcomeOf } from '#ui/history/attempt-outcome.tsx';
 import { Fact } from '#ui/history/fact.tsx';
 import { spanText } from '#ui/history/time-words.ts';
-import { Link } from '#ui/controls/link.tsx';
-import { Moment } from '#ui/time/moment.tsx';
 import { incidentTitle } from '#ui/prose/incident-name.ts';
+import { Moment } from '#ui/time/moment.tsx';
 
 interface AttemptHeadProps {
   timeline: Timeline;

@@ -5,8 +5,8 @@ import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { ComparedSide } from '#ui/history/compare-view.tsx';
 import { shownSource } from '#ui/history/shown-source.ts';
-import { Moment } from '#ui/time/moment.tsx';
 import { outcomes } from '#ui/signs/status.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 
 export interface SideFacts {
   name: string;

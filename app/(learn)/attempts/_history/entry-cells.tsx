@@ -8,9 +8,9 @@ import { counted } from '#contract/text/counted.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';
 import type { HistoryEntry } from '#server/history/history-page.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
+import { Link } from '#ui/controls/link.tsx';
 import { AttemptOutcomeStatus, outcomeOf } from '#ui/history/attempt-outcome.tsx';
 import { spanText } from '#ui/history/time-words.ts';
-import { Link } from '#ui/controls/link.tsx';
 import { incidentTitle } from '#ui/prose/incident-name.ts';
 import { Status, type StatusProps } from '#ui/signs/status.tsx';
 

@@ -4,9 +4,9 @@ import { countWon, type LevelScore } from '#content/standing/level-scores.ts';
 import { whyClosed } from '#server/level/policy.ts';
 import type { KataLevels } from '#server/level/queries.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { Link } from '#ui/controls/link.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { BestMoves } from '#ui/standing/best-moves.tsx';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
 

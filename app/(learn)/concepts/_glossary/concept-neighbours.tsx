@@ -2,8 +2,8 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { ConceptId } from '#content/concepts/concept.ts';
 import { concepts } from '#content/concepts/concepts.ts';
-import { smallIcon } from '#ui/signs/icon.ts';
 import { Link } from '#ui/controls/link.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 
 export function ConceptNeighbours({ id }: { id: ConceptId }) {
   const at = concepts.findIndex((concept) => concept.id === id);

@@ -1,8 +1,8 @@
 /** A concept's katas, incidents and original source, and the learner's accuracy at spotting it. */
-import type { Concept } from '#content/concepts/concept.ts';
 import { katasDrilling } from '#content/catalogue.ts';
-import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
+import type { Concept } from '#content/concepts/concept.ts';
 import type { ConceptAccuracy } from '#content/concepts/spotting-results.ts';
+import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { incidentName } from '#ui/prose/incident-name.ts';
 import { SpottingLink } from '../../spotting/_drill/spotting-link.tsx';

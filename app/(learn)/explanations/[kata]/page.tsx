@@ -2,13 +2,13 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata, findExplanationTask } from '#content/catalogue.ts';
+import { standaloneName } from '#contract/attempt/draft.ts';
 import { requireActor } from '#server/session/session.ts';
 import { selectExplanationPage } from '#server/writing/explanation-page.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Earlier } from './_explain/earlier.tsx';
 import { SentenceForm } from './_explain/sentence-form.tsx';
-import { standaloneName } from '#contract/attempt/draft.ts';
 
 interface ExplanationPageProps {
   params: Promise<{ kata: string }>;

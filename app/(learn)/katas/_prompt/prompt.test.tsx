@@ -4,9 +4,9 @@ import { catalogue, findKata } from '#content/catalogue.ts';
 import { guidedRules } from '#content/kata-files/markers.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { ProseText } from '#ui/prose/prose-text.tsx';
+import { renderTexts } from '../[slug]/_workbench/props/render-texts.tsx';
 import { Markdown } from './markdown.tsx';
 import { Prompt } from './prompt.tsx';
-import { renderTexts } from '../[slug]/_workbench/props/render-texts.tsx';
 
 const prompt = `# Title
 

@@ -2,13 +2,13 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
-import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import { requireActor } from '#server/session/session.ts';
+import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { selectOpenAttempt } from '#server/attempt/queries.ts';
 import { listOffers } from '#server/incident/for-learner.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { selectReportLengths } from '#server/publication/queries.ts';
+import { requireActor } from '#server/session/session.ts';
 import { listWritings } from '#server/writing/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { dayOf, incidentName } from '#ui/prose/incident-name.ts';

@@ -1,13 +1,13 @@
 /** Shows learners the page that their instructors see about them. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { requireActor } from '#server/session/session.ts';
+import { readQuery } from '#app/(teach)/cohorts/[id]/learners/[account]/_learner/attempts/sheet-address.ts';
+import { LearnerView } from '#app/(teach)/cohorts/[id]/learners/[account]/_learner/learner-view.tsx';
 import { selectOptionalPlace } from '#server/cohort/learner-place.ts';
 import { selectLearnerSheet } from '#server/learner/sheet.ts';
+import { requireActor } from '#server/session/session.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
-import { LearnerView } from '#app/(teach)/cohorts/[id]/learners/[account]/_learner/learner-view.tsx';
-import { readQuery } from '#app/(teach)/cohorts/[id]/learners/[account]/_learner/attempts/sheet-address.ts';
 
 interface SharedPageProps {
   params: Promise<{ cohort: string }>;

@@ -6,8 +6,8 @@ import { useEffect, useLayoutEffect, useRef, useState, useTransition } from 'rea
 import type { ConceptId } from '#content/concepts/concept.ts';
 import { submitSpotting } from '#server/spotting/actions.ts';
 import type { SpottingNow } from '#server/spotting/queries.ts';
-import { RefusalText } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/controls/button.tsx';
+import { RefusalText } from '#ui/controls/refusal-text.tsx';
 import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import { Choices } from './choices.tsx';
 import { conceptAt } from './concept-keys.ts';

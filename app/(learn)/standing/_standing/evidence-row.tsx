@@ -17,11 +17,11 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { Moment } from '#ui/time/moment.tsx';
 import { incidentName } from '#ui/prose/incident-name.ts';
-import { WithCode } from '#ui/text/with-code.tsx';
-import { reasonWords, reviewWords } from '#ui/standing/counting-words.ts';
 import { OutcomeStatus, Status } from '#ui/signs/status.tsx';
+import { reasonWords, reviewWords } from '#ui/standing/counting-words.ts';
+import { WithCode } from '#ui/text/with-code.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 
 export function EvidenceRow({ evidence, titles }: { evidence: Evidence; titles: IncidentTitles }) {
   switch (evidence.kind) {

@@ -3,8 +3,8 @@
 import { useRouter } from 'next/navigation';
 import { useState, useTransition } from 'react';
 import { makeOwnRecord } from '#server/record/actions.ts';
-import { RefusalText } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/controls/button.tsx';
+import { RefusalText } from '#ui/controls/refusal-text.tsx';
 
 export function MakeRecord() {
   const router = useRouter();

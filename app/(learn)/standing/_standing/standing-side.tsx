@@ -3,10 +3,10 @@ import { Circle, CircleCheck } from 'lucide-react';
 import { distinctionForWins, type KataScores } from '#content/standing/level-scores.ts';
 import type { Distinction, Standing } from '#content/standing/standing.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { Moment } from '#ui/time/moment.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { StandingRing } from '#ui/standing/ring.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { RecordActions } from './record-actions.tsx';
 
 export function StandingSide({ standing, scores }: { standing: Standing; scores: readonly KataScores[] }) {

@@ -3,9 +3,9 @@
 import { useRouter } from 'next/navigation';
 import { useId, useState, useTransition } from 'react';
 import { withdrawOwnRecord } from '#server/record/actions.ts';
-import { RefusalText } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
+import { RefusalText } from '#ui/controls/refusal-text.tsx';
 
 export function WithdrawRecord({ token, onClose }: { token: string; onClose: () => void }) {
   const heading = useId();

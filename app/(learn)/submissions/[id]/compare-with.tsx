@@ -4,10 +4,10 @@ import { ChevronDown } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
 import type { SubmissionRow } from '#server/submission/queries.ts';
-import { momentLabel } from '#ui/time/moment-label.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { outcomes } from '#ui/signs/status.tsx';
+import { momentLabel } from '#ui/time/moment-label.ts';
 import '#ui/history/compare.css';
 
 type Other = Pick<SubmissionRow, 'id' | 'createdAt' | 'shown' | 'summary'>;

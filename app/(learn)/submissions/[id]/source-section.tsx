@@ -1,8 +1,8 @@
 'use client';
 /** The source with its conversations, after those on steps. */
 import { Fragment } from 'react';
-import { hiddenWords } from '#contract/teaching/conversation.ts';
 import type { Language } from '#contract/language/languages.ts';
+import { hiddenWords } from '#contract/teaching/conversation.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { CommentedSource, type Picked } from '../_conversation/commented-source.tsx';
 import { StepThreads } from '../_conversation/step-threads.tsx';

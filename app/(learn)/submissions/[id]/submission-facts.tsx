@@ -1,15 +1,15 @@
 /** When, in which language and how the code was submitted, and with what help. None of this affects the result. */
 import { visibleText } from '#content/words/visible-text.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import type { Surroundings } from '#server/history/surroundings.ts';
 import type { SubmissionDetail } from '#server/submission/queries.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
+import { Link } from '#ui/controls/link.tsx';
 import { Arrival } from '#ui/history/arrival.tsx';
 import { Fact } from '#ui/history/fact.tsx';
 import { spanText } from '#ui/history/time-words.ts';
-import { Link } from '#ui/controls/link.tsx';
-import { Moment } from '#ui/time/moment.tsx';
 import { outcomes } from '#ui/signs/status.tsx';
-import { languageTraits } from '#contract/language/languages.ts';
+import { Moment } from '#ui/time/moment.tsx';
 
 interface SubmissionFactsProps {
   submission: SubmissionDetail;

@@ -2,14 +2,14 @@
 /** A submission's source beside its verdict, or beside the judge's progress until the verdict arrives. */
 import { useSearchParams } from 'next/navigation';
 import { useMemo, useState } from 'react';
-import type { Discussion } from '#contract/teaching/conversation.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
+import type { Discussion } from '#contract/teaching/conversation.ts';
 import { InstructorNotes } from '#ui/announcement/notes-on.tsx';
 import type { Subject } from '#ui/job/job.ts';
-import { JobProgress } from '#ui/verdict/job-progress.tsx';
 import { useSubmission } from '#ui/job/use-job.ts';
-import { VerdictView } from '#ui/verdict/verdict-view.tsx';
+import { JobProgress } from '#ui/verdict/job-progress.tsx';
 import { useStepThroughKey } from '#ui/verdict/step-through.tsx';
+import { VerdictView } from '#ui/verdict/verdict-view.tsx';
 import { AskButton } from '../_conversation/ask-button.tsx';
 import type { Picked } from '../_conversation/commented-source.tsx';
 import { askedLine, blamedLine, sourceLines } from '../_conversation/source-lines.ts';

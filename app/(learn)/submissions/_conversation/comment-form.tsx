@@ -4,10 +4,10 @@ import { useId, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { commentLengthMax } from '#contract/teaching/conversation.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { plainText } from '#contract/text/plain-text.ts';
-import { RefusalText } from '#ui/controls/refusal-text.tsx';
-import { Button } from '#ui/controls/button.tsx';
-import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import { useWarningOnUnload } from '#ui/browser/use-unsaved.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { RefusalText } from '#ui/controls/refusal-text.tsx';
+import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import { setUnsent, useUnsent } from './unsent.ts';
 
 interface CommentFormProps {

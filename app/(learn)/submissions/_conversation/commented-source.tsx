@@ -2,11 +2,11 @@
 /** A submission's source, with each conversation under its line. A line's number opens a field there. */
 import { Plus } from 'lucide-react';
 import { type KeyboardEvent, memo, useEffect, useRef, useState } from 'react';
-import type { Side } from '#contract/teaching/conversation.ts';
 import type { Language } from '#contract/language/languages.ts';
-import { smallIcon } from '#ui/signs/icon.ts';
+import type { Side } from '#contract/teaching/conversation.ts';
 import type { Token } from '#ui/listing/colour-lines.ts';
 import { Coloured, hangingIndent, useColours } from '#ui/listing/coloured.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { AtPlace, focusPlace, invitation } from './at-place.tsx';
 import { isWorthColouring } from './source-lines.ts';
 import type { Talk } from './use-discussion.ts';

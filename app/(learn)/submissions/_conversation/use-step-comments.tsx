@@ -2,8 +2,8 @@
 /** Gives the viewer the conversations on the steps of one execution. */
 import { MessageSquareText } from 'lucide-react';
 import { useEffect, useMemo, useRef } from 'react';
-import { smallIcon } from '#ui/signs/icon.ts';
 import type { CommentsProps, StepComments } from '#ui/execution/viewer/panes/comments.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { AtPlace, focusPlace, invitation } from './at-place.tsx';
 import type { Talk } from './use-discussion.ts';
 

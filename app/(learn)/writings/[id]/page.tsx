@@ -1,14 +1,14 @@
 /** The learner's own submitted prose: the text, its review state, and the key once they may see it. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
-import { requireActor } from '#server/session/session.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
-import { isWithheld } from '#server/visibility/own-incident.ts';
 import { quotedIn } from '#server/publication/queries.ts';
 import { submitSelfAssessment } from '#server/review/actions.ts';
-import { selectOptionalStandaloneDraft } from '#server/writing/standalone-drafts.ts';
-import { selectOptionalWriting, type WritingDetail } from '#server/writing/queries.ts';
+import { requireActor } from '#server/session/session.ts';
 import { selectNextStep } from '#server/standing/progress.ts';
+import { isWithheld } from '#server/visibility/own-incident.ts';
+import { selectOptionalWriting, type WritingDetail } from '#server/writing/queries.ts';
+import { selectOptionalStandaloneDraft } from '#server/writing/standalone-drafts.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
 import { Withheld, withheldTitle } from '#ui/prose/withheld.tsx';
 import { writingName } from '#ui/prose/writing-names.ts';

@@ -2,15 +2,15 @@
 import type { Metadata } from 'next';
 import { headers } from 'next/headers';
 import { cache } from 'react';
-import { currentActor } from '#server/session/session.ts';
 import { addressOf } from '#server/limit/address.ts';
 import { lookUpInvitation } from '#server/roster/look-up.ts';
+import { currentActor } from '#server/session/session.ts';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { Brand } from '#ui/shell/brand.tsx';
 import { titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Invited } from './_invited/invited.tsx';
-import { buttonClass } from '#ui/controls/button.tsx';
-import { Link } from '#ui/controls/link.tsx';
 
 interface InvitedPageProps {
   params: Promise<{ code: string }>;

@@ -5,22 +5,22 @@ import { now } from '#domain/clock.ts';
 import { selectOptionalNotice } from '#server/announcement/queries.ts';
 import { selectFirstSteps } from '#server/board/first-steps.ts';
 import { selectOptionalPulse } from '#server/board/pulse.ts';
-import { selectOptionalCohort } from '#server/cohort/queries.ts';
 import { selectOptionalBoard } from '#server/board/select-board.ts';
+import { selectOptionalCohort } from '#server/cohort/queries.ts';
 import { countWaitingIn, requireTeacher } from '#server/review/teaching.ts';
 import { NoticeLine } from '#ui/announcement/notice-line.tsx';
 import { Checklist } from '#ui/controls/checklist.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
+import { EmptyRing } from '#ui/signs/empty-ring.tsx';
+import { CohortWork } from '../_activity/cohort-work.tsx';
+import { selectSide } from '../_activity/select-side.ts';
 import { Board } from '../_board/board.tsx';
+import { packRows } from '../_board/packed-rows.ts';
 import { CohortDetails } from '../_cohort/cohort-details.tsx';
 import { CohortHead } from '../_cohort/cohort-head.tsx';
 import { cohortTitle } from '../_cohort/cohort-title.ts';
-import { CohortWork } from '../_activity/cohort-work.tsx';
 import { listFirstSteps } from '../_cohort/first-steps.ts';
 import { LiveCohort } from '../_cohort/live-cohort.tsx';
-import { packRows } from '../_board/packed-rows.ts';
-import { selectSide } from '../_activity/select-side.ts';
-import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import './cohort.css';
 
 interface CohortPageProps {

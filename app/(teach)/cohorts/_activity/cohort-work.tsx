@@ -9,8 +9,8 @@ import type { CohortDetail } from '#server/cohort/queries.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
 import { AtWork } from './at-work.tsx';
 import { BrokenRules } from './broken-rules.tsx';
-import { needsOf } from './needs.ts';
 import { NeedsYou } from './needs-you.tsx';
+import { needsOf } from './needs.ts';
 import type { Side } from './select-side.ts';
 import { TimesStrip } from './times-strip.tsx';
 

@@ -1,11 +1,11 @@
 /** Reads what the panels beside the board need, apart from the board itself. Server only. */
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
-import type { Actor } from '#server/session/actor.ts';
-import { listHidings } from '#server/visibility/hiding.ts';
 import { listAtWork, type AtWork } from '#server/board/at-work.ts';
-import { countUnjoined } from '#server/roster/queries.ts';
 import { listOpenRequests, type OpenRequest } from '#server/conversation/open-requests.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
+import { countUnjoined } from '#server/roster/queries.ts';
+import type { Actor } from '#server/session/actor.ts';
+import { listHidings } from '#server/visibility/hiding.ts';
 
 export interface Side {
   atWork: readonly AtWork[];

@@ -3,8 +3,8 @@
 import { useId, type FormEvent, type KeyboardEvent, type ReactNode } from 'react';
 import type { ZodType } from 'zod';
 import { grouped } from '#contract/text/counted.ts';
-import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/controls/button.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import type { Announcing } from './use-announcing.ts';
 

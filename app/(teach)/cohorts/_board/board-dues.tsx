@@ -1,7 +1,7 @@
 /** When a cohort's katas are due, in the few words that a board has room for. */
-import type { BoardColumn, BoardDue } from '#server/board/board.ts';
-import { shortDay, wallWords } from '#contract/text/wall-time.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
+import { shortDay, wallWords } from '#contract/text/wall-time.ts';
+import type { BoardColumn, BoardDue } from '#server/board/board.ts';
 
 interface DueWords {
   /** "12 Feb" */

@@ -3,8 +3,8 @@ import { CircleHelp } from 'lucide-react';
 import type { RefObject } from 'react';
 import { stuckRules } from '#content/trouble/stuck-words.ts';
 import type { BoardTable, ColumnSet } from '#server/board/board.ts';
-import { smallIcon } from '#ui/signs/icon.ts';
 import { Tip } from '#ui/controls/tip.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { columnSets, shows, type BoardView, type Show } from './board-view.ts';
 
 const showTitles: Record<Show, string> = {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { courseOf } from '#content/course/course.ts';
 import { syllabusOf } from '#content/course/syllabus.ts';
-import { columnsOf } from '#server/board/select-board.ts';
 import type { BoardCell, BoardRow } from '#server/board/board.ts';
+import { columnsOf } from '#server/board/select-board.ts';
 import { countShown, queryOf, rowsOf, viewOf } from './board-view.ts';
 import { packRows, unpackRows } from './packed-rows.ts';
 

@@ -13,8 +13,8 @@ import {
 } from 'react';
 import type { BoardColumn, ColumnSet } from '#server/board/board.ts';
 import { isWriting, isShortcut } from '#ui/keyboard/shortcut.ts';
-import { BoardFilters } from './board-filters.tsx';
 import { DuesLine } from './board-dues.tsx';
+import { BoardFilters } from './board-filters.tsx';
 import { BoardHead } from './board-head.tsx';
 import { BoardLegend } from './board-legend.tsx';
 import { BoardRow, type RowLayout } from './board-row.tsx';

@@ -1,7 +1,7 @@
 /** A cohort's rarely needed settings, each folded away: joining, members, instructors, its name and archiving. */
 import type { ReactNode } from 'react';
-import { archiveCohortByForm, replaceJoinCodeByForm, stepDownByForm } from '#server/cohort/actions.ts';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
+import { archiveCohortByForm, replaceJoinCodeByForm, stepDownByForm } from '#server/cohort/actions.ts';
 import type { CohortDetail } from '#server/cohort/queries.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Link } from '#ui/controls/link.tsx';

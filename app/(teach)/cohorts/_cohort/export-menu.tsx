@@ -5,8 +5,8 @@ import { useState } from 'react';
 import { checkGradebook, type Checked } from '#server/gradebook/actions.ts';
 import type { GradebookFile } from '#server/gradebook/select-gradebook.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
-import { icon, smallIcon } from '#ui/signs/icon.ts';
 import { Disclosure, panelItem } from '#ui/controls/disclosure.tsx';
+import { icon, smallIcon } from '#ui/signs/icon.ts';
 import { GradebookCaveats } from './gradebook-caveats.tsx';
 
 const otherLayouts: Record<Exclude<GradebookFile, 'gradebook.xlsx'>, string> = {

@@ -1,9 +1,9 @@
 'use client';
 /** Refreshes the figures every few seconds, unless the tab is hidden or the reader has paused them. */
 import { useEffect, useState } from 'react';
-import { Button } from '#ui/controls/button.tsx';
 import { useAwake } from '#ui/browser/use-awake.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
+import { Button } from '#ui/controls/button.tsx';
 
 const everyMs = 5000;
 

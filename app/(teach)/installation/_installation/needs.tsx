@@ -14,8 +14,8 @@ import {
 } from 'lucide-react';
 import type { Warning } from '#server/installation/warnings.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
-import { icon } from '#ui/signs/icon.ts';
 import { Link } from '#ui/controls/link.tsx';
+import { icon } from '#ui/signs/icon.ts';
 import { Held } from '#ui/signs/status.tsx';
 import { Section } from './section.tsx';
 import { warningWords } from './warning-words.ts';

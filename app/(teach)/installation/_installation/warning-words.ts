@@ -1,7 +1,7 @@
 /** Each warning in words: what is wrong, what follows from it, and one thing to do. */
 import { commandLine } from '#contract/command/command-line.ts';
-import { languageTraits } from '#contract/language/languages.ts';
 import { mailIsOn } from '#contract/installation/mail-settings.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Warning } from '#server/installation/warnings.ts';
 import { freeWords } from '#ui/text/disk-words.ts';

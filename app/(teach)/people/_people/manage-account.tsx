@@ -14,8 +14,8 @@ import {
   restoreAccountByForm,
 } from '#server/account/people-actions.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Moment } from '#ui/time/moment.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import type { ListedAccount } from './listed-account.ts';
 
 const deeds = {

@@ -2,9 +2,9 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import { requireOperator } from '#server/session/session.ts';
-import { selectOptionalPublication } from '#server/publication/queries.ts';
 import { summaryOf } from '#contract/text/saved-report.ts';
+import { selectOptionalPublication } from '#server/publication/queries.ts';
+import { requireOperator } from '#server/session/session.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { incidentName } from '#ui/prose/incident-name.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';

@@ -1,8 +1,8 @@
 /** The queue's filter: folds of links, so that it needs no script. */
 import { ChevronDown } from 'lucide-react';
 import { grouped } from '#contract/text/counted.ts';
-import { smallIcon } from '#ui/signs/icon.ts';
 import { Link } from '#ui/controls/link.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 import type { FilterChoice, FilterMenu } from './filter-menus.ts';
 
 export function Filter({ menus }: { menus: readonly FilterMenu[] }) {

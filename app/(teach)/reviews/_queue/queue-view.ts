@@ -1,8 +1,6 @@
 /** The queue as a review's desk shows it. Every address in it keeps the filter. */
 import { z } from 'zod';
 import { now } from '#domain/clock.ts';
-import type { Actor } from '#server/session/actor.ts';
-import type { WritingRow } from '#server/writing/queries.ts';
 import {
   explanationsAddress,
   queueAddress,
@@ -11,6 +9,8 @@ import {
   type QueueFilter,
 } from '#server/review/queue-filter.ts';
 import { selectQueueAround } from '#server/review/queue-page.ts';
+import type { Actor } from '#server/session/actor.ts';
+import type { WritingRow } from '#server/writing/queries.ts';
 import { writingName } from '#ui/prose/writing-names.ts';
 import { countOf, filterMenus } from './filter-menus.ts';
 import { selectQueueFacts } from './select-queue-facts.ts';

@@ -4,9 +4,9 @@ import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { grouped } from '#contract/text/counted.ts';
+import { Link } from '#ui/controls/link.tsx';
 import { Pane } from '#ui/desk/desk.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
-import { Link } from '#ui/controls/link.tsx';
 import { Filter } from './filter.tsx';
 import type { QueueEntry, QueueView } from './queue-view.ts';
 

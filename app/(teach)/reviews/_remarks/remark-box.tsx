@@ -4,8 +4,8 @@ import { X } from 'lucide-react';
 import { useId, useLayoutEffect, useRef, type ComponentProps, type MouseEvent } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { savedRemarksMax } from '#contract/teaching/review-limits.ts';
-import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/controls/button.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { useRemarkBox, type BoxedText, type RemarkBoxState } from './use-remark-box.ts';
 

@@ -1,8 +1,8 @@
 /** What the writer changed since the version that was returned, answer by answer. */
+import { diffWordsWithSpace } from 'diff';
 import { questions } from '#content/katas/outage-postmortem/questions.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { WrittenText } from '#ui/prose/writing-text.tsx';
-import { diffWordsWithSpace } from 'diff';
 
 export type Piece = { kind: 'kept' | 'added' | 'removed'; text: string };
 

@@ -1,7 +1,7 @@
 'use client';
 /** Accept or return: below the key in a wide window, and in the footer of a small one. */
-import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/controls/button.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { SavedState } from '#ui/draft/saved-state.tsx';
 import type { ReviewState } from './use-review.ts';
 

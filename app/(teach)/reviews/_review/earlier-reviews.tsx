@@ -4,8 +4,8 @@ import type { Marks, Rubric } from '#content/prose/rubric.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { ReviewDetail } from '#server/writing/state.ts';
-import { Moment } from '#ui/time/moment.tsx';
 import { Status } from '#ui/signs/status.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 
 export type EarlierReview = ReviewDetail & {
   /** The version that was reviewed. */

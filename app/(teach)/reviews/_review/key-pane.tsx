@@ -3,8 +3,8 @@
 import type { ReactNode } from 'react';
 import type { Mark, Marks, Rubric } from '#content/prose/rubric.ts';
 import type { WritingDetail } from '#server/writing/queries.ts';
-import { Pane } from '#ui/desk/desk.tsx';
 import { Link } from '#ui/controls/link.tsx';
+import { Pane } from '#ui/desk/desk.tsx';
 import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';
 import { EarlierReviews, type EarlierReview } from './earlier-reviews.tsx';
 

@@ -2,8 +2,8 @@
 import { ExternalLink, ListChecks } from 'lucide-react';
 import type { ArgumentCode } from '#server/review/argument-code.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
 import { Link } from '#ui/controls/link.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 
 const look = buttonClass({}, 'btn-slim');
 

@@ -2,9 +2,9 @@
 /** Asks for reasons before a writing is returned. They are part of the draft, so they survive closing the dialog. */
 import { useId, type KeyboardEvent } from 'react';
 import { counted } from '#contract/text/counted.ts';
-import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import { RemarkBox } from '../_remarks/remark-box.tsx';
 

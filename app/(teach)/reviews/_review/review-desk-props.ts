@@ -1,13 +1,13 @@
 /** What the review page gives its desk. */
 import type { ReactNode } from 'react';
 import type { Rubric } from '#content/prose/rubric.ts';
-import type { WritingDetail } from '#server/writing/queries.ts';
+import type { StandaloneText } from '#contract/attempt/draft.ts';
 import type { SavedRemark } from '#server/review/saved-remarks.ts';
+import type { WritingDetail } from '#server/writing/queries.ts';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 import type { Quoted } from '#ui/prose/quotation-state.tsx';
-import type { EarlierReview } from './earlier-reviews.tsx';
 import type { QueueView } from '../_queue/queue-view.ts';
-import type { StandaloneText } from '#contract/attempt/draft.ts';
+import type { EarlierReview } from './earlier-reviews.tsx';
 
 export interface ReviewDeskProps {
   /** The reviewer's id. */

@@ -1,23 +1,23 @@
 'use client';
 /** The reviewer's desk: the queue, the text with remarks in its margin, and the key with its marks. */
+import { useRouter } from 'next/navigation';
 import { visibleText } from '#content/words/visible-text.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { Desk, useFront } from '#ui/desk/desk.tsx';
 import { MarkingHead } from '#ui/desk/marking-head.tsx';
-import { markedCount } from '#ui/prose/review/marks.ts';
+import { useKeys } from '#ui/keyboard/use-keys.ts';
 import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
+import { markedCount } from '#ui/prose/review/marks.ts';
 import { remarksOf, reviewShape } from '#ui/prose/review/review-prose.ts';
+import type { QueueView } from '../_queue/queue-view.ts';
+import { QueuePane } from '../_queue/queue.tsx';
 import { SavedRemarksContext, useSavedRemarks } from '../_remarks/use-saved-remarks.ts';
 import { ActionBar, Decision } from './decision.tsx';
 import { KeyPane } from './key-pane.tsx';
-import { QueuePane } from '../_queue/queue.tsx';
 import { ReturnDialog } from './return-dialog.tsx';
 import type { ReviewDeskProps } from './review-desk-props.ts';
 import { TextPane } from './text-pane.tsx';
 import { useReview, type ReviewState } from './use-review.ts';
-import { useRouter } from 'next/navigation';
-import { useKeys } from '#ui/keyboard/use-keys.ts';
-import type { QueueView } from '../_queue/queue-view.ts';
 import '../reviews.css';
 
 const closed = 'This review is closed. It was completed elsewhere, or the author has submitted a newer version.';

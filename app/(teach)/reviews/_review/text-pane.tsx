@@ -5,11 +5,11 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { WritingDetail } from '#server/writing/queries.ts';
 import { Pane } from '#ui/desk/desk.tsx';
-import { Moment } from '#ui/time/moment.tsx';
+import { usedText } from '#ui/history/time-words.ts';
 import type { Quoted } from '#ui/prose/quotation-state.tsx';
 import { ShortcomingsNote } from '#ui/prose/shortcomings-note.tsx';
-import { usedText } from '#ui/history/time-words.ts';
 import { WritingText } from '#ui/prose/writing-text.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 
 interface TextPaneProps {
   writing: WritingDetail;

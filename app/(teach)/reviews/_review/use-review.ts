@@ -2,13 +2,13 @@
 /** The review in progress: its draft, the current line of the key, and the decision to accept or return. */
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
-import { proseOfReview, reviewOf, remarksOf, type ReviewDraft } from '#ui/prose/review/review-prose.ts';
-import { useStandaloneDraft } from '#ui/prose/drafting/use-standalone-draft.ts';
-import { useMarkKeys } from '#ui/prose/review/use-mark-keys.ts';
-import type { ReviewDeskProps } from './review-desk-props.ts';
-import { useRemarks } from '../_remarks/use-remarks.tsx';
 import { submitReview } from '#server/review/actions.ts';
 import type { ReviewGiven } from '#server/review/record-review.ts';
+import { useStandaloneDraft } from '#ui/prose/drafting/use-standalone-draft.ts';
+import { proseOfReview, reviewOf, remarksOf, type ReviewDraft } from '#ui/prose/review/review-prose.ts';
+import { useMarkKeys } from '#ui/prose/review/use-mark-keys.ts';
+import { useRemarks } from '../_remarks/use-remarks.tsx';
+import type { ReviewDeskProps } from './review-desk-props.ts';
 
 interface ReviewToSend {
   writing: string;

@@ -1,15 +1,14 @@
 /** How to call each server action in a scene. */
 import { randomUUID } from 'node:crypto';
+import { stories } from '#content/spotting/stories/stories.ts';
 import type { serverActions } from '#contract/access/server-actions.ts';
 import { idle, type FormState } from '#contract/site/form-state.ts';
-import { stories } from '#content/spotting/stories/stories.ts';
 import { makeConfirmationLink } from '#domain/mail/confirmation.ts';
 import * as account from '#server/account/actions.ts';
+import { endSessionByForm } from '#server/account/actions.ts';
 import * as details from '#server/account/details-actions.ts';
 import * as lostPassword from '#server/account/password-actions.ts';
 import * as people from '#server/account/people-actions.ts';
-import { endSessionByForm } from '#server/account/actions.ts';
-import { openToken } from '#server/session/session-token.ts';
 import * as announcement from '#server/announcement/actions.ts';
 import * as assignment from '#server/assignment/actions.ts';
 import * as attempt from '#server/attempt/actions.ts';
@@ -29,6 +28,7 @@ import * as record from '#server/record/actions.ts';
 import * as review from '#server/review/actions.ts';
 import * as roster from '#server/roster/actions.ts';
 import * as invited from '#server/roster/join-actions.ts';
+import { openToken } from '#server/session/session-token.ts';
 import * as signOn from '#server/sign-on/actions.ts';
 import * as spotting from '#server/spotting/actions.ts';
 import * as submission from '#server/submission/actions.ts';
@@ -36,8 +36,8 @@ import { someActor } from '#server/testing/database.ts';
 import * as tokens from '#server/token/actions.ts';
 import { someToken } from '#server/token/testing/some-token.ts';
 import { listOwnTokens } from '#server/token/tokens.ts';
-import { password, secret, sentence, type Scene } from './scene.ts';
 import * as writing from '#server/writing/actions.ts';
+import { password, secret, sentence, type Scene } from './scene.ts';
 
 function form(fields: Record<string, string | File>): FormData {
   const data = new FormData();

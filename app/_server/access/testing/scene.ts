@@ -3,9 +3,9 @@ import { randomUUID } from 'node:crypto';
 import { hash } from '@node-rs/argon2';
 import { encode } from 'next-auth/jwt';
 import type { Role } from '#contract/access/roles.ts';
-import { someAttempt } from '#prisma/testing/attempt.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
 import { personalLength } from '#domain/cohort/typed-code.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 
 export const secret = 'a secret of these tests';

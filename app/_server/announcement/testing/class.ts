@@ -1,8 +1,8 @@
 /** A cohort with an instructor, for tests of what they announce. */
 import { randomUUID } from 'node:crypto';
 import type { Prisma } from '#prisma/generated/client.ts';
-import type { Actor } from '#server/session/actor.ts';
 import { database } from '#server/database.ts';
+import type { Actor } from '#server/session/actor.ts';
 import { someActor } from '#server/testing/database.ts';
 import { writeNotice, writeRuleNote } from '../announce.ts';
 

@@ -1,8 +1,8 @@
 /** A learner's course for tests that need no database. */
 import { usualTerms } from '#content/course/course.ts';
+import type { KataTerms } from '#content/course/plan.ts';
 import type { OwnMembership } from '#server/cohort/own-memberships.ts';
 import { ownCoursesOf, type OwnCourse } from '../own-course.ts';
-import type { KataTerms } from '#content/course/plan.ts';
 
 /** `katas` holds the terms that an instructor has changed, by slug. Dates are in UTC. */
 export function someCourse(

@@ -1,7 +1,7 @@
 /** Prepares the access tests' calls of the actions on erasure. */
 import { onTestFinished, vi } from 'vitest';
-import { scratchFolder } from '#prisma/testing/scratch.ts';
 import { previewErasure } from '#domain/erasure/preview.ts';
+import { scratchFolder } from '#prisma/testing/scratch.ts';
 import { database } from '#server/database.ts';
 import { askForErasure } from '../requests.ts';
 

@@ -1,8 +1,8 @@
-import { writeBackup } from '#prisma/backup/write.ts';
-import { scratchFolder } from '#prisma/testing/scratch.ts';
 import { eraseAccount } from '#domain/erasure/erase.ts';
 import { ledgerIn } from '#domain/erasure/ledger.ts';
 import { previewErasure } from '#domain/erasure/preview.ts';
+import { writeBackup } from '#prisma/backup/write.ts';
+import { scratchFolder } from '#prisma/testing/scratch.ts';
 import { database } from '#server/database.ts';
 import { someActor } from '#server/testing/database.ts';
 import { askForErasure } from '../requests.ts';

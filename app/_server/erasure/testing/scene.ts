@@ -1,10 +1,10 @@
 /** A cohort in which a learner and an instructor have left a trace in every column that has a policy. */
 import { randomUUID } from 'node:crypto';
 import { keepChanges } from '#domain/change/keep-change.ts';
-import type { Actor } from '#server/session/actor.ts';
 import { database } from '#server/database.ts';
 import { explain, pass, raft, someTerm } from '#server/gradebook/testing/term.ts';
 import { emailKey, limits } from '#server/limit/limits.ts';
+import type { Actor } from '#server/session/actor.ts';
 import { after, kata, saved, started, startedAt as at, submitted } from '#server/testing/attempt.ts';
 import { someActor } from '#server/testing/database.ts';
 

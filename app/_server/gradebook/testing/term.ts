@@ -3,8 +3,8 @@ import { randomUUID } from 'node:crypto';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import type { Actor } from '#server/session/actor.ts';
 import { database } from '#server/database.ts';
+import type { Actor } from '#server/session/actor.ts';
 import { someActor } from '#server/testing/database.ts';
 
 export const [raft, etcd] = ['raft-election', 'election-on-etcd'];

@@ -2,12 +2,12 @@
 import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { now } from '#domain/clock.ts';
-import type { Actor } from '#server/session/actor.ts';
 import { end } from '#server/attempt/end.ts';
 import { makeCohort } from '#server/cohort/cohorts.ts';
 import { joinCohort } from '#server/cohort/members.ts';
 import { database } from '#server/database.ts';
 import { recordReview } from '#server/review/record-review.ts';
+import type { Actor } from '#server/session/actor.ts';
 import { saved, started } from '#server/testing/attempt.ts';
 import { someActor } from '#server/testing/database.ts';
 import { saveOwn } from '../save-own.ts';

@@ -1,8 +1,8 @@
 /** Someone who plays levels through their routes. */
 import type { Prisma } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import type { Actor } from '#server/session/actor.ts';
 import { database } from '#server/database.ts';
+import type { Actor } from '#server/session/actor.ts';
 import { answerWin } from '../requests.ts';
 
 /** Gives the actor a pass, in a practice attempt that has ended unless `over` says otherwise. */

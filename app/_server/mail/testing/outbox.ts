@@ -1,13 +1,13 @@
 /** Turns mail on, and runs the mail worker's steps without a server. worker/mail/smtp.test.ts has a real one. */
 import { afterEach, beforeEach, vi } from 'vitest';
-import { createLog } from '#contract/log/log.ts';
 import { mailEnvironment, readSmtpUrl } from '#contract/installation/mail-settings.ts';
+import { createLog } from '#contract/log/log.ts';
 import { now, withClock } from '#domain/clock.ts';
+import { database } from '#server/database.ts';
+import { withServerDatabase } from '#server/testing/database.ts';
 import { deliverNext, sweepMail } from '#worker/mail/deliver.ts';
 import { type Letter, lettersOf } from '#worker/mail/letters.ts';
 import type { Failure, Send } from '#worker/mail/smtp.ts';
-import { database } from '#server/database.ts';
-import { withServerDatabase } from '#server/testing/database.ts';
 
 export function setMail(on: boolean): void {
   const variables = mailEnvironment(on ? readSmtpUrl('smtp://127.0.0.1') : null);

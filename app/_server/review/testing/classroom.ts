@@ -1,8 +1,8 @@
 /** Cohorts, learners and waiting texts, written straight to the database. */
 import { randomUUID } from 'node:crypto';
 import type { Prisma } from '#prisma/generated/client.ts';
-import type { Actor } from '#server/session/actor.ts';
 import { database } from '#server/database.ts';
+import type { Actor } from '#server/session/actor.ts';
 import { someActor } from '#server/testing/database.ts';
 
 export const sentence = 'A leader needs a majority, majorities share a node, and no node votes twice in a term.';

@@ -1,8 +1,8 @@
 /** Reads a roster in a child process. An odd list of 1 MB can take minutes, and the site must keep answering. */
 import { join } from 'node:path';
+import type { Choice, GivenList } from '#contract/roster/row.ts';
 import { runReader } from '#domain/file/run-reader.ts';
 import { refused } from '#server/refusal.ts';
-import type { Choice, GivenList } from '#contract/roster/row.ts';
 import type { Read } from './read-roster.ts';
 
 const tooComplex = refused('This list is too complex to read. Keep only the names and emails, then try again.');

@@ -1,6 +1,4 @@
 /** Reads a roster from a file's bytes or from pasted text. Pure: the same bytes and choice give the same people. */
-import { counted } from '#contract/text/counted.ts';
-import { refused, type Refused } from '#server/refusal.ts';
 import {
   fileBytesMax,
   fileTooLarge,
@@ -9,13 +7,15 @@ import {
   type Choice,
   type Reading,
 } from '#contract/roster/row.ts';
-import { asideByLabel } from './table/aside.ts';
-import { holdsAddress, isBlank, isAddress } from './table/cells.ts';
+import { counted } from '#contract/text/counted.ts';
+import { refused, type Refused } from '#server/refusal.ts';
 import { decode } from './formats/decode.ts';
 import { foreignText, kindOfFile, pageWithoutTable } from './formats/foreign-file.ts';
+import { readMessage } from './formats/mail-header.ts';
+import { asideByLabel } from './table/aside.ts';
+import { holdsAddress, isBlank, isAddress } from './table/cells.ts';
 import type { Grid, NamedGrid } from './table/grid.ts';
 import { headingOf, isAllHeadings, isHeading } from './table/headings.ts';
-import { readMessage } from './formats/mail-header.ts';
 import { readTable, type TableRead } from './table/read-table.ts';
 import { separate } from './table/separate.ts';
 

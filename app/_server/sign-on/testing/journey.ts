@@ -1,14 +1,14 @@
 /** Takes the browser of browser.ts through the site's routes and forms, and through a real provider. */
 import { afterAll, afterEach, beforeEach, vi } from 'vitest';
+import { signOnPath } from '#contract/account/sign-on-path.ts';
 import { type FormState, idle } from '#contract/site/form-state.ts';
 import { hashPassword } from '#domain/account/password.ts';
+import { database } from '#server/database.ts';
 import type { Actor } from '#server/session/actor.ts';
 import { optionalActor } from '#server/session/session.ts';
-import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { signUpBySignOn } from '../actions.ts';
 import { thisArrival } from '../cookies.ts';
-import { signOnPath } from '#contract/account/sign-on-path.ts';
 import { answerReturn, answerStart } from '../requests.ts';
 import { jar } from './browser.ts';
 import { type Member, startProvider, type TestProvider } from './provider.ts';

@@ -2,10 +2,10 @@
 import { requiredKatas } from '#content/standing/required-katas.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
 import { encodeWriting } from '#domain/writing/texts.ts';
-import type { Actor } from '#server/session/actor.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import type { Actor } from '#server/session/actor.ts';
 
 const start = new Date('2025-11-23T09:00:00Z');
 const later = (minutes: number) => new Date(start.getTime() + minutes * 60_000);

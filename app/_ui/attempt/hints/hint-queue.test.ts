@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { FakeStorage } from '#ui/draft/testing/fake-storage.ts';
 import { attemptsWithHints, dropHint, queueHint, readHints } from './hint-queue.ts';
 import { sendHints } from './send-hints.ts';
-import { FakeStorage } from '#ui/draft/testing/fake-storage.ts';
 
 const owner = { account: 'ada', attempt: 'one' };
 

@@ -1,6 +1,6 @@
 /** Sends queued hints. The server records a hint once, even if it arrives twice. */
-import { attemptsWithHints, dropHint, readHints } from './hint-queue.ts';
 import type { Shelf } from '../start/left-behind.ts';
+import { attemptsWithHints, dropHint, readHints } from './hint-queue.ts';
 
 /**
  * Records a hint on the server. `kind` is `signed-out` if the session has ended. Rejects if the server is unreachable.

@@ -1,9 +1,9 @@
 'use client';
 /** Records opened hints on the server, at once or as soon as it is reachable. */
 import { useCallback, useEffect, useRef, useState } from 'react';
+import type { PageAttempt } from '../page-attempt.ts';
 import { queueHint, readHints } from './hint-queue.ts';
 import { sendHints, type NoteHint } from './send-hints.ts';
-import type { PageAttempt } from '../page-attempt.ts';
 
 export interface HintNotes {
   /** Hint numbers, from 1: those that the server has recorded and those queued in this browser. */

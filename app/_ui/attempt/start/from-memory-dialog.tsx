@@ -3,8 +3,8 @@
 import { useId } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 import { memoryTask } from '../mode-words.ts';
 
 interface FromMemoryDialogProps {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { dropLeft, handOver, listLeft } from './left-behind.ts';
 import { keepCopy, readCopies, type LocalCopy } from '#ui/draft/local-copy.ts';
 import { openDraft } from '#ui/draft/open-draft.ts';
 import { FakeStorage } from '#ui/draft/testing/fake-storage.ts';
+import { dropLeft, handOver, listLeft } from './left-behind.ts';
 
 const copy = (changes: Partial<LocalCopy> = {}): LocalCopy => ({
   tab: 'a',

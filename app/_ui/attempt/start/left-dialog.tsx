@@ -3,11 +3,11 @@
 import { Copy } from 'lucide-react';
 import { useId, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
+import { Modal } from '#ui/controls/modal.tsx';
 import { DiffEditor } from '#ui/editor/diff-editor.tsx';
 import { proseText } from '#ui/prose/flat-prose.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { Moment } from '#ui/time/moment.tsx';
-import { Modal } from '#ui/controls/modal.tsx';
 import type { Left } from './use-left-behind.ts';
 
 const partNames = { code: 'Code', prose: 'Prose' };

@@ -9,10 +9,10 @@ import type { Mode } from '#contract/attempt/attempt.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { Moment } from '#ui/time/moment.tsx';
+import { attemptName } from '../mode-words.ts';
 import { DiscardDialog } from './discard-dialog.tsx';
 import { LeftDialog } from './left-dialog.tsx';
 import { differenceOf, extentOf } from './left-words.ts';
-import { attemptName } from '../mode-words.ts';
 import { isSame, type Left, type LeftBehind } from './use-left-behind.ts';
 
 interface LeftListProps {

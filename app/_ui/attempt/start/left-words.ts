@@ -2,8 +2,8 @@
 import { countWords } from '#content/prose/prose.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 import { counted } from '#contract/text/counted.ts';
-import { compareLines } from '#ui/text/line-difference.ts';
 import type { DraftContent } from '#ui/draft/draft-sync.ts';
+import { compareLines } from '#ui/text/line-difference.ts';
 
 type Text = Omit<DraftContent, 'language'>;
 

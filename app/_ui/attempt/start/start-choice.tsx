@@ -9,8 +9,8 @@ import { modes, type Mode } from '#contract/attempt/attempt.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
-import { FromMemoryDialog } from './from-memory-dialog.tsx';
 import { modeNames, type Offer } from '../mode-words.ts';
+import { FromMemoryDialog } from './from-memory-dialog.tsx';
 import './start.css';
 
 /** How the form reaches the server without scripts. */

@@ -3,8 +3,8 @@
 import { useId } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
-import { codingOffers } from '../mode-words.ts';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
+import { codingOffers } from '../mode-words.ts';
 import type { Phase } from '../page-attempt.ts';
 import { StartChoice, type StartProps } from './start-choice.tsx';
 

@@ -5,11 +5,11 @@ import { Fragment, useRef, type ReactNode } from 'react';
 import { catalogue } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { isVariant, kataFamily, numberOf, onService } from '#content/kata-definition/variants.ts';
-import { useCaughtKeys } from '#ui/keyboard/use-shortcuts.ts';
-import { icon } from '#ui/signs/icon.ts';
 import { Link } from '#ui/controls/link.tsx';
+import { useCaughtKeys } from '#ui/keyboard/use-shortcuts.ts';
 import type { Person } from '#ui/shell/account-menu.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
+import { icon } from '#ui/signs/icon.ts';
 import './start.css';
 
 interface StartLayoutProps {

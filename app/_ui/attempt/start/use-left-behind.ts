@@ -3,10 +3,10 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Prose } from '#contract/attempt/draft.ts';
 import { copyStorage, restoreCopies } from '#ui/draft/copy-storage.ts';
-import { dropLeft, handOver, listLeft, type LeftCopy, type OverAttempt } from './left-behind.ts';
-import { newTabName } from '#ui/draft/living-tabs.ts';
 import type { DraftContent } from '#ui/draft/draft-sync.ts';
+import { newTabName } from '#ui/draft/living-tabs.ts';
 import { unsavedTexts } from '#ui/draft/local-copy.ts';
+import { dropLeft, handOver, listLeft, type LeftCopy, type OverAttempt } from './left-behind.ts';
 
 /** Mirrors the type in app/_server/attempt/unsaved-copy.ts. */
 type CopyKnown =

@@ -2,9 +2,9 @@
 import { useActionState } from 'react';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
+import type { AttemptControls } from '../use-attempt.ts';
 import type { LeftList } from './left-list.tsx';
 import { useLeftBehind, type CompareCopy } from './use-left-behind.ts';
-import type { AttemptControls } from '../use-attempt.ts';
 
 export interface StartActions {
   compareCopy: CompareCopy;

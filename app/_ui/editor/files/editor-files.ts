@@ -1,6 +1,6 @@
 /** The addresses of the files that ops/build/editor-bundle.ts builds, and which of them each language needs. */
-import type { Language } from '#contract/language/languages.ts';
 import type { WorldFile } from '#contract/judge/runner.ts';
+import type { Language } from '#contract/language/languages.ts';
 
 type WorkerFile = `${'editor' | 'typescript' | 'prettier' | 'ruff' | 'pyright'}.worker.js`;
 type Script = `${'bundle' | 'python' | 'go'}.js`;

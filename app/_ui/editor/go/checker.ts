@@ -1,10 +1,10 @@
 /** Marks the compiler's errors in a Go solution, and formats it. Both need the server. Client only. */
-import { formattingOf, markOf, stateOf } from './findings.ts';
-import { provideGoHelp } from './help.ts';
 import { openInspector, sendForInspection, type Finding } from '../checks/inspector.ts';
+import type { TypeState } from '../checks/type-state.ts';
 import type { Checker, CheckerTask } from '../monaco/language-support.ts';
 import type { monaco, Monaco } from '../monaco/monaco.ts';
-import type { TypeState } from '../checks/type-state.ts';
+import { formattingOf, markOf, stateOf } from './findings.ts';
+import { provideGoHelp } from './help.ts';
 
 export function serveGo(monaco: Monaco, { slug, language, contract, counted, onState }: CheckerTask): Checker {
   let model: monaco.editor.ITextModel | undefined;

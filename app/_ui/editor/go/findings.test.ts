@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { describeFormat } from '../checks/format-report.ts';
-import { formattingOf, markOf, stateOf } from './findings.ts';
 import type { Finding } from '../checks/inspector.ts';
 import { describeTypes } from '../checks/type-state.ts';
+import { formattingOf, markOf, stateOf } from './findings.ts';
 
 const formatted = 'package solution\n\nfunc Handle() {\n\t// why\n\treturn\n}\n';
 const clean = { kind: 'inspected', problems: [], formatted, hidden: false } satisfies Finding;

@@ -1,6 +1,6 @@
 /** Turns what the server found in a Go source into what the editor shows. Pure. */
-import type { Problem } from '#contract/language/inspection.ts';
 import { countGoLines } from '#content/source/go-line-count.ts';
+import type { Problem } from '#contract/language/inspection.ts';
 import type { FormatOutcome } from '../checks/format-report.ts';
 import type { Finding } from '../checks/inspector.ts';
 import type { TypeState } from '../checks/type-state.ts';

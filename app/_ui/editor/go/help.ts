@@ -1,6 +1,6 @@
 /** Offers Go's completions, hovers and signatures in Monaco. They need no server. Client only. */
-import { completionsAt, hoverAt, libraryWith, signatureAt, type Completion } from './names/help.ts';
 import type { monaco, Monaco } from '../monaco/monaco.ts';
+import { completionsAt, hoverAt, libraryWith, signatureAt, type Completion } from './names/help.ts';
 
 const kinds: Record<Completion['kind'], keyof typeof monaco.languages.CompletionItemKind> = {
   package: 'Module',

@@ -1,7 +1,7 @@
 /** Go's colours and indentation: Monaco's own, adjusted to match our TypeScript. Client only. */
 import { conf, language } from 'monaco-editor/languages/definitions/go/go.js';
-import { basicTypes, constants, keywords } from './names/predeclared.ts';
 import type { monaco } from '../monaco/monaco.ts';
+import { basicTypes, constants, keywords } from './names/predeclared.ts';
 
 /** As gofmt has it, a case lines up with its switch. */
 export const goConfiguration: monaco.languages.LanguageConfiguration = {

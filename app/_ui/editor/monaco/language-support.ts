@@ -2,12 +2,12 @@
  * What the editor needs to know of a language. TypeScript's support is in the bundle. Any other language brings its own
  * in a script, which only its learners download. Client only.
  */
-import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { Formatter } from '../checks/ask-formatter.ts';
 import type { FormatOutcome } from '../checks/format-report.ts';
-import { editedAs, monaco, readAs, type Monaco } from './monaco.ts';
 import type { TypeState } from '../checks/type-state.ts';
+import { editedAs, monaco, readAs, type Monaco } from './monaco.ts';
 
 export interface LanguageSupport {
   configuration: monaco.languages.LanguageConfiguration;

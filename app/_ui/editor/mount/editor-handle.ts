@@ -1,10 +1,10 @@
 /** All that a workbench knows of its editor: what it passes in, what it hears, and what it can ask for. */
-import type { Language } from '#contract/language/languages.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
+import type { Language } from '#contract/language/languages.ts';
 import type { FormatReport } from '../checks/format-report.ts';
+import type { TypeState } from '../checks/type-state.ts';
 import type { EditorSettings } from '../monaco/settings.ts';
 import type { TabState } from '../monaco/tab-key.ts';
-import type { TypeState } from '../checks/type-state.ts';
 import type { VimOptions } from '../vim/vim.ts';
 
 /** A verdict's remark on a source line, shown alongside the language service's markers. */

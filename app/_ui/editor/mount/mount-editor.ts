@@ -3,18 +3,18 @@
  * lazily by code-editor.tsx.
  */
 import type { Language } from '#contract/language/languages.ts';
-import { indentAs, supportOf } from '../monaco/language-support.ts';
 import { compareLines } from '#ui/text/line-difference.ts';
-import { monaco } from '../monaco/monaco.ts';
-import { appearance, chosenAppearance, followTheme } from '../monaco/appearance.ts';
-import { refusePaste } from '../monaco/no-paste.ts';
-import { openSolution, type OpenSolution } from './open-solution.ts';
-import { watchTab } from '../monaco/tab-key.ts';
-import { replaceText, takeText } from './take-text.ts';
 import type { TypeState } from '../checks/type-state.ts';
+import { appearance, chosenAppearance, followTheme } from '../monaco/appearance.ts';
+import { indentAs, supportOf } from '../monaco/language-support.ts';
+import { monaco } from '../monaco/monaco.ts';
+import { refusePaste } from '../monaco/no-paste.ts';
+import { watchTab } from '../monaco/tab-key.ts';
 import { keepTypedLines } from '../monaco/typed-lines.ts';
 import { startVim } from '../vim/vim.ts';
 import type { EditorHandle, EditorOptions, Materials } from './editor-handle.ts';
+import { openSolution, type OpenSolution } from './open-solution.ts';
+import { replaceText, takeText } from './take-text.ts';
 
 const remarksOwner = 'verdict';
 

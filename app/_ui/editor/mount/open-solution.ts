@@ -2,9 +2,9 @@
 import { openFormatter } from '../checks/ask-formatter.ts';
 import { solutionPath } from '../checks/contract.ts';
 import type { FormatOutcome, FormatReport } from '../checks/format-report.ts';
-import { provideFormatter } from './formatter.ts';
 import { indentAs, supportOf, type CheckerTask } from '../monaco/language-support.ts';
 import { editedAs, monaco } from '../monaco/monaco.ts';
+import { provideFormatter } from './formatter.ts';
 
 export interface OpenSolution {
   model: monaco.editor.ITextModel;

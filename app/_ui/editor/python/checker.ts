@@ -1,12 +1,12 @@
 /** Checks a Python solution against its contract. Without basedpyright, Ruff still finds syntax errors. Client only. */
 import { pythonModuleOf } from '#content/kata-definition/kata.ts';
 import type { SyntaxProblem } from '#content/source/format-python.ts';
+import type { TypeState } from '../checks/type-state.ts';
 import type { CheckerTask } from '../monaco/language-support.ts';
 import type { monaco, Monaco } from '../monaco/monaco.ts';
 import { openPython, type Diagnostic } from './document.ts';
 import { providePythonHelp, rangeOf } from './help.ts';
 import { importableModules, refusedImports, requiredNames, standInStub } from './text.ts';
-import type { TypeState } from '../checks/type-state.ts';
 
 export interface PythonService {
   /** Checks the model's current text. `onState` gets the result. */

@@ -11,9 +11,9 @@ import {
   standInContract,
   type Diagnostic,
 } from '../checks/contract.ts';
+import type { TypeState } from '../checks/type-state.ts';
 import type { Checker, CheckerTask } from '../monaco/language-support.ts';
 import { editedAs, typescript, type monaco, type ServedId } from '../monaco/monaco.ts';
-import type { TypeState } from '../checks/type-state.ts';
 
 interface KataContract {
   slug: string;

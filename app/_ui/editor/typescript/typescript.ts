@@ -1,8 +1,8 @@
 /** The editor's support for TypeScript and JavaScript. Client only. */
 import { conf, language } from 'monaco-editor/languages/definitions/typescript/typescript.js';
-import { checkTypeScript } from './checker.ts';
 import type { SupportFor } from '../monaco/language-support.ts';
 import type { monaco } from '../monaco/monaco.ts';
+import { checkTypeScript } from './checker.ts';
 
 /**
  * Monaco's tokenizer does not recognise calls, so this rule marks any name before a parenthesis, except keywords as in

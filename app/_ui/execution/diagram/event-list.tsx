@@ -1,9 +1,9 @@
 /** The diagram as a list, for screen readers and for copying. */
 import type { Trace } from '#contract/verdict/trace.ts';
-import { momentOf } from '../story/names.ts';
 import { CauseNumber } from '../story/cause-number.tsx';
 import { causeNumber } from '../story/citations.ts';
 import { describeEvent, outcomeOf } from '../story/describe.ts';
+import { momentOf } from '../story/names.ts';
 
 export function EventList({
   trace,

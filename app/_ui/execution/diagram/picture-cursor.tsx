@@ -7,8 +7,8 @@ import { useLayoutEffect, useRef } from 'react';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { flightsAt, type Stop } from './layout/cursor.ts';
 import type { SpaceTimeLayout } from './layout/layout.ts';
-import { penOf } from './svg/pen.ts';
 import { eventOnTheAxis } from './shapes/ticks.ts';
+import { penOf } from './svg/pen.ts';
 
 /** The duration of a step's easing: --step in tokens.css. */
 const easeMs = 160;

@@ -3,14 +3,14 @@
 import { type KeyboardEvent, memo, useMemo } from 'react';
 import type { Telling } from '#content/words/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { momentOf, namesOf } from '../story/names.ts';
-import { Drawing, Heads } from './svg/drawing.tsx';
 import type { Relation } from '../story/happened-before.ts';
+import { momentOf, namesOf } from '../story/names.ts';
 import type { SpaceTimeLayout } from './layout/layout.ts';
-import { LegendMarks } from './svg/legend-marks.tsx';
 import { legendOf } from './layout/legend.ts';
-import { penOf } from './svg/pen.ts';
 import type { Window } from './layout/window.ts';
+import { Drawing, Heads } from './svg/drawing.tsx';
+import { LegendMarks } from './svg/legend-marks.tsx';
+import { penOf } from './svg/pen.ts';
 import { Words } from './svg/words-mark.tsx';
 
 interface MarksProps {

@@ -2,11 +2,11 @@
 /** A tooltip for the event under the pointer. */
 import type { Telling } from '#content/words/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { momentOf } from '../story/names.ts';
 import type { Relation } from '../story/happened-before.ts';
+import { momentOf } from '../story/names.ts';
 import type { SpaceTimeLayout } from './layout/layout.ts';
-import { penOf } from './svg/pen.ts';
 import { RelationCounts } from './pointed-at.tsx';
+import { penOf } from './svg/pen.ts';
 
 interface TipProps {
   trace: Trace;

@@ -6,19 +6,19 @@
 import { useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { wordsOf } from '#content/find-words.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
+import { type BoxSize, useBox } from '#ui/browser/use-box.ts';
+import { describeTrace } from '../story/describe.ts';
 import type { Line } from '../story/fold.ts';
+import { causality, relationsTo } from '../story/happened-before.ts';
 import { tellingOf } from '../story/telling.ts';
 import { stopAt } from './layout/cursor.ts';
-import { describeTrace } from '../story/describe.ts';
-import { causality, relationsTo } from '../story/happened-before.ts';
 import { layoutSpaceTime } from './layout/layout.ts';
+import { within } from './layout/window.ts';
 import { PictureCursor } from './picture-cursor.tsx';
 import { PictureHeads, PictureLegend, PictureMarks, PictureWords } from './picture-parts.tsx';
 import { EventTip } from './picture-tip.tsx';
 import type { Direction } from './shapes/sizes.ts';
-import { type BoxSize, useBox } from '#ui/browser/use-box.ts';
 import { type Scroller, useInView, useNear } from './use-scrolling.ts';
-import { within } from './layout/window.ts';
 
 /** The trace, its lines and its causes must keep their identity between renders, or the diagram is laid out again. */
 export interface PictureProps {

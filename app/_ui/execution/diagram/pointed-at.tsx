@@ -4,9 +4,9 @@
  */
 import { wordsOf } from '#content/find-words.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { momentOf } from '../story/names.ts';
 import { describeEvent, outcomeOf, spokenEvent } from '../story/describe.ts';
 import type { Relation } from '../story/happened-before.ts';
+import { momentOf } from '../story/names.ts';
 import { RelationKey } from './relation-sign.tsx';
 
 interface PointedAtProps {

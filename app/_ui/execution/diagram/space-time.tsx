@@ -6,13 +6,13 @@
 import { useEffect, useId, useMemo, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { describeTrace, spokenEvent } from '../story/describe.ts';
-import { Drawing } from './svg/drawing.tsx';
-import { EventList } from './event-list.tsx';
 import { causality, relationsTo } from '../story/happened-before.ts';
+import { EventList } from './event-list.tsx';
 import { layoutSpaceTime } from './layout/layout.ts';
-import { PinnedHeads } from './svg/pinned-heads.tsx';
-import { PointedAt } from './pointed-at.tsx';
 import { within } from './layout/window.ts';
+import { PointedAt } from './pointed-at.tsx';
+import { Drawing } from './svg/drawing.tsx';
+import { PinnedHeads } from './svg/pinned-heads.tsx';
 
 export interface SpaceTimeProps {
   trace: Trace;

@@ -2,8 +2,8 @@
 import { useId } from 'react';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { describeTrace } from '../story/describe.ts';
-import { Drawing } from './svg/drawing.tsx';
 import { layoutSpaceTime } from './layout/layout.ts';
+import { Drawing } from './svg/drawing.tsx';
 
 interface ThumbnailProps {
   trace: Trace;

@@ -2,9 +2,9 @@
  * One execution as a file that others can keep, send and read: what it proves, how to replay it, and its trace.
  * docs/formats.md describes the format. Raise `version` if an existing reader would misread a new file.
  */
+import type { Execution } from '#contract/verdict/execution.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
-import type { Execution } from '#contract/verdict/execution.ts';
 
 const format = 'quorum-dojo-execution';
 const version = 1;

@@ -2,14 +2,14 @@
 /** The export formats of an execution: a diagram, text, JSON, and a log for ShiViz. */
 import { Copy } from 'lucide-react';
 import { copyText } from '#ui/browser/copy-text.ts';
-import { smallIcon } from '#ui/signs/icon.ts';
 import { panelItem } from '#ui/controls/disclosure.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { type ExportedExecution, writeExecution } from './execution-file.ts';
 import { pictureOf, pixelsOf } from './picture-file.ts';
+import { fileName, saveFile } from './save-file.ts';
 import { writeShiviz } from './shiviz.ts';
 import { storyText } from './story-text.ts';
 import type { Look } from './whole-drawing.tsx';
-import { fileName, saveFile } from './save-file.ts';
 
 export type ExportOutcome = 'Saved' | 'Copied' | 'Not saved' | 'Not copied';
 

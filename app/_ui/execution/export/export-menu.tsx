@@ -2,10 +2,10 @@
 /** The export menu. Its button briefly shows the result of the last export. */
 import { Check, Download, type LucideIcon, X } from 'lucide-react';
 import { buttonClass } from '#ui/controls/button.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
 import { Disclosure } from '#ui/controls/disclosure.tsx';
-import { ExportList, type Exported, type ExportOutcome } from './export-list.tsx';
 import { useBriefOutcome } from '#ui/controls/use-brief-outcome.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
+import { ExportList, type Exported, type ExportOutcome } from './export-list.tsx';
 
 export function ExportMenu({ className, ...exported }: Exported & { className?: string }) {
   const [outcome, setOutcome] = useBriefOutcome<ExportOutcome>();

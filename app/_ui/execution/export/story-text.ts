@@ -4,12 +4,12 @@
  */
 import { ofKata } from '#content/find-words.ts';
 import { counted } from '#contract/text/counted.ts';
+import { causeNumber, citedParts } from '../story/citations.ts';
+import { type Shown, withoutLaterEvents } from '../story/execution.ts';
 import { linesOf, type Line } from '../story/fold.ts';
 import { gapBefore } from '../story/gaps.ts';
 import { momentOf, namesOf } from '../story/names.ts';
 import { tellingOf } from '../story/telling.ts';
-import { causeNumber, citedParts } from '../story/citations.ts';
-import { type Shown, withoutLaterEvents } from '../story/execution.ts';
 import type { ExportedExecution } from './execution-file.ts';
 import { inOneLine } from './in-one-line.ts';
 

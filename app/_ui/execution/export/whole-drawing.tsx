@@ -5,15 +5,15 @@
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { ofKata } from '#content/find-words.ts';
-import { Drawing, Heads } from '../diagram/svg/drawing.tsx';
 import { layoutSpaceTime, type SpaceTimeLayout } from '../diagram/layout/layout.ts';
-import { LegendMarks } from '../diagram/svg/legend-marks.tsx';
 import { type Legend, legendOf } from '../diagram/layout/legend.ts';
-import { penOf } from '../diagram/svg/pen.ts';
-import { type Direction, measuresOf } from '../diagram/shapes/sizes.ts';
 import { within } from '../diagram/layout/window.ts';
-import { linesOf } from '../story/fold.ts';
+import { type Direction, measuresOf } from '../diagram/shapes/sizes.ts';
+import { Drawing, Heads } from '../diagram/svg/drawing.tsx';
+import { LegendMarks } from '../diagram/svg/legend-marks.tsx';
+import { penOf } from '../diagram/svg/pen.ts';
 import { type Shown, withoutLaterEvents } from '../story/execution.ts';
+import { linesOf } from '../story/fold.ts';
 import type { ExportedExecution } from './execution-file.ts';
 
 /** How the viewer shows the execution. */

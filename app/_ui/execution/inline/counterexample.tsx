@@ -4,11 +4,11 @@ import { type ReactNode, useMemo, useState } from 'react';
 import { ofKata, wordsOf } from '#content/find-words.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
+import { Fold } from '#ui/controls/fold.tsx';
 import { SpaceTime } from '../diagram/space-time.tsx';
 import { sceneOf } from '../story/scene.ts';
-import { EventTable } from './event-table.tsx';
-import { Fold } from '#ui/controls/fold.tsx';
 import { upToTheBreak, leftOut, type Told } from '../story/trim.ts';
+import { EventTable } from './event-table.tsx';
 
 interface InlineExecutionProps {
   name: string;

@@ -3,11 +3,11 @@ import { Fragment, useMemo, type ReactNode } from 'react';
 import { wordsOf } from '#content/find-words.ts';
 import type { TableCell, TableColumn, TraceTable } from '#content/words/tables.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import type { Relation } from '../story/happened-before.ts';
-import { sceneOf } from '../story/scene.ts';
+import { RelationSign, relationWords } from '../diagram/relation-sign.tsx';
 import { CauseNumber } from '../story/cause-number.tsx';
 import { causeNumber } from '../story/citations.ts';
-import { RelationSign, relationWords } from '../diagram/relation-sign.tsx';
+import type { Relation } from '../story/happened-before.ts';
+import { sceneOf } from '../story/scene.ts';
 import './event-table.css';
 
 interface EventTableProps {

@@ -3,13 +3,13 @@
  * second event, it explains how the two relate.
  */
 import { visibleText } from '#content/words/visible-text.ts';
+import { grouped } from '#contract/text/counted.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
+import { RelationKey } from '../diagram/relation-sign.tsx';
 import { describeEvent } from '../story/describe.ts';
 import type { Causality, Relation } from '../story/happened-before.ts';
 import { momentOf } from '../story/names.ts';
 import { pairInWords } from './pair-in-words.ts';
-import { RelationKey } from '../diagram/relation-sign.tsx';
-import { grouped } from '#contract/text/counted.ts';
 
 interface RelationsToldProps {
   trace: Trace;

@@ -5,8 +5,8 @@
  */
 import { type SyntheticEvent, useDeferredValue, useMemo, useState } from 'react';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { causality, relationsTo } from '../story/happened-before.ts';
 import { SpaceTime } from '../diagram/space-time.tsx';
+import { causality, relationsTo } from '../story/happened-before.ts';
 import { ConcurrentPairs } from './concurrent-pairs.tsx';
 import { EventTable } from './event-table.tsx';
 import { RelationsTold } from './relations-told.tsx';

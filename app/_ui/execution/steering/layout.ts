@@ -1,7 +1,7 @@
 /** Where a position's lanes, marks and lines stand, in pixels. Pure. Time runs down, one row per mark. */
 import type { Line, Position, Stroke } from '#contract/game/steering.ts';
-import { type Point, round, type Segment } from '../diagram/shapes/geometry.ts';
 import type { BoxSize } from '#ui/browser/use-box.ts';
+import { type Point, round, type Segment } from '../diagram/shapes/geometry.ts';
 
 /** Where the moves' numbers end. */
 export const axisWidth = 34;

@@ -2,11 +2,11 @@
 /** Take over: a game on one's own code, with no goal. It fills its parent, and brings its own bar and `main`. */
 import { ChevronLeft } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
-import type { Language } from '#contract/language/languages.ts';
 import type { Opening, Steered } from '#contract/game/steering.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { icon } from '#ui/signs/icon.ts';
 import { openSteering } from '#ui/runner/steering.ts';
+import { icon } from '#ui/signs/icon.ts';
 import { Board } from './board.tsx';
 import { Goal } from './goal.tsx';
 import { BrokenRule } from './notes.tsx';

@@ -1,12 +1,12 @@
 'use client';
 /** The program that a game runs: some of it beside the diagram, and all of it in a dialog. */
 import { memo, useEffect, useId, useMemo, useRef } from 'react';
+import type { PlayableLevel } from '#contract/game/level.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { Modal } from '#ui/controls/modal.tsx';
 import { Listing } from '#ui/listing/listing.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
-import { Modal } from '#ui/controls/modal.tsx';
-import type { PlayableLevel } from '#contract/game/level.ts';
 
 export interface Program {
   title: string;

@@ -1,7 +1,7 @@
 /** Describes the diagram for screen readers: one sentence for the whole, and one per event. */
 import { wordsOf } from '#content/find-words.ts';
-import type { Names } from '#content/words/scene.ts';
 import { capitalised } from '#content/words/reading.ts';
+import type { Names } from '#content/words/scene.ts';
 import { spanInWords } from '#content/words/spans.ts';
 import type { Telling } from '#content/words/telling.ts';
 import { counted } from '#contract/text/counted.ts';

@@ -1,8 +1,8 @@
 /** What the viewer opens and shows of a verdict's executions. */
 import { findKata } from '#content/catalogue.ts';
 import { wordsOf } from '#content/find-words.ts';
-import { crashName, type Execution } from '#contract/verdict/execution.ts';
 import { type Language, languageTraits } from '#contract/language/languages.ts';
+import { crashName, type Execution } from '#contract/verdict/execution.ts';
 import type { ReplayFinding } from '#contract/verdict/run-report.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { type Counterexample, harmFirst, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';

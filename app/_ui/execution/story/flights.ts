@@ -1,10 +1,10 @@
 /** Finds the messages that are in flight after an event. */
-import { isUnreceived, messagesSent } from '#content/words/passages.ts';
-import { moment, type TimeUnit } from '#content/words/time.ts';
-import type { Names } from '#content/words/scene.ts';
 import { openSpans, type Span } from '#content/words/open-spans.ts';
+import { isUnreceived, messagesSent } from '#content/words/passages.ts';
+import type { Names } from '#content/words/scene.ts';
 import { typeInLine } from '#content/words/spelling.ts';
 import type { Flight } from '#content/words/tables.ts';
+import { moment, type TimeUnit } from '#content/words/time.ts';
 import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
 import { bisect } from './bisect.ts';
 

@@ -1,8 +1,8 @@
 /** Describes the events that the judge had no room to keep, at the point where the story resumes. */
 import { inLine } from '#content/words/reading.ts';
+import { counted, grouped } from '#contract/text/counted.ts';
 import type { Omitted, Trace } from '#contract/verdict/trace.ts';
 import type { Line } from './fold.ts';
-import { counted, grouped } from '#contract/text/counted.ts';
 
 /** "2,455 more calls of get", "5,681 more events". */
 export const gapInWords = ({ events, what }: Omitted): string =>

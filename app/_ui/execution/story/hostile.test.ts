@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { brokenRoles } from '#content/katas/raft-election/words/broken-roles.ts';
 import { wordsOf } from '#content/find-words.ts';
+import { brokenRoles } from '#content/katas/raft-election/words/broken-roles.ts';
 import { eventKinds, type Trace, type TraceEvent } from '#contract/verdict/trace.ts';
 import { linesOf } from './fold.ts';
 import { stateReaderOf } from './state.ts';

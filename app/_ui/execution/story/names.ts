@@ -1,9 +1,9 @@
 /** Names a trace's lanes and moments in its kata's words. */
 import { wordsOf } from '#content/find-words.ts';
-import type { Names } from '#content/words/scene.ts';
 import { clip } from '#content/words/reading.ts';
-import type { Trace } from '#contract/verdict/trace.ts';
+import type { Names } from '#content/words/scene.ts';
 import { moment } from '#content/words/time.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 
 export function namesOf(trace: Trace): Names {
   const { laneNoun: noun, laneName, laneInText } = wordsOf(trace);

@@ -1,8 +1,8 @@
 /** Tells a trace in its kata's words, clipped to fit the diagram. */
-import type { Breach, EventWords, MessageWords, Telling } from '#content/words/telling.ts';
-import { genericTelling } from '#content/words/generic.ts';
 import { wordsOf } from '#content/find-words.ts';
+import { genericTelling } from '#content/words/generic.ts';
 import { clip } from '#content/words/reading.ts';
+import type { Breach, EventWords, MessageWords, Telling } from '#content/words/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { type Cited, sceneOf } from './scene.ts';
 

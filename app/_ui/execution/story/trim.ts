@@ -3,10 +3,10 @@
  * violation, and timers that changed nothing, as in a node that polls its clock.
  */
 import { wordsOf } from '#content/find-words.ts';
+import { counted, grouped } from '#contract/text/counted.ts';
 import { omittedAmong } from '#contract/verdict/omitted.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
-import { counted, grouped } from '#contract/text/counted.ts';
 
 export interface Told extends Pick<Counterexample, 'trace' | 'causes' | 'cited' | 'violatedAt'> {
   /** Messages that arrive only after its last event. */

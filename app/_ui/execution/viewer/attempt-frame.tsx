@@ -3,9 +3,9 @@
 import { ChevronLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Button } from '#ui/controls/button.tsx';
-import { icon } from '#ui/signs/icon.ts';
 import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import { useKeyDown } from '#ui/keyboard/use-key-down.ts';
+import { icon } from '#ui/signs/icon.ts';
 
 export interface AttemptFrame {
   /** The time left. */

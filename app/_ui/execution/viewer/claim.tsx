@@ -6,8 +6,8 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { Execution } from '#contract/verdict/execution.ts';
 import { DiamondX } from '#ui/signs/diamond-x.ts';
 import { icon } from '#ui/signs/icon.ts';
-import { WithCode } from '#ui/text/with-code.tsx';
 import { outcomes, Status } from '#ui/signs/status.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 import { CitedSentence } from '../story/cited-sentence.tsx';
 
 /** The parts of a rule that the viewer shows. */

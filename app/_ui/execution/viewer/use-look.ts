@@ -1,8 +1,8 @@
 'use client';
 /** The viewer's display options: the direction of time, highlighted causes and full screen. */
 import { useCallback, useMemo, useState } from 'react';
-import type { Look } from '../export/whole-drawing.tsx';
 import { useFullScreen } from '#ui/browser/use-full-screen.ts';
+import type { Look } from '../export/whole-drawing.tsx';
 
 export interface ViewerLook extends Look {
   isFull: boolean;

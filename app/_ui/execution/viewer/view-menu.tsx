@@ -5,13 +5,13 @@
  */
 import { Check, Menu, SlidersHorizontal } from 'lucide-react';
 import { buttonClass } from '#ui/controls/button.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
 import { Disclosure, panelItem } from '#ui/controls/disclosure.tsx';
+import { useBriefOutcome } from '#ui/controls/use-brief-outcome.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { ExportList, type Exported, type ExportOutcome } from '../export/export-list.tsx';
 import { ExportMenu, MenuFace } from '../export/export-menu.tsx';
-import { useBriefOutcome } from '#ui/controls/use-brief-outcome.ts';
-import type { ViewerLook } from './use-look.ts';
 import type { Moves } from './stepping/use-stepping.ts';
+import type { ViewerLook } from './use-look.ts';
 
 interface ViewMenuProps {
   look: ViewerLook;

@@ -3,9 +3,9 @@
 import { Check, ChevronLeft, ChevronRight, Link2, X } from 'lucide-react';
 import { Fragment, memo, type ReactNode } from 'react';
 import { Button } from '#ui/controls/button.tsx';
-import { icon, smallIcon } from '#ui/signs/icon.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Brand } from '#ui/shell/brand.tsx';
+import { icon, smallIcon } from '#ui/signs/icon.ts';
 import { type AttemptFrame, BackToCode } from './attempt-frame.tsx';
 import type { Copied } from './use-copy-link.ts';
 

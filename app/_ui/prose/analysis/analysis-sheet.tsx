@@ -5,12 +5,12 @@ import { leastWordsPerAnswer } from '#content/katas/outage-postmortem/findings.t
 import { questions } from '#content/katas/outage-postmortem/questions.ts';
 import { wordsPerAnswer, type Analysis } from '#content/katas/outage-postmortem/structure.ts';
 import { counted } from '#contract/text/counted.ts';
-import { withAnswer } from './analysis-draft.ts';
-import { AnswerField, type AnswerFieldHandle } from './answer-field.tsx';
-import { PaintedText } from './painted-text.tsx';
 import { ProseText } from '../prose-text.tsx';
 import { RemarkNote, type Remark } from '../remark-note.tsx';
 import { lineOfAnswer } from '../writing-text.tsx';
+import { withAnswer } from './analysis-draft.ts';
+import { AnswerField, type AnswerFieldHandle } from './answer-field.tsx';
+import { PaintedText } from './painted-text.tsx';
 import '../writing.css';
 
 export interface AnalysisSheetHandle {

@@ -9,8 +9,8 @@ import type { Concept } from '#content/concepts/concept.ts';
 import { conceptNumber } from '#content/katas/outage-postmortem/citations.ts';
 import { shortcutOf } from '#ui/keyboard/shortcut.ts';
 import { ConceptMenu } from './concept-menu.tsx';
-import { findConcepts, askedAt, chipBefore, insertedChip, keptText, shownText, type Asked } from './shown-citations.ts';
 import { PaintedText } from './painted-text.tsx';
+import { findConcepts, askedAt, chipBefore, insertedChip, keptText, shownText, type Asked } from './shown-citations.ts';
 import './answer-field.css';
 
 export interface AnswerFieldHandle {

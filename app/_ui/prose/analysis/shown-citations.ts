@@ -2,9 +2,9 @@
  * Citations in a plain-text field. `[[failure-detectors]]` is shown as `⟦Failure detectors⟧`, which the field paints as
  * a chip. No keyboard has those brackets. Pure; positions are in UTF-16 code units.
  */
+import type { Concept } from '#content/concepts/concept.ts';
 import { conceptOf, concepts } from '#content/concepts/concepts.ts';
 import { citationOf, piecesOf } from '#content/katas/outage-postmortem/citations.ts';
-import type { Concept } from '#content/concepts/concept.ts';
 
 const chip = /⟦([^⟦⟧]{1,60})⟧/g;
 const idsByName = new Map(concepts.map(({ id, name }) => [name, id]));

@@ -3,12 +3,12 @@
 import { useId, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
-import { contentIn } from '#ui/draft/unsaved-languages.ts';
-import type { EditorDraft } from '#ui/draft/use-draft.ts';
-import type { ServerDraft } from '#ui/draft/draft-sync.ts';
-import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
+import type { ServerDraft } from '#ui/draft/draft-sync.ts';
+import { contentIn } from '#ui/draft/unsaved-languages.ts';
+import type { EditorDraft } from '#ui/draft/use-draft.ts';
 import { LocalTime } from '#ui/time/local-time.tsx';
 import { choiceOf, choices, differences, merge, type Choice } from './merge-texts.ts';
 import type { ProseShape } from './prose-shape.ts';

@@ -4,8 +4,8 @@
  */
 import { markSchema, type Mark, type Marks, type Rubric } from '#content/prose/rubric.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
-import { markNames, markOrder } from './marks.ts';
 import type { ProseShape } from '../drafting/prose-shape.ts';
+import { markNames, markOrder } from './marks.ts';
 
 export interface ReviewDraft {
   marks: Marks;

@@ -5,8 +5,8 @@ import { useId, type ReactNode } from 'react';
 import type { Mark, Marks, Rubric } from '#content/prose/rubric.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { Status, type Tone } from '#ui/signs/status.tsx';
-import { markNames, markOrder } from './marks.ts';
 import { ProseText } from '../prose-text.tsx';
+import { markNames, markOrder } from './marks.ts';
 
 export interface RubricMarksProps {
   rubric: Rubric;

@@ -1,8 +1,8 @@
 'use client';
 /** The keys 1, 2 and 3 mark the current line and move to the next, except while the user types in a field. */
-import { useKeyDown } from '#ui/keyboard/use-key-down.ts';
 import type { Mark, Marks, Rubric } from '#content/prose/rubric.ts';
 import { isShortcut, isTyping } from '#ui/keyboard/shortcut.ts';
+import { useKeyDown } from '#ui/keyboard/use-key-down.ts';
 import { markOrder, nextLine } from './marks.ts';
 
 export interface Marking {

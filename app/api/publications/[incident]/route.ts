@@ -1,5 +1,5 @@
-import { currentActor } from '#server/session/session.ts';
 import { answerUpload } from '#server/publication/upload.ts';
+import { currentActor } from '#server/session/session.ts';
 
 export const dynamic = 'force-dynamic';
 

@@ -2,9 +2,9 @@
 import { scenario } from '#grader/kit/scenario/scenario.ts';
 import { defineSuite } from '#grader/kit/suite.ts';
 import world from '../world/index.ts';
-import { fromData, duplicated, seeded, smaller, type Schedule } from './schedules.ts';
 import { type Observed, play } from './play.ts';
 import { countsTrackIncrements, mergeTakesMaximum, valueIsSum } from './rules.ts';
+import { fromData, duplicated, seeded, smaller, type Schedule } from './schedules.ts';
 
 /** A verdict reports broken rules in this order, so causes come before consequences. */
 const rules = [countsTrackIncrements, mergeTakesMaximum, valueIsSum];

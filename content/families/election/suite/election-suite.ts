@@ -11,14 +11,14 @@ import { shown } from '../world/visible.ts';
 import type { Books } from './books/book-entries.ts';
 import { booksOf } from './books/books.ts';
 import { handlesErrors, onlyItsOwn, sensiblePace } from './rules/conduct.ts';
+import * as leading from './rules/leading.ts';
 import { noLitter, stops } from './rules/leaving.ts';
 import type { ElectionRule } from './rules/rule.ts';
+import * as succession from './rules/succession.ts';
 import { asData, fromData } from './schedules/data.ts';
+import * as directed from './schedules/directed.ts';
 import { seededSchedule } from './schedules/seeded.ts';
 import { shorterSchedules, smallerSchedules } from './schedules/smaller.ts';
-import * as directed from './schedules/directed.ts';
-import * as leading from './rules/leading.ts';
-import * as succession from './rules/succession.ts';
 
 export interface Variant {
   world: KitWorld;

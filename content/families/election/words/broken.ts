@@ -1,6 +1,6 @@
 /** The label at the event that breaks each of the rules that all elections share. */
-import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { breach, type Breaches } from '#content/words/telling.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { causeOf, deedsOf, type Nouns, tokenOf } from './facts.ts';
 
 export interface Moment extends Nouns {

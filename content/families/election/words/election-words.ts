@@ -1,13 +1,13 @@
 /** The words that all elections share. A variant adds its nouns, and the labels for its own rules. */
-import type { Trace } from '#contract/verdict/trace.ts';
-import type { Breaches, KataTelling } from '#content/words/telling.ts';
 import type { DiagramWords } from '#content/words/diagram-words.ts';
 import type { KataWords } from '#content/words/kata-words.ts';
-import { duration } from '#content/words/time.ts';
 import { capitalised, inLine, member } from '#content/words/reading.ts';
 import type { Scene } from '#content/words/scene.ts';
 import { lapsesOf } from '#content/words/spans.ts';
 import type { TraceTable } from '#content/words/tables.ts';
+import type { Breaches, KataTelling } from '#content/words/telling.ts';
+import { duration } from '#content/words/time.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { brokenElections, type Moment } from './broken.ts';
 import { eventWords } from './events.ts';
 import { causeOf, deedsOf, nodeLanes, type Nouns, refuses, serviceLane, tokenOf } from './facts.ts';

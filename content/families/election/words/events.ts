@@ -1,9 +1,9 @@
 /** Words for the events of the nodes, the service and the resource. */
-import { faults, isNodeFault } from '#contract/verdict/faults.ts';
-import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { capitalised, enumerated, inLine, member } from '#content/words/reading.ts';
 import type { Scene } from '#content/words/scene.ts';
 import type { EventWords } from '#content/words/telling.ts';
+import { faults, isNodeFault } from '#contract/verdict/faults.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { causeOf, type Deed, deedsOf, type Nouns, refuses, serviceLane, textOf, tokenOf } from './facts.ts';
 
 export function eventWords(scene: Scene, nouns: Nouns, index: number): EventWords {

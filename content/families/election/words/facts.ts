@@ -1,6 +1,6 @@
 /** Reads what the family's `world/trace.ts` writes. An execution file may hold anything, so nothing here trusts it. */
-import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { inLine, member, numberIn } from '#content/words/reading.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 
 /** What a variant calls things: "etcd", "lease" and "key". */
 export interface Nouns {

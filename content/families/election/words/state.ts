@@ -1,10 +1,10 @@
 /** The viewer's state tables: who leads, the leases or sessions, the keys or znodes, and the resource's token. */
-import type { Span, TraceEvent } from '#contract/verdict/trace.ts';
 import { laneStatesOf, type LaneState } from '#content/words/lanes.ts';
-import { duration } from '#content/words/time.ts';
 import { capitalised, enumerated, inLine, member } from '#content/words/reading.ts';
 import type { Scene } from '#content/words/scene.ts';
 import type { PartsReader, StatePart, StateRow } from '#content/words/tables.ts';
+import { duration } from '#content/words/time.ts';
+import type { Span, TraceEvent } from '#contract/verdict/trace.ts';
 import { listIn, nodeLanes, type Nouns, serviceLane, tokenOf } from './facts.ts';
 
 const eventOf = (state: LaneState | undefined): TraceEvent | undefined =>

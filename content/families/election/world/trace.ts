@@ -7,9 +7,9 @@ import type { Applied, Happening, Message, Turn } from '#grader/sim/service/hist
 import { outsider } from '#grader/sim/service/service.ts';
 import { changesBetween } from './changes.ts';
 import type { ElectionTypes, Holdings, Phrase, Write } from './coordination.ts';
+import type { Election } from './election.ts';
 import { Holds } from './holds.ts';
 import { limits } from './limits.ts';
-import type { Election } from './election.ts';
 import { letterOf } from './schedule.ts';
 
 type Event = Happening<ElectionTypes>;

@@ -1,10 +1,10 @@
 /** What Run shows: a leader that is paused beyond its lease, a takeover, and a stop. Nothing is judged. */
+import { duration } from '#content/words/time.ts';
 import type { RunResult } from '#contract/judge/judge-session.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { silent } from '#grader/kit/world/log.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
 import { defineWorld, type KitWorld } from '#grader/kit/world/world.ts';
-import { duration } from '#content/words/time.ts';
 import type { Coordination, ElectionTypes } from './coordination.ts';
 import { playElection } from './play.ts';
 import { letterOf, type Schedule } from './schedule.ts';

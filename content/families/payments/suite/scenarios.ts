@@ -1,16 +1,16 @@
 /** The scenarios and settings that the suites of all three stores share. */
 import { scenario, type Plan, type Scenario } from '#grader/kit/scenario/scenario.ts';
+import { fromData } from '../world/from-data.ts';
 import type { History } from '../world/history.ts';
 import { playSchedule } from '../world/play/play.ts';
 import { asData, type Schedule } from '../world/schedule.ts';
 import type { Store } from '../world/store.ts';
 import { toldOf, traceOf } from '../world/trace/trace.ts';
-import { fromData } from '../world/from-data.ts';
-import { seededSchedule } from './schedules/seeded.ts';
-import { smallerSchedules } from './schedules/smaller.ts';
 import type { PaymentRule } from './rules/order.ts';
 import * as waiting from './schedules/directed-waits.ts';
 import * as directed from './schedules/directed.ts';
+import { seededSchedule } from './schedules/seeded.ts';
+import { smallerSchedules } from './schedules/smaller.ts';
 
 /** A scenario without schedules is the seeded one. */
 export type Listed = readonly [id: string, title: string, schedules: readonly Schedule[]];

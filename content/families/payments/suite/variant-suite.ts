@@ -7,17 +7,17 @@ import { handlerStage } from '../world/play/payments-world.ts';
 import type { Run } from '../world/runs.ts';
 import { dayMs, type Schedule, type Trouble } from '../world/schedule.ts';
 import type { Store } from '../world/store.ts';
-import { nextDay } from './schedules/building-blocks.ts';
-import { expiryWithTolerance, laterClaims, ownFormats, unknownWrites } from './schedules/directed-real-stores.ts';
-import { sameBody } from './rules/facts.ts';
-import { rulesWith, unless, type OwnRules, type PaymentRule } from './rules/order.ts';
 import { oneFailureDoesNotLock } from './rules/claims.ts';
 import { keysExpire } from './rules/expiry.ts';
+import { sameBody } from './rules/facts.ts';
 import { unavailableIs503 } from './rules/failures.ts';
+import { rulesWith, unless, type OwnRules, type PaymentRule } from './rules/order.ts';
+import { movedMoney } from './rules/situations.ts';
 import { staleClaimRecovered } from './rules/takeovers.ts';
 import { anything, everyStore, keyChangesHands, scenarioOn, settings, type Listed } from './scenarios.ts';
+import { nextDay } from './schedules/building-blocks.ts';
+import { expiryWithTolerance, laterClaims, ownFormats, unknownWrites } from './schedules/directed-real-stores.ts';
 import { seededSchedule } from './schedules/seeded.ts';
-import { movedMoney } from './rules/situations.ts';
 import { withShorterWaits } from './schedules/smaller.ts';
 
 export interface Variant {

@@ -1,10 +1,10 @@
 /** Labels for broken rules about the answer that a client gets. */
-import { breach, type Breach, type Breaches } from '#content/words/telling.ts';
 import { inLine, textIn } from '#content/words/reading.ts';
 import { spelt } from '#content/words/spelling.ts';
+import { breach, type Breach, type Breaches } from '#content/words/telling.ts';
 import { answerInWords, isError, resultOf } from './calls.ts';
-import { chargeAsked, chargesInWords, letterOf, orderedBy, type PaymentMoment } from './scene.ts';
 import { inMoney } from './money.ts';
+import { chargeAsked, chargesInWords, letterOf, orderedBy, type PaymentMoment } from './scene.ts';
 
 const answered = ({ event: { state } }: PaymentMoment): string => answerInWords(state.answer, state.body);
 

@@ -1,10 +1,10 @@
 /** Labels for broken rules about the calls that a request may make to the store and the processor, and when. */
+import { inLine } from '#content/words/reading.ts';
 import { breach, type Breach, type Breaches } from '#content/words/telling.ts';
 import { duration } from '#content/words/time.ts';
-import { inLine } from '#content/words/reading.ts';
 import { answerInWords } from './calls.ts';
-import { chargeAsked, chargesInWords, letterOf, orderedBy, type PaymentMoment } from './scene.ts';
 import { figure, inMoney, sumInMoney } from './money.ts';
+import { chargeAsked, chargesInWords, letterOf, orderedBy, type PaymentMoment } from './scene.ts';
 
 /** "without a claim, charges 19.99 EUR". */
 export const yetCharges = ({ event }: PaymentMoment, fact: string, brief: string): Breach =>

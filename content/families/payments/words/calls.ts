@@ -1,8 +1,8 @@
 /** Reads a request's calls to the store and the processor, and their answers. */
-import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { inLine, textIn } from '#content/words/reading.ts';
-import type { MessageWords } from '#content/words/telling.ts';
 import { spelt, typeInLine } from '#content/words/spelling.ts';
+import type { MessageWords } from '#content/words/telling.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { inMoney, type Money, moneyIn } from './money.ts';
 import type { CallWords, OnStore } from './store-words.ts';
 

@@ -1,6 +1,6 @@
 /** How the diagram draws payments: requests beside what they share, records as strokes, and charges as squares. */
-import type { Trace } from '#contract/verdict/trace.ts';
 import type { DiagramWords, Records, Squares } from '#content/words/diagram-words.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { isAsked, isError } from './calls.ts';
 import { movesOf } from './moves.ts';
 import type { StoreWords } from './store-words.ts';

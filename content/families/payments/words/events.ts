@@ -1,7 +1,7 @@
 /** Words for the events, messages and broken rules of a payments trace. */
-import type { Breaches, EventWords, KataTelling } from '#content/words/telling.ts';
 import { capitalised, inLine, textIn } from '#content/words/reading.ts';
 import { sentenceIn, spelt } from '#content/words/spelling.ts';
+import type { Breaches, EventWords, KataTelling } from '#content/words/telling.ts';
 import type { TraceMessage, Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { brokenAnswers } from './broken-answers.ts';
 import { brokenCalls } from './broken-calls.ts';
@@ -18,9 +18,9 @@ import {
   answerInText,
   resultOf,
 } from './calls.ts';
-import { momentAt, type PaymentMoment, type PaymentsScene } from './scene.ts';
 import { inMoney, sumInMoney } from './money.ts';
 import { orderInWords } from './orders.ts';
+import { momentAt, type PaymentMoment, type PaymentsScene } from './scene.ts';
 import type { StoreWords } from './store-words.ts';
 
 /** A store's words, with those that need the whole scene. */

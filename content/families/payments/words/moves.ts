@@ -1,6 +1,6 @@
 /** Finds the charges that moved money, from the judge's ledger or else from the processor's count and its calls. */
-import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { inLine, member, numberIn, textIn } from '#content/words/reading.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { isError, moneyAsked, resultOf } from './calls.ts';
 import { type Money, moneyFrom } from './money.ts';
 

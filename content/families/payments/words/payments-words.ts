@@ -1,14 +1,14 @@
 /** The words of a payments kata, given those of its store. */
-import { counted } from '#contract/text/counted.ts';
-import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { KataWords } from '#content/words/kata-words.ts';
 import { sameState, textIn } from '#content/words/reading.ts';
-import { callHeads, callRowsOf, callTable } from './table.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { isAsked, isFailover, isRequest } from './calls.ts';
 import { paymentsDiagram } from './diagram.ts';
+import { paymentsTelling, type StoreTelling } from './events.ts';
 import { paymentsSceneOf } from './scene.ts';
 import { paymentsState } from './state.ts';
-import { paymentsTelling, type StoreTelling } from './events.ts';
+import { callHeads, callRowsOf, callTable } from './table.ts';
 
 export const paymentsWords = (store: StoreTelling): KataWords => ({
   laneNoun: 'Lane',

@@ -1,6 +1,6 @@
 /** The tables of the store's records, each beside its value before the last write. */
-import { duration } from '#content/words/time.ts';
 import type { StatePart, StateRow } from '#content/words/tables.ts';
+import { duration } from '#content/words/time.ts';
 import { keyInShort } from './orders.ts';
 import { stillThere, type Write } from './records.ts';
 import type { OnStore, RecordRow } from './store-words.ts';

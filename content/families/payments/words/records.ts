@@ -1,7 +1,7 @@
 /** Follows the records that a store holds, write by write. */
-import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import { duration } from '#content/words/time.ts';
 import { inLine, numberIn } from '#content/words/reading.ts';
+import { duration } from '#content/words/time.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 
 export interface StoredRecord {
   status: string;

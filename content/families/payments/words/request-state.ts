@@ -1,11 +1,11 @@
 /** The table of what each request is doing: which call it waits for, or what it answered. */
-import type { TraceMessage } from '#contract/verdict/trace.ts';
-import { duration } from '#content/words/time.ts';
 import { eventsByLane, latestUpTo } from '#content/words/lanes.ts';
 import { openSpans, type Span } from '#content/words/open-spans.ts';
 import { inLine } from '#content/words/reading.ts';
 import { sentenceIn, spelt } from '#content/words/spelling.ts';
 import type { StatePart } from '#content/words/tables.ts';
+import { duration } from '#content/words/time.ts';
+import type { TraceMessage } from '#contract/verdict/trace.ts';
 import { answerInWords, askInWords, isRequest } from './calls.ts';
 import type { PaymentsScene } from './scene.ts';
 

@@ -1,6 +1,7 @@
 /** The viewer's state tables: the money moved, the store's records, and what each request is waiting for. */
 import type { PartsReader, StateCell, StatePart, StateRow } from '#content/words/tables.ts';
 import { duration } from '#content/words/time.ts';
+import type { StoreTelling } from './events.ts';
 import { inMoney, sumInMoney } from './money.ts';
 import type { Move } from './moves.ts';
 import { keyInShort } from './orders.ts';
@@ -8,7 +9,6 @@ import { recordTables } from './record-table.ts';
 import { expiredAt, stillThere, keyLivesMs, type Write } from './records.ts';
 import { requestsAfter } from './request-state.ts';
 import type { PaymentsScene } from './scene.ts';
-import type { StoreTelling } from './events.ts';
 
 export function paymentsState(scene: PaymentsScene<StoreTelling>): PartsReader {
   const recordsAfter = recordTables(scene, scene.writes);

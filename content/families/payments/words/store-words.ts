@@ -1,7 +1,7 @@
 /** What the payments' words need to know about a store. They speak none of its verbs themselves. */
-import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { LegendWords } from '#content/words/diagram-words.ts';
 import type { MessageWords } from '#content/words/telling.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { StoredRecord, Write } from './records.ts';
 
 export interface StoreWords {

@@ -3,9 +3,9 @@ import type { CallRow } from '#content/words/kata-words.ts';
 import type { TraceTable } from '#content/words/tables.ts';
 import type { TraceMessage } from '#contract/verdict/trace.ts';
 import { isFailover, callWords, failureOf, isAsked, resultInWords } from './calls.ts';
+import { paymentsTelling, type StoreTelling } from './events.ts';
 import type { PaymentsScene } from './scene.ts';
 import type { OnStore } from './store-words.ts';
-import { paymentsTelling, type StoreTelling } from './events.ts';
 
 export function callTable(scene: PaymentsScene<StoreTelling>): TraceTable {
   const [when, caller, what, result] = callHeads;

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
+import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { hashOf } from './hash.ts';
 import { bodies } from './schedule.ts';
-import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 
 const trusted = (text: string) => createHash('sha256').update(text).digest('hex');
 

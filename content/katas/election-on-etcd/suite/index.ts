@@ -2,8 +2,8 @@
 import { electionSuite } from '#content/families/election/suite/election-suite.ts';
 import { etcd } from '../world/etcd.ts';
 import world from '../world/index.ts';
-import { directed } from './schedules.ts';
 import { everyKeyHasALease } from './rules.ts';
+import { directed } from './schedules.ts';
 
 export default electionSuite({
   world,

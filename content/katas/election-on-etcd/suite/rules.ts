@@ -1,8 +1,8 @@
 /** The rule that only an election on etcd has. */
-import { finding } from '#grader/check/finding.ts';
 import type { Books } from '#content/families/election/suite/books/book-entries.ts';
 import { Name, quoted, when, type ElectionRule } from '#content/families/election/suite/rules/rule.ts';
 import type { Election } from '#content/families/election/world/election.ts';
+import { finding } from '#grader/check/finding.ts';
 import { noLease, type EtcdTypes } from '../world/calls.ts';
 
 export const everyKeyHasALease: ElectionRule = {

@@ -1,5 +1,4 @@
 /** The fixed schedules for what only etcd does: compactions, broken watches and neighbours in the same store. */
-import { atEveryPlace } from '#content/families/election/suite/schedules/directed.ts';
 import {
   fault,
   hangMs,
@@ -8,6 +7,7 @@ import {
   settledAt,
   trouble,
 } from '#content/families/election/suite/schedules/building-blocks.ts';
+import { atEveryPlace } from '#content/families/election/suite/schedules/directed.ts';
 import type { Fault, Schedule } from '#content/families/election/world/schedule.ts';
 
 const stops = (at: number): Fault => fault(at, 0, { kind: 'stop' });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { subjectOf } from '#grader/kit/world/subject.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
+import { subjectOf } from '#grader/kit/world/subject.ts';
 import type { Fate } from '#grader/sim/service/network.ts';
 import { World } from '#grader/sim/service/world.ts';
 import type { Etcd } from '../api.d.ts';

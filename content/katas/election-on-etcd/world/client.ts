@@ -2,11 +2,11 @@
  * The contract's `Etcd`: the client library in one process. Each call and each watch has a line of its own, so calls
  * may overtake one another, and nothing orders a watch's events with their answers.
  */
+import { limits } from '#content/families/election/world/limits.ts';
 import type { Request } from '#grader/sim/service/history.ts';
 import type { Line } from '#grader/sim/service/network.ts';
 import { copyOf, type Process } from '#grader/sim/service/process.ts';
 import type { World } from '#grader/sim/service/world.ts';
-import { limits } from '#content/families/election/world/limits.ts';
 import type { Etcd, WatchResponse } from '../api.d.ts';
 import { readers } from './arguments.ts';
 import type { Call, EtcdTypes } from './calls.ts';

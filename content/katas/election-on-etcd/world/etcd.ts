@@ -1,8 +1,8 @@
 /** etcd as an election sees it: a store that it shares with neighbours, with leases as holds and keys as claims. */
-import { outsider } from '#grader/sim/service/service.ts';
-import { draw } from '#grader/sim/world/draw.ts';
 import type { Claim, Coordination } from '#content/families/election/world/coordination.ts';
 import { electionNames } from '#content/families/election/world/schedule.ts';
+import { outsider } from '#grader/sim/service/service.ts';
+import { draw } from '#grader/sim/world/draw.ts';
 import { type Call, type Entry, type EtcdTypes, noLease } from './calls.ts';
 import { clientOf } from './client.ts';
 import { phrases } from './phrases.ts';

@@ -1,10 +1,10 @@
 /** The rules that only an election on ZooKeeper has. */
-import { finding } from '#grader/check/finding.ts';
-import type { Applied, Reply } from '#grader/sim/service/history.ts';
 import type { Books, Moment } from '#content/families/election/suite/books/book-entries.ts';
 import { isRunning, recentOutages } from '#content/families/election/suite/rules/calm.ts';
 import { Name, name, quoted, when, type ElectionRule } from '#content/families/election/suite/rules/rule.ts';
 import type { Election } from '#content/families/election/world/election.ts';
+import { finding } from '#grader/check/finding.ts';
+import type { Applied, Reply } from '#grader/sim/service/history.ts';
 import type { Server, ZooKeeperTypes } from '../world/calls.ts';
 import { electionPathOf } from '../world/coordination.ts';
 import { parentOf } from '../world/tree.ts';

@@ -1,10 +1,10 @@
 /** Tests the suite with in-process programs. content.test.ts judges the solutions and mutants in the sandbox. */
 import { expect, test } from 'vitest';
+import { mutantOf } from '#content/testing/mutants.ts';
+import { solutionsOf } from '#content/testing/solutions.ts';
 import { isFull } from '#contract/testing/depth.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
-import { mutantOf } from '#content/testing/mutants.ts';
-import { solutionsOf } from '#content/testing/solutions.ts';
 import suite from './index.ts';
 
 const slug = 'election-on-zookeeper';

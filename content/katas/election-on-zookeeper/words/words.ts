@@ -1,7 +1,7 @@
 /** The words of the election on ZooKeeper. */
 import { electionWords } from '#content/families/election/words/election-words.ts';
-import { breach } from '#content/words/telling.ts';
 import type { KataWords } from '#content/words/kata-words.ts';
+import { breach } from '#content/words/telling.ts';
 
 export const broken = {
   'only-ephemeral-children': () => breach('wrong mode', 'a znode in', 'the wrong mode'),

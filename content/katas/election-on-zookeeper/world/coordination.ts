@@ -1,8 +1,8 @@
 /** ZooKeeper as an election sees it: a session is a hold, and a znode is a claim. */
-import { outsider } from '#grader/sim/service/service.ts';
-import { draw } from '#grader/sim/world/draw.ts';
 import type { Claim, Coordination } from '#content/families/election/world/coordination.ts';
 import { electionNames, type Schedule } from '#content/families/election/world/schedule.ts';
+import { outsider } from '#grader/sim/service/service.ts';
+import { draw } from '#grader/sim/world/draw.ts';
 import type { Server, Znode, ZooKeeperTypes } from './calls.ts';
 import { connectOn } from './connect.ts';
 import { phrases } from './phrases.ts';

@@ -1,7 +1,7 @@
 /** The functions that wait for a session's watches. They outlive a line, which the server's watches do not. */
 import type { WatchedEvent, Watcher } from '../api.d.ts';
-import type { Answer, WatchLists } from './calls.ts';
 import type { Asked } from './arguments.ts';
+import type { Answer, WatchLists } from './calls.ts';
 
 type List = keyof WatchLists;
 

@@ -1,10 +1,10 @@
 /** What a learner who writes Go is told. The content test judges the solutions and the mutants. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { applied, type Edit } from '#content/testing/mutants.ts';
 import { byDepth, isFull } from '#contract/testing/depth.ts';
 import { violationsOf } from '#contract/verdict/verdict.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
-import { applied, type Edit } from '#content/testing/mutants.ts';
 import { type Habit, oddHabits } from './testing/odd-habits.ts';
 
 const timeout = { timeout: 120_000 };

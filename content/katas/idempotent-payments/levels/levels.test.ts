@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { offeredIn, type Position } from '#contract/game/steering.ts';
-import { byDepth, isFull } from '#contract/testing/depth.ts';
 import { playerOf } from '#content/levels/testing/games.ts';
 import { wrongProgram } from '#content/levels/texts.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
+import { offeredIn, type Position } from '#contract/game/steering.ts';
+import { byDepth, isFull } from '#contract/testing/depth.ts';
 import { judge } from '../suite/testing/judge-in-process.ts';
 import set from './index.ts';
 

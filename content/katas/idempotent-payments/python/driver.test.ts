@@ -1,9 +1,9 @@
 /** What a learner who writes Python is told. The content test judges the solutions and the mutants. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { applied, type Edit } from '#content/testing/mutants.ts';
 import { byDepth, isFull } from '#contract/testing/depth.ts';
 import { violationsOf } from '#contract/verdict/verdict.ts';
-import { applied, type Edit } from '#content/testing/mutants.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 
 const kata = 'idempotent-payments';

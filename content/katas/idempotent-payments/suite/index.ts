@@ -13,15 +13,15 @@ import type { Steps } from '#grader/check/steps.ts';
 import { defineSuite } from '#grader/kit/suite.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
 import type { TableCall } from '../world/arguments.ts';
+import world, { failureModesStage, tableStage } from '../world/index.ts';
 import { table } from '../world/table.ts';
 import { claims, failureModesHold, fourFailureModes } from './play.ts';
 import { noClaimLeftBehind } from './rules/claims.ts';
 import { completedIsTerminal } from './rules/completed.ts';
-import { expiry, lastSecond } from './schedules.ts';
-import { handlerUnder30Lines, schemaIsAValidTable } from './static/rules.ts';
-import world, { failureModesStage, tableStage } from '../world/index.ts';
 import * as takeovers from './rules/takeovers.ts';
 import * as times from './rules/times.ts';
+import { expiry, lastSecond } from './schedules.ts';
+import { handlerUnder30Lines, schemaIsAValidTable } from './static/rules.ts';
 
 const rules = rulesWith({ 'calls-as-agreed': [noClaimLeftBehind], 'one-create-at-a-time': [completedIsTerminal] }, [
   times.keysLiveForADay,

@@ -1,19 +1,19 @@
 /** Scenario: the learner's own table of failure modes, each row executed against the learner's own handler. */
-import { Citation, finding, type Finding } from '#grader/check/finding.ts';
-import type { Steps } from '#grader/check/steps.ts';
-import { defineRule } from '#grader/kit/scenario/rule.ts';
-import type { Log } from '#grader/kit/world/log.ts';
-import { described, Malformed, readList, readParts } from '#grader/kit/world/reading.ts';
-import { scenario } from '#grader/kit/scenario/scenario.ts';
-import type { Subject } from '#grader/kit/world/subject.ts';
-import { catalogue, type FaultName, faultNames } from '#content/families/payments/suite/schedules/failure-modes.ts';
 import { answerOf } from '#content/families/payments/suite/rules/facts.ts';
+import { catalogue, type FaultName, faultNames } from '#content/families/payments/suite/schedules/failure-modes.ts';
 import type { History } from '#content/families/payments/world/history.ts';
+import { Name, when } from '#content/families/payments/world/phrases.ts';
 import { mayBeHeldUp, playAt } from '#content/families/payments/world/play/play.ts';
 import type { Run } from '#content/families/payments/world/runs.ts';
 import { asData, retryMsMax } from '#content/families/payments/world/schedule.ts';
 import { toldOf, traceOf } from '#content/families/payments/world/trace/trace.ts';
-import { Name, when } from '#content/families/payments/world/phrases.ts';
+import { Citation, finding, type Finding } from '#grader/check/finding.ts';
+import type { Steps } from '#grader/check/steps.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
+import { scenario } from '#grader/kit/scenario/scenario.ts';
+import type { Log } from '#grader/kit/world/log.ts';
+import { described, Malformed, readList, readParts } from '#grader/kit/world/reading.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import { table as store } from '../world/table.ts';
 
 /** One parsed row. */

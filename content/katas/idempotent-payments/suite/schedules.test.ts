@@ -1,19 +1,19 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
-import { Entry } from '#grader/kit/world/schedule-data.ts';
-import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
-import { expectToReplay, verdictSeed } from '#grader/kit/testing/replaying.ts';
-import { randomOf } from '#grader/sim/random.ts';
 import { changingHands, longWaits } from '#content/families/payments/suite/schedules/directed-waits.ts';
 import * as directed from '#content/families/payments/suite/schedules/directed.ts';
-import { fromData } from '#content/families/payments/world/from-data.ts';
 import { seededSchedule } from '#content/families/payments/suite/schedules/seeded.ts';
+import { fromData } from '#content/families/payments/world/from-data.ts';
 import { asData, type Schedule } from '#content/families/payments/world/schedule.ts';
 import { mutantOf } from '#content/testing/mutants.ts';
+import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
+import { expectToReplay, verdictSeed } from '#grader/kit/testing/replaying.ts';
+import { Entry } from '#grader/kit/world/schedule-data.ts';
+import { randomOf } from '#grader/sim/random.ts';
 import { table } from '../world/table.ts';
-import { expiry } from './schedules.ts';
 import suite from './index.ts';
+import { expiry } from './schedules.ts';
 
 const solution = readFileSync(new URL('../solutions/key-trimmed.ts', import.meta.url), 'utf8');
 const mended = inProcessProgram(solution);

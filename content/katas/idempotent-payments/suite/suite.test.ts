@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { byDepth, sample } from '#contract/testing/depth.ts';
 import { mutantOf } from '#content/testing/mutants.ts';
+import { byDepth, sample } from '#contract/testing/depth.ts';
 import { brokenBy, judge, run } from './testing/judge-in-process.ts';
 import { unusualHandlers } from './testing/unusual-handlers.ts';
 

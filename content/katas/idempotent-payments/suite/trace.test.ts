@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { clock } from '#content/families/payments/world/phrases.ts';
 import { mutantOf } from '#content/testing/mutants.ts';
 import { judge, run } from './testing/judge-in-process.ts';
-import { clock } from '#content/families/payments/world/phrases.ts';
 
 const plain = readFileSync(join(import.meta.dirname, '../solutions/plain.js'), 'utf8');
 const result = await run(plain);

@@ -2,11 +2,11 @@
 import { unfounded, yetAnswers } from '#content/families/payments/words/broken-answers.ts';
 import { either, takenOver, withoutKey, yetCharges } from '#content/families/payments/words/broken-calls.ts';
 import { callWords, isRequest } from '#content/families/payments/words/calls.ts';
-import type { PaymentMoment } from '#content/families/payments/words/scene.ts';
 import { stillThere } from '#content/families/payments/words/records.ts';
-import { breach, type Breach, type Breaches } from '#content/words/telling.ts';
+import type { PaymentMoment } from '#content/families/payments/words/scene.ts';
 import { member, numberIn, textIn } from '#content/words/reading.ts';
 import { spelt } from '#content/words/spelling.ts';
+import { breach, type Breach, type Breaches } from '#content/words/telling.ts';
 
 /** The trace does not contain the rows of the submission's own table. */
 const unlikeTheTable = (moment: PaymentMoment): Breach =>

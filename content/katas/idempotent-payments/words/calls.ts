@@ -1,10 +1,10 @@
 /** Reads the calls to this kata's store, and their results. */
-import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
 import { answerInWords, resultOf } from '#content/families/payments/words/calls.ts';
 import type { CallWords } from '#content/families/payments/words/store-words.ts';
 import { inLine, member, numberIn, textIn } from '#content/words/reading.ts';
 import { spelt } from '#content/words/spelling.ts';
 import type { MessageWords } from '#content/words/telling.ts';
+import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
 
 export interface Call {
   name: 'get' | 'insert' | 'update' | 'delete' | 'other';

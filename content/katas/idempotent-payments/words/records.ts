@@ -1,11 +1,11 @@
 /** This store's records: their writes, from the judge's ledger or else from the calls and answers, and their rows. */
-import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { isError, resultOf } from '#content/families/payments/words/calls.ts';
 import { recordIn, type StoredRecord, type Write, writesOf } from '#content/families/payments/words/records.ts';
 import type { RecordRow } from '#content/families/payments/words/store-words.ts';
-import { duration } from '#content/words/time.ts';
 import { inLine, isObject, member, numberIn, textIn } from '#content/words/reading.ts';
 import { spelt } from '#content/words/spelling.ts';
+import { duration } from '#content/words/time.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { type Call, callOf } from './calls.ts';
 
 export const recordWrites = (trace: Trace): Write[] =>

@@ -1,11 +1,11 @@
 /** Words for the static checks of a submission. Nothing runs, so one event represents the source. */
-import type { Trace } from '#contract/verdict/trace.ts';
-import { breach, type KataTelling } from '#content/words/telling.ts';
 import { fieldTable } from '#content/words/field-table.ts';
 import type { KataWords } from '#content/words/kata-words.ts';
 import { inLine } from '#content/words/reading.ts';
 import type { Scene } from '#content/words/scene.ts';
 import type { PartsReader } from '#content/words/tables.ts';
+import { breach, type KataTelling } from '#content/words/telling.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 
 /** Whether the trace is the single event that a static check reports. */
 export function isOfSource({ lanes, events }: Trace): boolean {

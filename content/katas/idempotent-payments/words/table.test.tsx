@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import { EventTable } from '#ui/execution/inline/event-table.tsx';
 import type { Trace } from '#contract/verdict/trace.ts';
+import { EventTable } from '#ui/execution/inline/event-table.tsx';
 
 const asked = { id: 0, from: 0, to: 1, type: 'insert', body: { key: 'k', record: { status: 'in_progress' } } };
 const answered = { id: 1, from: 1, to: 0, type: 'insert → true' };

@@ -7,8 +7,8 @@ import {
   isRequest,
   resultOf,
 } from '#content/families/payments/words/calls.ts';
-import { paymentsWords } from '#content/families/payments/words/payments-words.ts';
 import { requestEvent, type StoreTelling } from '#content/families/payments/words/events.ts';
+import { paymentsWords } from '#content/families/payments/words/payments-words.ts';
 import type { PaymentsScene } from '#content/families/payments/words/scene.ts';
 import type { KataWords } from '#content/words/kata-words.ts';
 import type { EventWords } from '#content/words/telling.ts';

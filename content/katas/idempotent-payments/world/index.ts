@@ -1,7 +1,7 @@
 /** Payments on an ideal table: the world that all payments share, with two more exports. */
+import { handlerStage, paymentsWorld } from '#content/families/payments/world/play/payments-world.ts';
 import type { WorldStage } from '#grader/kit/world/started.ts';
 import { defineWorld } from '#grader/kit/world/world.ts';
-import { handlerStage, paymentsWorld } from '#content/families/payments/world/play/payments-world.ts';
 import { table } from './table.ts';
 
 export const tableStage: WorldStage = {

@@ -1,10 +1,10 @@
 /** Judges Go in the real sandbox: what only the facade and the driver can get wrong. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { applied, type Edit } from '#content/testing/mutants.ts';
 import { byDepth, isFull, sample } from '#contract/testing/depth.ts';
 import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
-import { applied, type Edit } from '#content/testing/mutants.ts';
 import { type Habit, habits } from './testing/habits.ts';
 
 const textOf = (path: string) => readFileSync(new URL(`../${path}`, import.meta.url), 'utf8');

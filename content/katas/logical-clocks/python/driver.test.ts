@@ -1,11 +1,11 @@
 /** Judges Python in the real sandbox: what only the facade and the driver can get wrong. */
 import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { applied, type Edit } from '#content/testing/mutants.ts';
 import { sample } from '#contract/testing/depth.ts';
 import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { createJudge } from '#grader/judge.ts';
-import { suiteFiles } from '#content/kata-files/suite-files.ts';
-import { applied, type Edit } from '#content/testing/mutants.ts';
 
 const kata = 'logical-clocks';
 const katas = suiteFiles().filter(({ slug }) => slug === kata);

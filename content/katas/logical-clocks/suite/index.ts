@@ -3,14 +3,14 @@ import { defineSuite } from '#grader/kit/suite.ts';
 import { forgetExecution } from '../world/execution.ts';
 import world from '../world/index.ts';
 import { concurrentPairsStage, processStage, simulateStage, verifyStage } from '../world/stages.ts';
-import * as answer from './rules/answers.ts';
 import { concurrency, verification } from './play/asked-traces.ts';
 import { drivenProcesses } from './play/driven-processes.ts';
-import * as runs from './rules/randomness.ts';
 import { longRuns, manyRuns, shortRuns } from './play/many-runs.ts';
-import { processRules } from './rules/process.ts';
-import * as simulate from './rules/simulate.ts';
 import { simulatedRuns } from './play/simulated-runs.ts';
+import * as answer from './rules/answers.ts';
+import { processRules } from './rules/process.ts';
+import * as runs from './rules/randomness.ts';
+import * as simulate from './rules/simulate.ts';
 
 const stages = [
   { ...processStage, scenarios: [drivenProcesses] },

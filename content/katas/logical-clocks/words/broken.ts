@@ -2,9 +2,9 @@
  * Labels for the broken rules of logical clocks. The fault is often not in the trace, but in what `verify()` or
  * `concurrentPairs()` returned, or in many runs together. These labels are then all that the diagram shows of it.
  */
-import type { TraceEvent } from '#contract/verdict/trace.ts';
-import { breach, type Breach, type Breaches } from '#content/words/telling.ts';
 import { numberIn, numbersIn } from '#content/words/reading.ts';
+import { breach, type Breach, type Breaches } from '#content/words/telling.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { stampInShort, vectorIn } from './stamps.ts';
 
 export interface Tick {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { Scene } from '#content/words/scene.ts';
 import { localEvent, traceOf } from '#content/words/testing/traces.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { words } from './words.ts';
 
 const name = (lane: number) => String(lane);

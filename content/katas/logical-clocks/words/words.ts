@@ -1,10 +1,10 @@
 /** The words of the logical clocks kata. */
-import { counted } from '#contract/text/counted.ts';
 import type { KataWords } from '#content/words/kata-words.ts';
 import { isUnreceived } from '#content/words/passages.ts';
+import { counted } from '#contract/text/counted.ts';
 import { table, tableNote } from './corrupted.ts';
-import { clocksState } from './state.ts';
 import { clocksTelling } from './events.ts';
+import { clocksState } from './state.ts';
 
 export const words: KataWords = {
   laneNoun: 'Process',

@@ -1,8 +1,8 @@
 /** Plays a schedule on the submission's processes, and records what they return. */
 import type { Trace } from '#contract/verdict/trace.ts';
+import type { Log } from '#grader/kit/world/log.ts';
 import { Malformed } from '#grader/kit/world/reading.ts';
 import { Crash, type Subject } from '#grader/kit/world/subject.ts';
-import type { Log } from '#grader/kit/world/log.ts';
 import { driveProcess, type DrivenProcess, type Keepsake } from './driven-process.ts';
 import { type Happening, play, type Witness } from './execution.ts';
 import { kindWords } from './kinds.ts';

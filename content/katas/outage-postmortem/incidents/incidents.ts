@@ -4,6 +4,7 @@
  * name in `keys/`, and list both. This kata's tests then check that the summary reveals no answers and that the key
  * quotes only the publisher.
  */
+import type { Incident } from '../incident.ts';
 import { incident as aws2021_12_07 } from './aws-2021-12-07.ts';
 import { incident as awsDynamodb2025_10_19 } from './aws-dynamodb-2025-10-19.ts';
 import { incident as awsKinesis2020_11_25 } from './aws-kinesis-2020-11-25.ts';
@@ -25,7 +26,6 @@ import { incident as medalla2020_08_14 } from './medalla-2020-08-14.ts';
 import { incident as pagerduty2013_04_13 } from './pagerduty-2013-04-13.ts';
 import { incident as roblox2021_10_28 } from './roblox-2021-10-28.ts';
 import { incident as stripe2019_07_10 } from './stripe-2019-07-10.ts';
-import type { Incident } from '../incident.ts';
 
 export const incidents: readonly Incident[] = [
   github2018_10_21,

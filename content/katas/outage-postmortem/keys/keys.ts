@@ -19,11 +19,11 @@ import { key as github2012_12_22 } from './github-2012-12-22.ts';
 import { key as github2018_10_21 } from './github-2018-10-21.ts';
 import { key as gitlab2017_01_31 } from './gitlab-2017-01-31.ts';
 import { key as googleCloud2025_06_12 } from './google-cloud-2025-06-12.ts';
+import type { Key } from './key.ts';
 import { key as medalla2020_08_14 } from './medalla-2020-08-14.ts';
 import { key as pagerduty2013_04_13 } from './pagerduty-2013-04-13.ts';
 import { key as roblox2021_10_28 } from './roblox-2021-10-28.ts';
 import { key as stripe2019_07_10 } from './stripe-2019-07-10.ts';
-import type { Key } from './key.ts';
 
 export const keys: readonly Key[] = [
   github2018_10_21,

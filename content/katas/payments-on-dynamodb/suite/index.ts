@@ -3,8 +3,8 @@ import { variantSuite } from '#content/families/payments/suite/variant-suite.ts'
 import type { Trouble } from '#content/families/payments/world/schedule.ts';
 import { dynamodb } from '../world/dynamodb.ts';
 import world from '../world/index.ts';
-import { expiredItems, repeatedWrites, staleReads } from './schedules.ts';
 import { everyItemExpires, noAnswerFromStaleRead, ownWriteRecognised } from './rules.ts';
+import { expiredItems, repeatedWrites, staleReads } from './schedules.ts';
 
 // The site lists as bonuses the rules that a kata exports and does not require.
 export { staleClaimRecovered } from '#content/families/payments/suite/rules/takeovers.ts';

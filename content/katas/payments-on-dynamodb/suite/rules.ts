@@ -1,7 +1,7 @@
 /** Rules for what DynamoDB adds: writes that arrive twice, stale reads, and deletion by time to live. */
-import { finding } from '#grader/check/finding.ts';
-import { defineRule } from '#grader/kit/scenario/rule.ts';
-import { described } from '#grader/sim/described.ts';
+import { answersFitWhatHappened } from '#content/families/payments/suite/rules/answers.ts';
+import { otherBodyRefused } from '#content/families/payments/suite/rules/bodies.ts';
+import { oneFailureDoesNotLock } from '#content/families/payments/suite/rules/claims.ts';
 import {
   answerOf,
   hasClaimed,
@@ -11,9 +11,6 @@ import {
   overlap,
   settledBy,
 } from '#content/families/payments/suite/rules/facts.ts';
-import { answersFitWhatHappened } from '#content/families/payments/suite/rules/answers.ts';
-import { otherBodyRefused } from '#content/families/payments/suite/rules/bodies.ts';
-import { oneFailureDoesNotLock } from '#content/families/payments/suite/rules/claims.ts';
 import { firstRequestIsCharged } from '#content/families/payments/suite/rules/keys.ts';
 import {
   declinedIsFinal,
@@ -23,9 +20,12 @@ import {
 import { answered, retried } from '#content/families/payments/suite/rules/situations.ts';
 import { placeOf } from '#content/families/payments/world/book-entries.ts';
 import type { History } from '#content/families/payments/world/history.ts';
+import { because, done, lifeText, Name, when } from '#content/families/payments/world/phrases.ts';
 import type { Call } from '#content/families/payments/world/runs.ts';
 import { dayMs, toleranceMs } from '#content/families/payments/world/schedule.ts';
-import { because, done, lifeText, Name, when } from '#content/families/payments/world/phrases.ts';
+import { finding } from '#grader/check/finding.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
+import { described } from '#grader/sim/described.ts';
 import type { ItemEntry } from '../world/service.ts';
 
 export const ownWriteRecognised = defineRule<History>({

@@ -1,7 +1,7 @@
 import { testVariant } from '#content/families/payments/suite/testing/variant-tests.ts';
 import { dynamodb } from '../world/dynamodb.ts';
-import { expiredItems, repeatedWrites, staleReads } from './schedules.ts';
 import suite from './index.ts';
+import { expiredItems, repeatedWrites, staleReads } from './schedules.ts';
 
 testVariant({
   slug: 'payments-on-dynamodb',

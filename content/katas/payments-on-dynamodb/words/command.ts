@@ -1,8 +1,8 @@
 /** A call to the table, with its condition. The arguments may be any JSON. */
-import type { TraceMessage } from '#contract/verdict/trace.ts';
 import { valueInShort } from '#content/families/payments/words/own-format/entries.ts';
 import type { CallWords } from '#content/families/payments/words/store-words.ts';
 import { clip, inLine, member } from '#content/words/reading.ts';
+import type { TraceMessage } from '#contract/verdict/trace.ts';
 
 export function command({ type = 'a call', body }: TraceMessage): CallWords {
   const name = inLine(type, 10);

@@ -1,10 +1,10 @@
 /** The words of payments on DynamoDB. */
 import { yetAnswers } from '#content/families/payments/words/broken-answers.ts';
 import { either } from '#content/families/payments/words/broken-calls.ts';
-import type { PaymentMoment } from '#content/families/payments/words/scene.ts';
 import { expiryInWords } from '#content/families/payments/words/own-format/entries.ts';
 import { ownFormatStore } from '#content/families/payments/words/own-format/store.ts';
 import { paymentsWords } from '#content/families/payments/words/payments-words.ts';
+import type { PaymentMoment } from '#content/families/payments/words/scene.ts';
 import { breach, type Breach } from '#content/words/telling.ts';
 import { command } from './command.ts';
 

@@ -1,6 +1,6 @@
 /** Reads the arguments of a call to DynamoDB. It refuses what the service's validation would refuse. */
-import { described } from '#grader/sim/described.ts';
 import { isObject, part, readOptions, unfit, Unreadable } from '#content/families/payments/world/arguments.ts';
+import { described } from '#grader/sim/described.ts';
 import type { AttributeValue, Condition, Item } from '../api.d.ts';
 import { conditionProblem, valueProblem } from './conditions.ts';
 

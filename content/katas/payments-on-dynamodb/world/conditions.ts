@@ -1,6 +1,6 @@
 /** DynamoDB's condition expressions: whether one is well-formed, and whether it holds. */
-import { described } from '#grader/sim/described.ts';
 import { isObject, unfit, Unreadable } from '#content/families/payments/world/arguments.ts';
+import { described } from '#grader/sim/described.ts';
 import type { AttributeValue, Condition, Item } from '../api.d.ts';
 
 const operators: readonly unknown[] = ['=', '<>', '<', '<=', '>', '>='];

@@ -1,9 +1,9 @@
 /** The suite for payments on Redis: all that payments share, with a failover's rules and schedules. */
 import { variantSuite } from '#content/families/payments/suite/variant-suite.ts';
-import { redis } from '../world/redis.ts';
 import world from '../world/index.ts';
-import { failovers } from './schedules.ts';
+import { redis } from '../world/redis.ts';
 import { answerSurvivesFailover, failoverChargedOnce, givenFailovers } from './rules.ts';
+import { failovers } from './schedules.ts';
 
 // The site lists as bonuses the rules that a kata exports and does not require.
 export { staleClaimRecovered } from '#content/families/payments/suite/rules/takeovers.ts';

@@ -1,8 +1,4 @@
 /** What a handler still owes once a failover has undone writes, and what it no longer does. */
-import { counted } from '#contract/text/counted.ts';
-import { finding } from '#grader/check/finding.ts';
-import { answerOf, ofAnyRun, sameBody, untroubled } from '#content/families/payments/suite/rules/facts.ts';
-import { unless, type PaymentRule } from '#content/families/payments/suite/rules/order.ts';
 import {
   answersFitWhatHappened,
   answersWellFormed,
@@ -11,6 +7,7 @@ import {
 } from '#content/families/payments/suite/rules/answers.ts';
 import { firstBodyNotLockedOut } from '#content/families/payments/suite/rules/claims.ts';
 import { keysExpire } from '#content/families/payments/suite/rules/expiry.ts';
+import { answerOf, ofAnyRun, sameBody, untroubled } from '#content/families/payments/suite/rules/facts.ts';
 import { callsAsAgreed } from '#content/families/payments/suite/rules/failures.ts';
 import { differentKeysAreDifferentPayments } from '#content/families/payments/suite/rules/keys.ts';
 import {
@@ -20,10 +17,13 @@ import {
   keyUsed,
   mover,
 } from '#content/families/payments/suite/rules/money.ts';
+import { unless, type PaymentRule } from '#content/families/payments/suite/rules/order.ts';
 import { movedMoney, retried, wasCharged } from '#content/families/payments/suite/rules/situations.ts';
 import type { History } from '#content/families/payments/world/history.ts';
-import { isFinal, sameResponse } from '#content/families/payments/world/responses.ts';
 import { answerText, because, done, ended, Name, name, when } from '#content/families/payments/world/phrases.ts';
+import { isFinal, sameResponse } from '#content/families/payments/world/responses.ts';
+import { counted } from '#contract/text/counted.ts';
+import { finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 
 export const failoverChargedOnce = defineRule<History>({

@@ -1,7 +1,7 @@
 import { testVariant } from '#content/families/payments/suite/testing/variant-tests.ts';
 import { redis } from '../world/redis.ts';
-import { failovers } from './schedules.ts';
 import suite from './index.ts';
+import { failovers } from './schedules.ts';
 
 testVariant({
   slug: 'payments-on-redis',

@@ -1,14 +1,14 @@
 /** The words of payments on Redis. */
-import type { TraceMessage } from '#contract/verdict/trace.ts';
 import { unlikeBefore, yetAnswers } from '#content/families/payments/words/broken-answers.ts';
 import { movedAgain } from '#content/families/payments/words/broken-calls.ts';
-import type { PaymentMoment } from '#content/families/payments/words/scene.ts';
 import { lifeInWords } from '#content/families/payments/words/own-format/entries.ts';
 import { ownFormatStore } from '#content/families/payments/words/own-format/store.ts';
 import { paymentsWords } from '#content/families/payments/words/payments-words.ts';
+import type { PaymentMoment } from '#content/families/payments/words/scene.ts';
 import type { CallWords } from '#content/families/payments/words/store-words.ts';
-import type { Breach } from '#content/words/telling.ts';
 import { inLine, member } from '#content/words/reading.ts';
+import type { Breach } from '#content/words/telling.ts';
+import type { TraceMessage } from '#contract/verdict/trace.ts';
 
 export const store = ownFormatStore({
   lane: 'Redis',

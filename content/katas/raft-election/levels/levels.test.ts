@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { playerOf } from '#content/levels/testing/games.ts';
+import { wrongProgram } from '#content/levels/texts.ts';
 import { offeredIn } from '#contract/game/steering.ts';
 import { byDepth, sample } from '#contract/testing/depth.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
-import { playerOf } from '#content/levels/testing/games.ts';
-import { wrongProgram } from '#content/levels/texts.ts';
 import set from './index.ts';
 
 const verdictOn = async (source: string) =>

@@ -1,7 +1,7 @@
 /** A verdict begins with the mistake, not with its consequences. */
 import { expect, test } from 'vitest';
-import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { mutantOf } from '#content/testing/mutants.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import suite from './index.ts';
 
 async function verdictOn(mutant: string) {

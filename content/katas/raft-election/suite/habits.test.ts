@@ -1,12 +1,12 @@
 /** Right nodes with odd habits that the prompt permits. Each is a solution with a few edits, and must pass. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { applied, type Edit } from '#content/testing/mutants.ts';
 import { byDepth, except } from '#contract/testing/depth.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { silent } from '#grader/kit/world/log.ts';
 import { subjectOf } from '#grader/kit/world/subject.ts';
-import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { randomOf } from '#grader/sim/random.ts';
-import { applied, type Edit } from '#content/testing/mutants.ts';
 import suite from './index.ts';
 import { Player } from './play/player.ts';
 import { range, seededCluster } from './schedules/seeded.ts';

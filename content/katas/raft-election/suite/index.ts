@@ -1,35 +1,35 @@
 /** Raft leader election: what a submission goes through, and the rules it must keep. Hidden from learners. */
 import type { Finding } from '#grader/check/finding.ts';
 import type { Steps } from '#grader/check/steps.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
+import { scenario, type Shown } from '#grader/kit/scenario/scenario.ts';
 import { defineSuite } from '#grader/kit/suite.ts';
 import type { Log } from '#grader/kit/world/log.ts';
-import { scenario, type Shown } from '#grader/kit/scenario/scenario.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
+import world from '../world/index.ts';
 import { traceOf } from '../world/trace.ts';
-import { asData, fromData } from './schedules/data.ts';
-import { shorterSchedules, type Broken } from './schedules/shorter.ts';
-import { directedClusters, splits, typicalClusters } from './schedules/directed-clusters.ts';
-import { directedNodes } from './schedules/directed-nodes.ts';
-import { directedTimers, programSeedOf } from './schedules/directed-timers.ts';
 import { playedTwice } from './play/other-draws.ts';
 import { Player, type Observed } from './play/player.ts';
-import { isReached, type Rule } from './rules/rule.ts';
-import type { RaftSchedule } from './schedules/schedule.ts';
-import { seededCluster, seededNode } from './schedules/seeded.ts';
-import { smallerSchedules } from './schedules/smaller.ts';
 import { reElectionOf, toldOf } from './play/told.ts';
-import { twoLeaders } from './schedules/two-leaders.ts';
-import { defineRule } from '#grader/kit/scenario/rule.ts';
-import world from '../world/index.ts';
 import * as answers from './rules/answers.ts';
 import * as elections from './rules/elections.ts';
 import * as leaders from './rules/leaders.ts';
 import * as live from './rules/live.ts';
+import * as majorities from './rules/majorities.ts';
 import * as roles from './rules/roles.ts';
+import { isReached, type Rule } from './rules/rule.ts';
 import * as state from './rules/state.ts';
 import * as terms from './rules/terms.ts';
-import * as majorities from './rules/majorities.ts';
 import * as votes from './rules/votes.ts';
+import { asData, fromData } from './schedules/data.ts';
+import { directedClusters, splits, typicalClusters } from './schedules/directed-clusters.ts';
+import { directedNodes } from './schedules/directed-nodes.ts';
+import { directedTimers, programSeedOf } from './schedules/directed-timers.ts';
+import type { RaftSchedule } from './schedules/schedule.ts';
+import { seededCluster, seededNode } from './schedules/seeded.ts';
+import { shorterSchedules, type Broken } from './schedules/shorter.ts';
+import { smallerSchedules } from './schedules/smaller.ts';
+import { twoLeaders } from './schedules/two-leaders.ts';
 
 /**
  * A verdict lists causes before consequences: rules about one node's event come first, rules about the cluster last.

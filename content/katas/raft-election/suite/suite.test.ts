@@ -5,9 +5,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { applied, mutantOf } from '#content/testing/mutants.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
-import { applied, mutantOf } from '#content/testing/mutants.ts';
 import suite from './index.ts';
 
 const folder = join(import.meta.dirname, '..');

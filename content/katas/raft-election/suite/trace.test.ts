@@ -1,12 +1,12 @@
 /** What a trace adds to the nodes' own state: the network, and the judge's count of votes. */
 import { describe, expect, test } from 'vitest';
+import { mutantOf } from '#content/testing/mutants.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { silent } from '#grader/kit/world/log.ts';
 import { subjectOf } from '#grader/kit/world/subject.ts';
-import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { lasting, type WorldFault } from '#grader/sim/world/faults.ts';
 import type { Fate } from '#grader/sim/world/schedule.ts';
-import { mutantOf } from '#content/testing/mutants.ts';
 import { traceOf } from '../world/trace.ts';
 import suite from './index.ts';
 import { Player } from './play/player.ts';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { silent } from '#grader/kit/world/log.ts';
-import { subjectOf } from '#grader/kit/world/subject.ts';
-import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
-import { inTime } from '#grader/kit/testing/in-time.ts';
 import { mutantsOf } from '#content/testing/mutants.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
+import { inTime } from '#grader/kit/testing/in-time.ts';
+import { silent } from '#grader/kit/world/log.ts';
+import { subjectOf } from '#grader/kit/world/subject.ts';
 import world from '../world/index.ts';
 import { traceOf } from '../world/trace.ts';
 import { shownWorld } from '../world/visible.ts';

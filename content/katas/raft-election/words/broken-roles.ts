@@ -1,9 +1,9 @@
 /** Labels for broken rules about votes and roles: who may vote for whom, who leads, and who must step down. */
 import { breach, type Breach, type Breaches } from '#content/words/telling.ts';
 import { neverALeader } from './broken-timing.ts';
-import { logEndIn, nodeStateOf } from './node-state.ts';
 import { type Purpose, purposeOf } from './messages.ts';
 import { type Moment, selfOf, sentTo, standsAs, tallyOf, won } from './moment.ts';
+import { logEndIn, nodeStateOf } from './node-state.ts';
 
 export const brokenRoles: Breaches<Moment> = {
   'single-leader-per-term': (moment) => {

@@ -1,12 +1,12 @@
 /** Labels for broken rules about terms, the disk and the contents of messages. */
-import { bringsBack, takesDown } from '#contract/verdict/faults.ts';
-import type { TraceMessage } from '#contract/verdict/trace.ts';
-import { breach, type Breach, type Breaches } from '#content/words/telling.ts';
 import { inLine, member } from '#content/words/reading.ts';
 import { spelt } from '#content/words/spelling.ts';
-import { logEndInWords, diskOf, isCutShort, unsaved } from './node-state.ts';
+import { breach, type Breach, type Breaches } from '#content/words/telling.ts';
+import { bringsBack, takesDown } from '#contract/verdict/faults.ts';
+import type { TraceMessage } from '#contract/verdict/trace.ts';
 import { purposeOf, termOf } from './messages.ts';
 import { earlierWhere, leftOut, type Moment, selfOf, sentTo, standsAs } from './moment.ts';
+import { logEndInWords, diskOf, isCutShort, unsaved } from './node-state.ts';
 
 const roles: ReadonlySet<unknown> = new Set(['Follower', 'Candidate', 'Leader']);
 

@@ -1,7 +1,7 @@
 /** Labels for broken rules about timing: elections and heartbeats that come too early, too late or never. */
-import { bringsBack } from '#contract/verdict/faults.ts';
 import { breach, type Breach, type Breaches } from '#content/words/telling.ts';
 import { inMilliseconds } from '#content/words/time.ts';
+import { bringsBack } from '#contract/verdict/faults.ts';
 import { purposeOf } from './messages.ts';
 import { earlierWhere, leftOut, type Moment, momentAt, sentTo, standsAs } from './moment.ts';
 

@@ -1,12 +1,12 @@
 /** Words for a node's events, derived from its state before and after, and from what it sent. */
-import { faults, bringsBack, isNodeFault, type NodeFaultKind, takesDown } from '#contract/verdict/faults.ts';
 import { capitalised, enumerated } from '#content/words/reading.ts';
 import { before } from '#content/words/scene.ts';
 import type { EventWords } from '#content/words/telling.ts';
+import { faults, bringsBack, isNodeFault, type NodeFaultKind, takesDown } from '#contract/verdict/faults.ts';
 import { purposeOf, termOf } from './messages.ts';
 import { selfOf, sentTo, standsAs, standsInShort, won, said, type Moment } from './moment.ts';
-import { changeInShort, changes, leads, receives } from './receives.ts';
 import { diskOf, isCutShort, unsaved } from './node-state.ts';
+import { changeInShort, changes, leads, receives } from './receives.ts';
 
 export function electionEvent(moment: Moment): EventWords {
   const words = wordsFor(moment);

@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
-import { sceneOf } from '#ui/execution/story/scene.ts';
-import type { Trace } from '#contract/verdict/trace.ts';
 import { faults } from '#contract/verdict/faults.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
+import { sceneOf } from '#ui/execution/story/scene.ts';
 import { electionRows } from './table.ts';
 import { words } from './words.ts';
 

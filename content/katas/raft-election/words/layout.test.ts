@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { messageWith, traceOf } from '#content/words/testing/traces.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
+import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
 import { describeTrace, spokenEvent } from '#ui/execution/story/describe.ts';
 import { causality, causalPast } from '#ui/execution/story/happened-before.ts';
-import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
-import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import { messageWith, traceOf } from '#content/words/testing/traces.ts';
 
 type Role = 'Follower' | 'Candidate' | 'Leader';
 const bodies = {

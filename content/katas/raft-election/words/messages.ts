@@ -1,7 +1,7 @@
 /** Reads and labels Raft's four messages. AppendEntries carries no entries in this kata, so it is a heartbeat. */
-import type { TraceMessage } from '#contract/verdict/trace.ts';
 import { inLine, member, numberIn } from '#content/words/reading.ts';
 import type { MessageWords } from '#content/words/telling.ts';
+import type { TraceMessage } from '#contract/verdict/trace.ts';
 
 export type Purpose = 'asks' | 'grants' | 'refuses' | 'beats' | 'accepts' | 'rejects' | 'other';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { linesOf } from '#ui/execution/story/fold.ts';
 import { tellingOf } from '#ui/execution/story/telling.ts';
-import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 
 const state = { currentTerm: 1, votedFor: 0, state: 'Follower' };
 const beat = (id: number, to: number, arrives: number[]) => ({ id, from: 0, to, type: 'AppendEntries', arrives });

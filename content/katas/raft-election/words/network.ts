@@ -1,10 +1,10 @@
 /**
  * Describes what the network did. It has no events of its own, so each fact is attached to the nearest event of a node.
  */
-import type { Names } from '#content/words/scene.ts';
 import { eventsAfterCutChanges, sidesOf } from '#content/words/partitions.ts';
 import { isLate, passagesOf, type Passage } from '#content/words/passages.ts';
 import { enumerated } from '#content/words/reading.ts';
+import type { Names } from '#content/words/scene.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 
 /** The longest that the network takes to deliver a message, unless a schedule delays it. */

@@ -1,7 +1,7 @@
 /** Notes on what a reader might miss in the state tables, one sentence each. */
 import type { LaneState } from '#content/words/lanes.ts';
-import type { Names, Scene } from '#content/words/scene.ts';
 import { enumerated } from '#content/words/reading.ts';
+import type { Names, Scene } from '#content/words/scene.ts';
 import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { cutInWords } from './network.ts';
 import { logEndInWords, diskOf, nodeStateOf, unsaved } from './node-state.ts';

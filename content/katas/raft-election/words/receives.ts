@@ -1,11 +1,11 @@
 /** Words for how a node handles a message. */
-import type { TraceMessage } from '#contract/verdict/trace.ts';
 import { enumerated } from '#content/words/reading.ts';
-import type { EventWords } from '#content/words/telling.ts';
 import { spelt } from '#content/words/spelling.ts';
-import { isBehind } from './node-state.ts';
+import type { EventWords } from '#content/words/telling.ts';
+import type { TraceMessage } from '#contract/verdict/trace.ts';
 import { type Purpose, purposeOf, termOf } from './messages.ts';
 import { selfOf, standsInShort, tallyOf, won, said, type Moment } from './moment.ts';
+import { isBehind } from './node-state.ts';
 
 const arrived: Readonly<Record<Purpose, string>> = {
   asks: 'RequestVote from',

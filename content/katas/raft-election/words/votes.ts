@@ -2,10 +2,10 @@
  * Who voted for whom, by node id. Uses the judge's count if the trace has one, and otherwise counts the replies that
  * nodes sent and received.
  */
+import { member, numberIn, numbersIn } from '#content/words/reading.ts';
+import type { Names } from '#content/words/scene.ts';
 import { bringsBack, takesDown } from '#contract/verdict/faults.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import type { Names } from '#content/words/scene.ts';
-import { member, numberIn, numbersIn } from '#content/words/reading.ts';
 import { nodeStateOf } from './node-state.ts';
 
 export interface Votes {

@@ -2,10 +2,10 @@
 import type { KataWords } from '#content/words/kata-words.ts';
 import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { electionDiagram } from './diagram.ts';
-import { heartbeatFolding, outlineOf } from './routine.ts';
-import { leadersInWords } from './summary.ts';
 import { purposeOf } from './messages.ts';
+import { heartbeatFolding, outlineOf } from './routine.ts';
 import { electionState } from './state.ts';
+import { leadersInWords } from './summary.ts';
 import { electionTable, electionTableNote } from './table.ts';
 import { electionTelling } from './telling.ts';
 

@@ -3,7 +3,6 @@ import { chmod, copyFile, mkdir, mkdtemp, readdir, rename, rm, stat, writeFile }
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import type { GoKata, JudgedKata } from '#contract/judge/judged-kata.ts';
-import { importable } from './importable.ts';
 import {
   generatedFolder,
   goKatasOf,
@@ -13,6 +12,7 @@ import {
   toolchainFolder,
 } from './find-toolchain.ts';
 import { unfitRuntime } from './hooks.ts';
+import { importable } from './importable.ts';
 import { type GoModule, layOutModule } from './module.ts';
 import { kataHash } from './sources.ts';
 

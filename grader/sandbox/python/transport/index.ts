@@ -1,6 +1,6 @@
 /** Python's transport: all lives share one interpreter. Bundled into a script of its own, which runs in the isolate. */
-import type { Frame, Listener, Refusal, Value } from '#contract/judge/program-protocol.ts';
 import type { LocatedRemark } from '#contract/judge/judge-session.ts';
+import type { Frame, Listener, Refusal, Value } from '#contract/judge/program-protocol.ts';
 import type { OpenTransport } from '../../admitted-program.ts';
 import { readImage } from './image.ts';
 import { runtime, startInterpreter } from './interpreter.ts';

@@ -1,7 +1,7 @@
 /** The smallest service that has everything: a counter that forgets after a second, and tells its watchers. */
-import { subjectOf } from '#grader/kit/world/subject.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
+import { subjectOf } from '#grader/kit/world/subject.ts';
 import type { Fate } from '../network.ts';
 import { Misuse, type Process } from '../process.ts';
 import type { ServiceOf, Types } from '../service.ts';

@@ -4,9 +4,9 @@ import type { Compare, Etcd, Operation, WatchResponse } from '#content/katas/ele
 import type { Call, Store } from '#content/katas/election-on-etcd/world/calls.ts';
 import { emptyStore, etcdService } from '#content/katas/election-on-etcd/world/service.ts';
 import { type Random, randomOf } from '#grader/sim/random.ts';
+import { realServers } from '../testing/real-servers.ts';
 import { etcdOver, openEtcd } from './node/etcd-client.ts';
 import { createTurns } from './node/turns.ts';
-import { realServers } from '../testing/real-servers.ts';
 
 const servers = realServers('election-on-etcd');
 const keys = ['jobs', 'jobs/', 'jobs/a', 'jobs/b', 'jobs/é', 'jobs0', 'jobs-2', 'jobs-2/x'];

@@ -4,10 +4,10 @@ import type { WatchedEvent, Watcher, ZooKeeper } from '#content/katas/election-o
 import type { Call, Granted, Operation, Server } from '#content/katas/election-on-zookeeper/world/calls.ts';
 import { emptyServer, service } from '#content/katas/election-on-zookeeper/world/service.ts';
 import { type Random, randomOf } from '#grader/sim/random.ts';
-import { createTurns } from './node/turns.ts';
-import { connectZooKeeper } from './node/zookeeper-client.ts';
 import { realServers } from '../testing/real-servers.ts';
 import { openRelay } from '../testing/relay.ts';
+import { createTurns } from './node/turns.ts';
+import { connectZooKeeper } from './node/zookeeper-client.ts';
 
 const servers = realServers('election-on-zookeeper');
 const longWait = { timeout: 60_000, interval: 10 };

@@ -2,8 +2,8 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { startEmbedded } from '#prisma/embedded/server.ts';
-import { tether } from './tether.ts';
 import type { Product, Throwaway } from './installed.ts';
+import { tether } from './tether.ts';
 import { temporaryFolder } from './throwaway.ts';
 
 const name = 'PostgreSQL';

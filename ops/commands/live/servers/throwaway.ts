@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { choosePort } from '#prisma/free-port.ts';
-import { tether } from './tether.ts';
 import type { Installed, Throwaway } from './installed.ts';
+import { tether } from './tether.ts';
 
 interface Recipe extends Pick<Installed, 'name' | 'path'> {
   /** The command for a server that listens on 127.0.0.1 only. Clients use the first port. */

@@ -1,8 +1,8 @@
 /** The command's hold on a process that runs a solution: it passes on the output, and watches the limits. */
 import type { ChildProcess } from 'node:child_process';
 import type { SourcePositions } from '#grader/sandbox/engine.ts';
-import { programFile } from '#grader/sandbox/module-wrapper.ts';
 import { defaultLimits } from '#grader/sandbox/limits.ts';
+import { programFile } from '#grader/sandbox/module-wrapper.ts';
 import { diedOfMemory } from '#grader/sandbox/processes/died-of-memory.ts';
 import { within } from '#grader/sandbox/processes/watch-process.ts';
 import { shown } from '#ops/commands/grade/paint.ts';

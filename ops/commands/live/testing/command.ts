@@ -4,8 +4,8 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { afterAll } from 'vitest';
-import type { Installed } from '../servers/installed.ts';
 import { root } from '#ops/build/root.ts';
+import type { Installed } from '../servers/installed.ts';
 
 export interface File {
   file: string;

@@ -9,8 +9,8 @@ import { openParserProcess } from '#grader/sandbox/javascript/parser-process.ts'
 import { defaultLimits } from '#grader/sandbox/limits.ts';
 import { openSandboxProcess } from '#grader/sandbox/processes/sandbox-process.ts';
 import { openStaticProcess } from '#grader/sandbox/static-checks/static-process.ts';
-import { siteFirst } from '../site-first.ts';
 import { root } from '#ops/build/root.ts';
+import { siteFirst } from '../site-first.ts';
 
 if (process.argv[2] === 'worker') {
   const parser = openParserProcess();

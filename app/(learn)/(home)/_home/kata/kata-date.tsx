@@ -2,11 +2,11 @@
 /** A kata's opening or due date in the reader's time zone, and in the cohort's if that differs. */
 import { CalendarCheck, CalendarClock, Clock, Lock } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { useDateWords } from '#app/(learn)/_course/use-date-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { NextDate } from '#server/assignment/next-date.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { Status } from '#ui/signs/status.tsx';
-import { useDateWords } from '#app/(learn)/_course/use-date-words.ts';
 
 const calendar = <CalendarClock {...smallIcon} className="text-ink-3" />;
 const late = (word: string) => (

@@ -1,8 +1,8 @@
 /** A learner's points: for one kata, and in all. `named`: they are in several cohorts, so the points say in which. */
 import { counted, grouped } from '#contract/text/counted.ts';
 import type { KataPoints, Score } from '#server/assignment/course-progress.ts';
-import { listedNames } from '#ui/text/listed-names.ts';
 import { Held } from '#ui/signs/status.tsx';
+import { listedNames } from '#ui/text/listed-names.ts';
 
 const conditions: Record<KataPoints['state'], string> = {
   earned: ' earned',

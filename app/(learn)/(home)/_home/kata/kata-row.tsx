@@ -6,8 +6,8 @@ import type { RequirementStep } from '#content/standing/next-best-step.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
 import { Link } from '#ui/controls/link.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 import type { KataSummary } from './kata-summary.ts';
 import { ProgressCell } from './progress-cell.tsx';
 

@@ -1,9 +1,9 @@
 /** Summarises a learner's attempts of one kata: how many, how fast, and when to repeat it. Pure. */
-import { analysesOf, attemptsOf, isGivenUp, isWhole } from '#content/standing/evidence.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
+import { analysesOf, attemptsOf, isGivenUp, isWhole } from '#content/standing/evidence.ts';
 import { ratingOf, repetition, type Repetition, type RepetitionResult } from '#content/standing/repetition.ts';
-import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import type { AnalysisEvidence, AttemptEvidence } from '#content/standing/standing.ts';
+import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
 
 export interface KataSummary {

@@ -2,8 +2,8 @@
 import { Clock, Hourglass } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { RequirementStep } from '#content/standing/next-best-step.ts';
-import { Moment } from '#ui/time/moment.tsx';
 import { Status } from '#ui/signs/status.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import type { KataSummary } from './kata-summary.ts';
 
 export function ProgressCell({ summary, needed }: { summary: KataSummary; needed: RequirementStep | null }) {

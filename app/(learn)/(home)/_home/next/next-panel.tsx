@@ -1,7 +1,7 @@
 /** The next step, with the page's only filled button. */
 import { standard } from '#content/standing/standard.ts';
-import { buttonClass } from '#ui/controls/button.tsx';
 import type { Violation } from '#contract/verdict/verdict.ts';
+import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { exchange } from '#ui/execution/diagram/exchange.ts';
 import { SpaceTimeThumbnail } from '#ui/execution/diagram/thumbnail.tsx';

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { standingOf } from '#content/standing/standard.ts';
+import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import {
   accepted,
   allOpen,
@@ -12,7 +13,6 @@ import {
 } from '#content/testing/work-items.ts';
 import { summariseKata } from '../kata/kata-summary.ts';
 import { nextRepetition, nextStep } from './next-step.ts';
-import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 
 function situation(work: WorkItem[], now = new Date(0), more: AttemptItem[] = [], record: string | null = null) {
   const attempts = [...new Set([...work.flatMap((item) => item.attempt ?? []), ...more])];

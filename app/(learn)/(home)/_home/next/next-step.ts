@@ -1,7 +1,7 @@
 /** Picks a learner's next step: a running attempt or job first, then progress towards the standard. Pure. */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import type { AttemptItem, WorkItem, SubmissionItem } from '#content/standing/work.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
+import type { AttemptItem, WorkItem, SubmissionItem } from '#content/standing/work.ts';
 import type { KataSummary } from '../kata/kata-summary.ts';
 
 export type NextStep =

@@ -3,12 +3,12 @@ import type { ReactNode } from 'react';
 import { firstKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { wayInto } from '#content/standing/next-best-step.ts';
-import type { SubmissionItem } from '#content/standing/work.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
+import type { SubmissionItem } from '#content/standing/work.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import type { ButtonLook } from '#ui/controls/button.tsx';
-import { Moment } from '#ui/time/moment.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import type { NextStep } from './next-step.ts';
 
 interface Act {

@@ -1,9 +1,9 @@
 /** Earlier submissions and their reviews, newest first. */
+import { HowItStands } from '#app/(learn)/writings/[id]/_writing/how-it-stands.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { WritingDetail } from '#server/writing/queries.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
-import { HowItStands } from '#app/(learn)/writings/[id]/_writing/how-it-stands.tsx';
 
 export function Earlier({ writings }: { writings: readonly WritingDetail[] }) {
   if (writings.length === 0) return null;

@@ -9,18 +9,18 @@ import { countSentences, countWords } from '#content/prose/prose.ts';
 import type { StandaloneText } from '#contract/attempt/draft.ts';
 import { counted } from '#contract/text/counted.ts';
 import { submitExplanation } from '#server/writing/actions.ts';
-import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import type { ServerDraft } from '#ui/draft/draft-sync.ts';
-import { OfflineBar } from '#ui/desk/offline-bar.tsx';
-import { SavedState } from '#ui/draft/saved-state.tsx';
 import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { StandaloneNotes } from '#ui/prose/drafting/standalone-notes.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
+import { OfflineBar } from '#ui/desk/offline-bar.tsx';
+import type { ServerDraft } from '#ui/draft/draft-sync.ts';
+import { SavedState } from '#ui/draft/saved-state.tsx';
+import { useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
 import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
 import { textShape } from '#ui/prose/drafting/prose-shape.ts';
+import { StandaloneNotes } from '#ui/prose/drafting/standalone-notes.tsx';
 import { useStandaloneWriting } from '#ui/prose/drafting/use-standalone-writing.ts';
 import { Status } from '#ui/signs/status.tsx';
-import { useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
 import '#ui/prose/writing.css';
 
 interface SentenceFormProps {

@@ -1,7 +1,7 @@
 /** A picture of the manual, unless an attempt from memory is open: most pictures show a rule or a trap. */
+import { picturesIn, readGuide, readPicture } from '#server/help/read-guide.ts';
 import { requireActor } from '#server/session/session.ts';
 import { listHidings } from '#server/visibility/hiding.ts';
-import { picturesIn, readGuide, readPicture } from '#server/help/read-guide.ts';
 import { isGuide } from '../../_help/guides.ts';
 
 export async function GET(_request: Request, { params }: { params: Promise<{ guide: string; picture: string }> }) {

@@ -2,12 +2,12 @@
 /** The workbench's dialogs: ending an attempt, starting the next, and choosing between two drafts. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { checkArgument } from '#content/prose/argument.ts';
-import { DivergedDialog } from './editor/diverged-dialog.tsx';
 import { EndDialog, endings } from '#ui/attempt/end-dialog.tsx';
 import { StartDialog } from '#ui/attempt/start/start-dialog.tsx';
-import type { WorkbenchState } from './use-workbench.ts';
-import type { Ending } from './use-ending.ts';
+import { DivergedDialog } from './editor/diverged-dialog.tsx';
 import { argumentOf } from './editor/use-solution.ts';
+import type { Ending } from './use-ending.ts';
+import type { WorkbenchState } from './use-workbench.ts';
 
 interface DialogProps {
   kata: Kata;

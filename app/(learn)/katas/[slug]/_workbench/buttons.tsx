@@ -5,8 +5,8 @@ import { endings } from '#ui/attempt/end-dialog.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import type { Commands } from './use-commands.ts';
-import type { WorkbenchState } from './use-workbench.ts';
 import type { Ending } from './use-ending.ts';
+import type { WorkbenchState } from './use-workbench.ts';
 
 interface ButtonsProps {
   workbench: WorkbenchState;

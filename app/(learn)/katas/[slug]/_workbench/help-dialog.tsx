@@ -2,17 +2,17 @@
 /** Asking for help and reading answers over the workbench, which stays mounted with its draft and its clock. */
 import { X } from 'lucide-react';
 import { useId, useMemo, useState } from 'react';
-import { hiddenWords, type Place, unsharedWords } from '#contract/teaching/conversation.ts';
-import type { SubmissionState } from '#contract/job/progress.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { icon } from '#ui/signs/icon.ts';
-import { Modal } from '#ui/controls/modal.tsx';
-import type { Followed } from '#ui/job/job.ts';
-import { LocalTime } from '#ui/time/local-time.tsx';
 import { CommentedSource, type Picked } from '#app/(learn)/submissions/_conversation/commented-source.tsx';
 import { blamedLine, sourceLines } from '#app/(learn)/submissions/_conversation/source-lines.ts';
 import { StepThreads } from '#app/(learn)/submissions/_conversation/step-threads.tsx';
 import { useDiscussion } from '#app/(learn)/submissions/_conversation/use-discussion.ts';
+import type { SubmissionState } from '#contract/job/progress.ts';
+import { hiddenWords, type Place, unsharedWords } from '#contract/teaching/conversation.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Modal } from '#ui/controls/modal.tsx';
+import type { Followed } from '#ui/job/job.ts';
+import { icon } from '#ui/signs/icon.ts';
+import { LocalTime } from '#ui/time/local-time.tsx';
 
 interface HelpDialogProps {
   followed: Followed<SubmissionState>;

@@ -1,24 +1,24 @@
 'use client';
 /** A kata's page while no attempt is open: the prompt to read, how the last attempt ended, and the form to start. */
 import { useRef, type ReactNode } from 'react';
+import { LockedStart } from '#app/(learn)/_course/locked-start.tsx';
 import type { Language } from '#contract/language/languages.ts';
 import { HiddenPrompt } from '#ui/attempt/hidden-prompt.tsx';
 import { Hints, type HintsHandle } from '#ui/attempt/hints/hints.tsx';
 import { attemptName, nextAttemptName } from '#ui/attempt/mode-words.ts';
+import { LeftList } from '#ui/attempt/start/left-list.tsx';
 import { StartLayout } from '#ui/attempt/start/start-layout.tsx';
 import { useStart } from '#ui/attempt/start/use-start.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { LeftList } from '#ui/attempt/start/left-list.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Fold, PromptView } from '#ui/prompt/prompt-view.tsx';
 import { usePlaces } from '#ui/prompt/use-places.ts';
-import { WithCode } from '#ui/text/with-code.tsx';
 import { NextStepNote } from '#ui/standing/next-step-note.tsx';
-import { LockedStart } from '#app/(learn)/_course/locked-start.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 import { endSentence, passedSentence } from './props/result.ts';
+import type { RenderedTexts, WorkbenchProps } from './props/workbench-props.ts';
 import { StartPanel } from './start-panel.tsx';
 import type { WorkbenchState } from './use-workbench.ts';
-import type { RenderedTexts, WorkbenchProps } from './props/workbench-props.ts';
 
 interface StartPageProps {
   page: WorkbenchProps;

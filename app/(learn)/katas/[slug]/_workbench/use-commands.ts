@@ -5,17 +5,17 @@ import { flushSync } from 'react-dom';
 import { crashName } from '#contract/verdict/execution.ts';
 import type { ReplayChoice } from '#contract/verdict/replay.ts';
 import type { Front } from '#ui/desk/desk.tsx';
-import { useCaughtKeys, useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
 import { unsavedFor } from '#ui/draft/draft-sync.ts';
-import { compareLines } from '#ui/text/line-difference.ts';
 import { firstExecution } from '#ui/execution/story/execution.ts';
+import { useCaughtKeys, useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
+import { compareLines } from '#ui/text/line-difference.ts';
 import type { ExecutionCommands } from '#ui/verdict/step-through.tsx';
 import type { EditorTabs } from './editor/editor-pane.tsx';
 import type { LinksOf } from './jobs/job-view.tsx';
-import type { PaneName } from './layout/panes.tsx';
-import type { WorkbenchState } from './use-workbench.ts';
-import { useViewing } from './use-viewing.ts';
 import type { VerdictTab } from './jobs/verdict-pane.tsx';
+import type { PaneName } from './layout/panes.tsx';
+import { useViewing } from './use-viewing.ts';
+import type { WorkbenchState } from './use-workbench.ts';
 
 export function useCommands(kata: string, workbench: WorkbenchState, front: Front<PaneName>) {
   const { solution, jobs, active } = workbench;

@@ -1,13 +1,13 @@
 'use client';
 /** The workbench's part in conversations: the verdict's button, the note of an answer, and the dialog that both open. */
 import { type MouseEvent, type ReactNode, useState } from 'react';
+import { AskButton } from '#app/(learn)/submissions/_conversation/ask-button.tsx';
 import type { Place } from '#contract/teaching/conversation.ts';
 import { UnreadBar } from '#ui/conversation/unread-note.tsx';
-import { AskButton } from '#app/(learn)/submissions/_conversation/ask-button.tsx';
 import { HelpDialog } from './help-dialog.tsx';
+import type { WorkbenchProps } from './props/workbench-props.ts';
 import type { Commands } from './use-commands.ts';
 import type { WorkbenchState } from './use-workbench.ts';
-import type { WorkbenchProps } from './props/workbench-props.ts';
 
 /** It opens once the workbench shows that submission. Without a place, it opens at the line that the verdict blames. */
 interface Wanted {

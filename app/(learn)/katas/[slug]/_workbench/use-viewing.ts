@@ -8,8 +8,8 @@ import { flushSync } from 'react-dom';
 import type { RunState } from '#contract/job/progress.ts';
 import type { ReplayFinding } from '#contract/verdict/run-report.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import type { Followed } from '#ui/job/job.ts';
 import type { OwnCode } from '#ui/execution/viewer/take-over.tsx';
+import type { Followed } from '#ui/job/job.ts';
 
 /** A workbench shows only the learner's own jobs (select-shown.ts), so `code` is theirs to take over. */
 export type Viewed = { code: OwnCode } & (OfVerdict | OfReplay);

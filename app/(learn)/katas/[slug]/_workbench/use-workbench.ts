@@ -1,20 +1,20 @@
 'use client';
 /** The workbench's state: the attempt, the solution in its editor, and the jobs sent to the judge. */
 import { useState, type RefObject } from 'react';
-import { isFromMemory, type PageAttempt } from '#ui/attempt/page-attempt.ts';
-import { focusMain, useArrivalFocus, useEndFocus } from '#ui/browser/use-arrival-focus.ts';
-import { useAttempt } from '#ui/attempt/use-attempt.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { checkArgument } from '#content/prose/argument.ts';
+import type { Prose } from '#contract/attempt/draft.ts';
 import { useHintNotes } from '#ui/attempt/hints/use-hint-notes.ts';
+import { isFromMemory, type PageAttempt } from '#ui/attempt/page-attempt.ts';
+import { useAttempt } from '#ui/attempt/use-attempt.ts';
+import { focusMain, useArrivalFocus, useEndFocus } from '#ui/browser/use-arrival-focus.ts';
 import { useDraft, type EditorDraft } from '#ui/draft/use-draft.ts';
+import { useSolution, argumentOf } from './editor/use-solution.ts';
 import { useRemarks } from './jobs/use-followed-submission.ts';
 import { useJobs } from './jobs/use-jobs.ts';
 import { useRunHere } from './jobs/use-run-here.ts';
-import { useSolution, argumentOf } from './editor/use-solution.ts';
-import { useKeptTexts } from './texts/use-texts.tsx';
 import type { WorkbenchProps } from './props/workbench-props.ts';
-import { checkArgument } from '#content/prose/argument.ts';
-import type { Kata } from '#content/kata-definition/kata.ts';
-import type { Prose } from '#contract/attempt/draft.ts';
+import { useKeptTexts } from './texts/use-texts.tsx';
 
 export function useWorkbench(props: WorkbenchProps, arrivals: RefObject<number>) {
   const { account, kata, actions, asked, attempt: given } = props;

@@ -1,6 +1,8 @@
 'use client';
 /** The viewer over the workbench, with the attempt's clock. */
 import { useEffect, useMemo, type ReactNode } from 'react';
+import { useDiscussion } from '#app/(learn)/submissions/_conversation/use-discussion.ts';
+import { useStepComments } from '#app/(learn)/submissions/_conversation/use-step-comments.tsx';
 import { executionOf } from '#contract/verdict/execution.ts';
 import { rulesOf } from '#contract/verdict/verdict.ts';
 import { Timer } from '#ui/attempt/timer.tsx';
@@ -8,8 +10,6 @@ import { focusMain } from '#ui/browser/use-arrival-focus.ts';
 import type { ActiveAttempt } from '#ui/desk/attempt-bar.tsx';
 import { executionFound, executionPath } from '#ui/execution/story/execution.ts';
 import { Viewer, type ViewerProps } from '#ui/execution/viewer/viewer.tsx';
-import { useDiscussion } from '#app/(learn)/submissions/_conversation/use-discussion.ts';
-import { useStepComments } from '#app/(learn)/submissions/_conversation/use-step-comments.tsx';
 import type { Viewed } from './use-viewing.ts';
 
 interface WorkbenchViewerProps {

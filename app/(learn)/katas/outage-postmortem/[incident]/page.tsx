@@ -2,11 +2,11 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
-import { requireActor } from '#server/session/session.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { selectStartTerms } from '#server/assignment/start-terms.ts';
-import { listAttempts } from '#server/history/attempts.ts';
 import { selectOpenAttempt } from '#server/attempt/queries.ts';
 import { selectExtraMinutes } from '#server/extra-time/queries.ts';
+import { listAttempts } from '#server/history/attempts.ts';
 import {
   listWithoutPoints,
   mayAnalyse,
@@ -15,13 +15,13 @@ import {
 } from '#server/incident/for-learner.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { isStored } from '#server/publication/queries.ts';
-import { listWritings } from '#server/writing/queries.ts';
+import { requireActor } from '#server/session/session.ts';
 import { selectNextStep } from '#server/standing/progress.ts';
-import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { listWritings } from '#server/writing/queries.ts';
 import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
-import { Markdown } from '../../_prompt/markdown.tsx';
 import { pageAttemptOf, workOf } from '../../[slug]/_workbench/props/page-attempt-of.ts';
+import { Markdown } from '../../_prompt/markdown.tsx';
 import { promptParts } from '../../_prompt/prompt.tsx';
 import { countsAlready, howFar } from '../_choose/how-far.ts';
 import { AnalysisDesk } from './_write/analysis-desk.tsx';

@@ -6,8 +6,8 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { WritingDetail } from '#server/writing/queries.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
-import { Moment } from '#ui/time/moment.tsx';
 import { Status } from '#ui/signs/status.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 
 /** `bare` leaves out the actions, for a page that already is one of them. */
 export function HowItStands({ writing, bare = false }: { writing: WritingDetail; bare?: boolean }) {

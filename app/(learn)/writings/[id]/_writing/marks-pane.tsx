@@ -2,8 +2,8 @@
 /** The writing's status and, once the learner may see it, the key with its marks. */
 import { assess, type Rubric } from '#content/prose/rubric.ts';
 import type { WritingDetail } from '#server/writing/queries.ts';
-import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/controls/button.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Pane } from '#ui/desk/desk.tsx';
 import { SavedState } from '#ui/draft/saved-state.tsx';
 import { markedCount } from '#ui/prose/review/marks.ts';

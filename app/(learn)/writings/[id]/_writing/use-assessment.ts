@@ -3,8 +3,8 @@
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import type { Mark } from '#content/prose/rubric.ts';
-import { proseOfReview, reviewOf } from '#ui/prose/review/review-prose.ts';
 import { useStandaloneDraft } from '#ui/prose/drafting/use-standalone-draft.ts';
+import { proseOfReview, reviewOf } from '#ui/prose/review/review-prose.ts';
 import { useMarkKeys } from '#ui/prose/review/use-mark-keys.ts';
 import type { WritingDeskProps } from './writing-desk-props.ts';
 

@@ -1,7 +1,7 @@
 /** What a text's page gives its desk. */
-import type { WritingDetail } from '#server/writing/queries.ts';
 import type { Reviewed } from '#server/review/record-judgement.ts';
 import type { SelfAssessmentGiven } from '#server/review/record-review.ts';
+import type { WritingDetail } from '#server/writing/queries.ts';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 import type { Quoted } from '#ui/prose/quotation-state.tsx';
 

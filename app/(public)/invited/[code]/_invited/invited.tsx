@@ -1,10 +1,10 @@
 /** Shows an open invitation before the user joins. */
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Actor } from '#server/session/actor.ts';
 import type { OpenedLink } from '#server/roster/look-up.ts';
+import type { Actor } from '#server/session/actor.ts';
 import { WhatJoiningMeans } from '#ui/sharing/what-joining-means.tsx';
-import { JoinAs } from './join-as.tsx';
 import { JoinAsNew } from './join-as-new.tsx';
+import { JoinAs } from './join-as.tsx';
 
 interface InvitedProps {
   link: Extract<OpenedLink, { kind: 'open' }>;

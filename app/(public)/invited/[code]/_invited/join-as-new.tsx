@@ -1,14 +1,14 @@
 /** Creates an account and joins, with a password or through the provider. */
-import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
-import { signInPath } from '#contract/account/own-path.ts';
-import { signOnByLink, signUpByLink } from '#server/roster/join-actions.ts';
-import { type Arrival, thisArrival } from '#server/sign-on/cookies.ts';
-import { mayHaveNewAccount } from '#server/sign-on/new-account.ts';
-import { Link } from '#ui/controls/link.tsx';
 import { ArrivalForm } from '#app/(account)/_enter/arrival-form.tsx';
 import { ArrivedAs } from '#app/(account)/_enter/arrived-as.tsx';
 import { NewAccountForm } from '#app/(account)/_enter/new-account-form.tsx';
 import { SignOnLink } from '#app/(account)/_enter/sign-on-link.tsx';
+import { signInPath } from '#contract/account/own-path.ts';
+import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
+import { signOnByLink, signUpByLink } from '#server/roster/join-actions.ts';
+import { type Arrival, thisArrival } from '#server/sign-on/cookies.ts';
+import { mayHaveNewAccount } from '#server/sign-on/new-account.ts';
+import { Link } from '#ui/controls/link.tsx';
 
 export async function JoinAsNew({ code, known }: { code: string; known: { name: string; email: string } }) {
   const here = `/invited/${code}`;

@@ -3,8 +3,8 @@
 import { useActionState } from 'react';
 import { idle } from '#contract/site/form-state.ts';
 import { joinByLink } from '#server/roster/join-actions.ts';
-import { signOut } from '#ui/shell/auth-client.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { signOut } from '#ui/shell/auth-client.ts';
 
 interface Person {
   name: string;

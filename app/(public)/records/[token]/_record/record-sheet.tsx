@@ -3,12 +3,12 @@ import { CircleCheck, Info } from 'lucide-react';
 import { countInWords } from '#content/standing/count-in-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { CheckedRecord, RecordEntry } from '#server/record/queries.ts';
-import { smallIcon } from '#ui/signs/icon.ts';
+import { PrintButton } from '#ui/controls/print-button.tsx';
 import { Brand } from '#ui/shell/brand.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { Seal } from '#ui/standing/ring.tsx';
 import { EntryHashes, EntryLine } from './entry-line.tsx';
 import { whatWasAsked, whoAssessed, whoIssued } from './plain-words.ts';
-import { PrintButton } from '#ui/controls/print-button.tsx';
 import './record-sheet.css';
 
 const day = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'UTC' });

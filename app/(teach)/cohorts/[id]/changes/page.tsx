@@ -1,12 +1,12 @@
 /** A cohort's change log, for its managers. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
+import { ChangeList } from '#app/(teach)/_changes/change-list.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
 import { selectOptionalCohortChanges } from '#server/change/queries.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
-import { ChangeList } from '#app/(teach)/_changes/change-list.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 
 interface CohortChangesPageProps {

@@ -1,10 +1,10 @@
 /** A cohort's course: its katas with their points and dates, and its languages. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
+import { findZone } from '#contract/teaching/zones.ts';
 import { isOffered } from '#server/account/offered-languages.ts';
 import { plannedKatas } from '#server/assignment/plan-form.ts';
 import { clockOf, selectOptionalPlan } from '#server/assignment/select-plan.ts';
-import { findZone } from '#contract/teaching/zones.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';

@@ -14,8 +14,8 @@ import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { JoinCode } from '../../_cohort/join-code.tsx';
 import { LiveCohort } from '../../_cohort/live-cohort.tsx';
 import { SubpageHead } from '../../_cohort/subpage-head.tsx';
-import { LinksTable } from './_links/links-table.tsx';
 import { PeopleDesk } from './_import/people-desk.tsx';
+import { LinksTable } from './_links/links-table.tsx';
 
 export async function generateMetadata({ params }: { params: Promise<{ id: string }> }): Promise<Metadata> {
   return cohortTitle((await params).id, 'People');

@@ -1,12 +1,12 @@
 /** Where an operator decides on an erasure, and afterwards sees which backups still hold the person. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { requireOperator } from '#server/session/session.ts';
 import { selectOptionalCase } from '#server/erasure/queries.ts';
+import { requireOperator } from '#server/session/session.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { Moment } from '#ui/time/moment.tsx';
-import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Told } from '#ui/controls/told.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { CandidateSheet } from './_erasure/candidate-sheet.tsx';
 import { Copies } from './_erasure/copies.tsx';
 

@@ -3,8 +3,8 @@
  * Node.
  */
 import iconv from 'iconv-lite';
-import { evidentUnicode } from '#domain/file/unicode.ts';
 import type { LegacyEncoding } from '#contract/roster/row.ts';
+import { evidentUnicode } from '#domain/file/unicode.ts';
 
 export interface Decoded {
   text: string;

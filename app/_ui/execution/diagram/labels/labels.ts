@@ -4,10 +4,10 @@
  * may make more room and try again.
  */
 import { type Box, overlap, type Point } from '../shapes/geometry.ts';
-import { type Anchor, badgeRadius, candidates } from './label-places.ts';
-import type { Obstacles } from './obstacles.ts';
 import type { Direction } from '../shapes/sizes.ts';
 import { textWidth } from '../shapes/text-width.ts';
+import { type Anchor, badgeRadius, candidates } from './label-places.ts';
+import type { Obstacles } from './obstacles.ts';
 
 /** What a text is about. */
 type About =

@@ -4,16 +4,16 @@
  * events get one.
  */
 import type { Telling } from '#content/words/telling.ts';
+import { bisect } from '#ui/execution/story/bisect.ts';
 import { barHalf } from '../shapes/bars.ts';
 import { around, type Box } from '../shapes/geometry.ts';
-import { type Label, place } from './labels.ts';
 import type { Lane } from '../shapes/lanes.ts';
 import { reachOf } from '../shapes/marks.ts';
-import { Obstacles } from './obstacles.ts';
 import { layoutMarks, type Marks, type Plan } from '../shapes/picture-marks.ts';
 import { breakingSpaces } from '../shapes/text-width.ts';
+import { type Label, place } from './labels.ts';
+import { Obstacles } from './obstacles.ts';
 import { wantedWords } from './wanted.ts';
-import { bisect } from '#ui/execution/story/bisect.ts';
 
 const mostRounds = 7;
 /** Up to this many events, every cause gets its label, however much room that takes. */

@@ -3,12 +3,12 @@ import type { DiagramWords } from '#content/words/diagram-words.ts';
 import type { MessageWords, Telling } from '#content/words/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { type Bar, barHalf } from '../shapes/bars.ts';
-import { briefVariantsOf, brokenVariantsOf, roomy, variantsOf } from './event-label.ts';
-import type { Wanted } from './labels.ts';
 import { type EventMark, reachOf } from '../shapes/marks.ts';
 import type { MessageLine } from '../shapes/message-line.ts';
 import type { Marks } from '../shapes/picture-marks.ts';
 import type { Direction, Measures } from '../shapes/sizes.ts';
+import { briefVariantsOf, brokenVariantsOf, roomy, variantsOf } from './event-label.ts';
+import type { Wanted } from './labels.ts';
 
 export interface Speech {
   telling: Telling;

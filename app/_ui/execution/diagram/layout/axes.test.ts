@@ -5,9 +5,9 @@ import type { Trace } from '#contract/verdict/trace.ts';
 import { namesOf } from '#ui/execution/story/names.ts';
 import { headsOf } from '../shapes/heads.ts';
 import { placesOf } from '../shapes/lane-order.ts';
-import { layoutSpaceTime } from './layout.ts';
 import { breakingSpaces, clipped, textWidth, wrapped } from '../shapes/text-width.ts';
 import { eventOnTheAxis, hairlineOf, onTheAxis } from '../shapes/ticks.ts';
+import { layoutSpaceTime } from './layout.ts';
 
 const words = (trace: Trace) => partitionsOf(trace).map((partition) => partitionInWords(namesOf(trace), partition));
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { twoLeaders } from '../testing/executions.ts';
 import { flightsAt, stopAt } from './cursor.ts';
 import { layoutSpaceTime } from './layout.ts';
-import { twoLeaders } from '../testing/executions.ts';
 import { windowAt, within } from './window.ts';
 
 const { trace, violatedAt, causes } = twoLeaders;

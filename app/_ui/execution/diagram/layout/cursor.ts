@@ -1,8 +1,8 @@
 /** The diagram's state after one event: how much is uncovered, and which messages are in flight. */
-import type { Point } from '../shapes/geometry.ts';
-import type { SpaceTimeLayout } from './layout.ts';
-import type { MessageLine } from '../shapes/message-line.ts';
 import { bisect } from '#ui/execution/story/bisect.ts';
+import type { Point } from '../shapes/geometry.ts';
+import type { MessageLine } from '../shapes/message-line.ts';
+import type { SpaceTimeLayout } from './layout.ts';
 
 export interface Stop {
   /** Pixels along the time axis: `y` for the event, `edge` for the start of the veil. */

@@ -3,21 +3,21 @@
  * lane per node; a horizontal diagram swaps the axes when it is drawn. The layout computes a violation's causal cone
  * itself, from process order and messages.
  */
-import type { LegendWords } from '#content/words/diagram-words.ts';
 import { wordsOf } from '#content/find-words.ts';
+import type { LegendWords } from '#content/words/diagram-words.ts';
 import { playedByJudge } from '#content/words/lanes.ts';
 import type { Telling } from '#content/words/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Line } from '#ui/execution/story/fold.ts';
-import { tellingOf } from '#ui/execution/story/telling.ts';
-import { pastOf } from '../shapes/cone.ts';
 import { causality } from '#ui/execution/story/happened-before.ts';
-import { type Head, headsOf } from '../shapes/heads.ts';
+import { tellingOf } from '#ui/execution/story/telling.ts';
 import type { Label } from '../labels/labels.ts';
+import { placeWords } from '../labels/place-words.ts';
+import { pastOf } from '../shapes/cone.ts';
+import { type Head, headsOf } from '../shapes/heads.ts';
 import { placesOf } from '../shapes/lane-order.ts';
 import type { Marks, Plan, SpaceTimeOptions } from '../shapes/picture-marks.ts';
 import { type Direction, type Measures, measuresOf, type Size } from '../shapes/sizes.ts';
-import { placeWords } from '../labels/place-words.ts';
 import { textWidth } from '../shapes/text-width.ts';
 import { onTheAxis, spansHours, type Tick, ticksOf } from '../shapes/ticks.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { chargedTwice, twoLeaders } from '../testing/executions.ts';
 import { layoutSpaceTime } from './layout.ts';
 import { legendOf } from './legend.ts';
 import { soFar } from './so-far.ts';
-import { chargedTwice, twoLeaders } from '../testing/executions.ts';
 
 const wide = { size: 'full', width: 806 } as const;
 const told = (layout: ReturnType<typeof layoutSpaceTime>) => legendOf(layout, 806).entries.map(({ text }) => text);

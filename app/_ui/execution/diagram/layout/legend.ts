@@ -1,6 +1,6 @@
 /** Lays out a legend of the signs that occur in a diagram, in as few lines as fit. */
-import type { SpaceTimeLayout } from './layout.ts';
 import { textWidth } from '../shapes/text-width.ts';
+import type { SpaceTimeLayout } from './layout.ts';
 
 export type Sign =
   | 'dashed'

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { paidTwice } from '#content/katas/idempotent-payments/words/testing/paid-twice.ts';
 import { exchange } from '../exchange.ts';
-import { layoutSpaceTime, type SpaceTimeLayout } from './layout.ts';
-import { silentCauses, troubleReading } from '../testing/legibility.ts';
 import { chargedTwice, twoLeaders } from '../testing/executions.ts';
+import { silentCauses, troubleReading } from '../testing/legibility.ts';
+import { layoutSpaceTime, type SpaceTimeLayout } from './layout.ts';
 
 const executions = { twoLeaders, chargedTwice, exchange: { trace: exchange, violatedAt: 8, causes: [3, 8] } };
 const sizes = [

@@ -4,8 +4,8 @@
  */
 import { barUntil } from '../shapes/bars.ts';
 import type { Lane, Stretch } from '../shapes/lanes.ts';
-import type { SpaceTimeLayout } from './layout.ts';
 import type { MessageLine } from '../shapes/message-line.ts';
+import type { SpaceTimeLayout } from './layout.ts';
 
 /** Lanes continue this many pixels below the latest event, so that the reader sees a message leave. */
 const ahead = 14;

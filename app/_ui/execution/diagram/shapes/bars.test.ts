@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { partOf } from '#grader/kit/world/with-events.ts';
-import { tellingOf } from '#ui/execution/story/telling.ts';
 import { describeTrace } from '#ui/execution/story/describe.ts';
+import { tellingOf } from '#ui/execution/story/telling.ts';
 import { layoutSpaceTime } from '../layout/layout.ts';
 import { troubleReading } from '../testing/legibility.ts';
 

@@ -1,7 +1,7 @@
 /** Lays out leases and sessions as bars to the left of their holders' lanes. */
-import { duration } from '#content/words/time.ts';
 import { inLine } from '#content/words/reading.ts';
 import { lapsesOf } from '#content/words/spans.ts';
+import { duration } from '#content/words/time.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Stretch } from './lanes.ts';
 import type { TimeScale } from './time-scale.ts';

@@ -1,7 +1,7 @@
 /** The causal cone of a violation: the past of the violating event and of every event that its sentence cites. */
 import type { Trace } from '#contract/verdict/trace.ts';
-import type { Segment } from './geometry.ts';
 import { type Causality, causalPast } from '#ui/execution/story/happened-before.ts';
+import type { Segment } from './geometry.ts';
 import type { MessageLine } from './message-line.ts';
 
 /** The cited events and all that happened before any of them. For two leaders, that covers both paths to leadership. */

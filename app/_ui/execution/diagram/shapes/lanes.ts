@@ -1,6 +1,6 @@
 /** Lays out each lane: its look over time, its crashes, restarts and pauses, and any records that it holds. */
-import type { LaneLook } from '#content/words/diagram-words.ts';
 import { wordsOf } from '#content/find-words.ts';
+import type { LaneLook } from '#content/words/diagram-words.ts';
 import { playedByJudge } from '#content/words/lanes.ts';
 import { conditionEndedBy, faults, isNodeFault, type NodeFaultKind } from '#contract/verdict/faults.ts';
 import type { Trace } from '#contract/verdict/trace.ts';

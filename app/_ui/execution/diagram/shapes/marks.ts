@@ -3,8 +3,8 @@ import { wordsOf } from '#content/find-words.ts';
 import { isNodeFault } from '#contract/verdict/faults.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { causeNumber } from '#ui/execution/story/citations.ts';
-import type { Point } from './geometry.ts';
 import type { Causality } from '#ui/execution/story/happened-before.ts';
+import type { Point } from './geometry.ts';
 import type { Measures } from './sizes.ts';
 
 export interface EventMark extends Point {

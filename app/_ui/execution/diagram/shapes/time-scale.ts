@@ -4,9 +4,9 @@
  * room if its label needs it.
  */
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
+import { bisect } from '#ui/execution/story/bisect.ts';
 import { gapInWords } from '#ui/execution/story/gaps.ts';
 import type { Causality } from '#ui/execution/story/happened-before.ts';
-import { bisect } from '#ui/execution/story/bisect.ts';
 
 export interface Break {
   y: number;

@@ -1,18 +1,18 @@
 /** Draws a layout's marks from back to front. It has no state: `relations` says what the reader points at. */
-import { EventMark } from './event-mark.tsx';
-import { round } from '../shapes/geometry.ts';
 import type { Relation } from '#ui/execution/story/happened-before.ts';
-import { LaneMark } from './lane-mark.tsx';
 import type { SpaceTimeLayout } from '../layout/layout.ts';
+import { barHalf, type Bar } from '../shapes/bars.ts';
+import type { CutBand } from '../shapes/cuts.ts';
+import { round } from '../shapes/geometry.ts';
+import type { Stretch } from '../shapes/lanes.ts';
 import type { MessageLine } from '../shapes/message-line.ts';
-import { MessageMark, type Emphasis } from './message-mark.tsx';
-import { penOf, across, type Pen } from './pen.ts';
 import { textWidth } from '../shapes/text-width.ts';
 import { hairlineOf } from '../shapes/ticks.ts';
+import { EventMark } from './event-mark.tsx';
+import { LaneMark } from './lane-mark.tsx';
+import { MessageMark, type Emphasis } from './message-mark.tsx';
+import { penOf, across, type Pen } from './pen.ts';
 import { Words } from './words-mark.tsx';
-import { barHalf, type Bar } from '../shapes/bars.ts';
-import type { Stretch } from '../shapes/lanes.ts';
-import type { CutBand } from '../shapes/cuts.ts';
 import './diagram.css';
 
 export interface DrawingProps {

@@ -1,11 +1,11 @@
 /**
  * One event: a dot on its lane, a square if its kata asks for one, or a diamond with its number if it breaks the rule.
  */
-import { round } from '../shapes/geometry.ts';
 import type { Relation } from '#ui/execution/story/happened-before.ts';
+import { round } from '../shapes/geometry.ts';
 import { diamondOf, type EventMark as Mark } from '../shapes/marks.ts';
-import type { Pen } from './pen.ts';
 import type { Measures } from '../shapes/sizes.ts';
+import type { Pen } from './pen.ts';
 
 interface EventMarkProps {
   mark: Mark;

@@ -1,6 +1,6 @@
 /** Draws a placed label: its first line in the strong colour, and the rest below it. */
-import { round } from '../shapes/geometry.ts';
 import type { Label } from '../labels/labels.ts';
+import { round } from '../shapes/geometry.ts';
 import type { Pen } from './pen.ts';
 
 /** The style sheet's font size, in pixels. */

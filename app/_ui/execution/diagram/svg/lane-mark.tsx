@@ -3,8 +3,8 @@
  * skipped time as a double stroke.
  */
 import type { Lane } from '../shapes/lanes.ts';
-import { across, type Pen } from './pen.ts';
 import type { Break } from '../shapes/time-scale.ts';
+import { across, type Pen } from './pen.ts';
 
 interface LaneMarkProps {
   lane: Lane;

@@ -2,8 +2,8 @@
 import { type Point, towards } from '../shapes/geometry.ts';
 import { diamondOf, edgeOf } from '../shapes/marks.ts';
 import type { MessageLine } from '../shapes/message-line.ts';
-import type { Pen } from './pen.ts';
 import type { Measures } from '../shapes/sizes.ts';
+import type { Pen } from './pen.ts';
 
 /** How a line relates to the event under the pointer: in its past, in its future, or neither. */
 export type Emphasis = 'past' | 'future' | 'faded' | null;

@@ -1,6 +1,6 @@
 /** The lanes' names, which stay in view while a diagram scrolls beneath them. Its parent must be an `st-sheet`. */
-import { Heads } from './drawing.tsx';
 import type { SpaceTimeLayout } from '../layout/layout.ts';
+import { Heads } from './drawing.tsx';
 import { penOf } from './pen.ts';
 
 export function PinnedHeads({ layout }: { layout: SpaceTimeLayout }) {

@@ -2,9 +2,9 @@
  * Draws a layout's labels and numbers. Each carries the first event at which it is true, for uncovering the diagram
  * step by step.
  */
-import { LabelMark } from './label-mark.tsx';
 import { badgeRadius } from '../labels/label-places.ts';
 import type { SpaceTimeLayout } from '../layout/layout.ts';
+import { LabelMark } from './label-mark.tsx';
 import { penOf } from './pen.ts';
 
 export function Words({ layout }: { layout: SpaceTimeLayout }) {

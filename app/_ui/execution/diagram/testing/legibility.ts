@@ -2,10 +2,10 @@
  * Lists what makes a diagram hard to read, one sentence each: labels that cover labels, events or numbers, lines
  * through labels, and labels beyond the edge. It checks the label placement, so it is simple rather than fast.
  */
-import { apart, around, type Box, crosses, grown, overlap, type Segment } from '../shapes/geometry.ts';
 import { badgeRadius } from '../labels/label-places.ts';
 import type { Label } from '../labels/labels.ts';
 import type { SpaceTimeLayout } from '../layout/layout.ts';
+import { apart, around, type Box, crosses, grown, overlap, type Segment } from '../shapes/geometry.ts';
 import { reachOf } from '../shapes/marks.ts';
 import { textWidth } from '../shapes/text-width.ts';
 

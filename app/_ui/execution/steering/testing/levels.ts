@@ -1,6 +1,6 @@
 /** Real positions for the board's tests. */
-import { playLevel } from '#content/levels/play.ts';
 import { levelSets } from '#content/level-sets.ts';
+import { playLevel } from '#content/levels/play.ts';
 
 export const levels = levelSets.flatMap((set) =>
   set.levels.map((level, index) => ({

@@ -1,14 +1,14 @@
 'use client';
 /** The short story of a kata of calls: a row per call, at the moment it takes effect. */
 import { Fragment, memo, type MouseEvent, useMemo } from 'react';
-import type { CallRow } from '#content/words/kata-words.ts';
 import { wordsOf } from '#content/find-words.ts';
+import type { CallRow } from '#content/words/kata-words.ts';
+import { CauseNumber } from '#ui/execution/story/cause-number.tsx';
 import { describeEvent } from '#ui/execution/story/describe.ts';
 import { gapBefore } from '#ui/execution/story/gaps.ts';
-import { CauseNumber } from '#ui/execution/story/cause-number.tsx';
-import { CommentMark, hasComments } from './comments.tsx';
 import type { Narration } from '../stepping/narration.ts';
 import { eventOf } from '../stepping/steps.ts';
+import { CommentMark, hasComments } from './comments.tsx';
 import type { StoryProps } from './story-list.tsx';
 import { useWindow } from './use-window.ts';
 

@@ -3,8 +3,8 @@
 import { MessageSquareText, X } from 'lucide-react';
 import { type ReactNode, useMemo, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
-import { icon, smallIcon } from '#ui/signs/icon.ts';
 import type { Line } from '#ui/execution/story/fold.ts';
+import { icon, smallIcon } from '#ui/signs/icon.ts';
 import { type Narration, stepTitle } from '../stepping/narration.ts';
 import { isShown } from '../stepping/steps.ts';
 

@@ -3,9 +3,9 @@
 import { Info } from 'lucide-react';
 import { memo, useMemo } from 'react';
 import type { Flight, StatePart } from '#content/words/tables.ts';
-import { smallIcon } from '#ui/signs/icon.ts';
-import { stateReaderOf } from '#ui/execution/story/state.ts';
 import type { Shown } from '#ui/execution/story/execution.ts';
+import { stateReaderOf } from '#ui/execution/story/state.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { StateTable } from './state-table.tsx';
 
 export const StatePane = memo(function StatePane({ shown, event }: { shown: Shown; event: number }) {

@@ -2,14 +2,14 @@
 /** The execution as a list, one event per line. Screen readers use it instead of the diagram. */
 import { ChevronRight } from 'lucide-react';
 import { memo, type MouseEvent } from 'react';
-import { smallIcon } from '#ui/signs/icon.ts';
-import { gapBefore } from '#ui/execution/story/gaps.ts';
-import type { Line } from '#ui/execution/story/fold.ts';
 import { CauseNumber } from '#ui/execution/story/cause-number.tsx';
-import { CommentMark, hasComments } from './comments.tsx';
+import type { Line } from '#ui/execution/story/fold.ts';
+import { gapBefore } from '#ui/execution/story/gaps.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
 import type { Narration } from '../stepping/narration.ts';
 import { eventOf } from '../stepping/steps.ts';
 import type { Moves } from '../stepping/use-stepping.ts';
+import { CommentMark, hasComments } from './comments.tsx';
 import { useWindow } from './use-window.ts';
 
 export interface StoryProps {

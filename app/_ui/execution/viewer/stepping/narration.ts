@@ -2,10 +2,10 @@
 import type { Names } from '#content/words/scene.ts';
 import type { Telling } from '#content/words/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { momentOf, namesOf } from '#ui/execution/story/names.ts';
-import { tellingOf } from '#ui/execution/story/telling.ts';
 import { causeNumber } from '#ui/execution/story/citations.ts';
 import type { Shown } from '#ui/execution/story/execution.ts';
+import { momentOf, namesOf } from '#ui/execution/story/names.ts';
+import { tellingOf } from '#ui/execution/story/telling.ts';
 
 export interface Narration {
   trace: Trace;

@@ -1,10 +1,10 @@
 /** Chooses which events get a line: the short story, or all of them. */
-import type { CallRow } from '#content/words/kata-words.ts';
 import { wordsOf } from '#content/find-words.ts';
+import type { CallRow } from '#content/words/kata-words.ts';
 import { pastOf } from '#ui/execution/diagram/shapes/cone.ts';
-import { causality } from '#ui/execution/story/happened-before.ts';
-import { linesOf, type Line } from '#ui/execution/story/fold.ts';
 import type { Shown } from '#ui/execution/story/execution.ts';
+import { linesOf, type Line } from '#ui/execution/story/fold.ts';
+import { causality } from '#ui/execution/story/happened-before.ts';
 
 /** `short` means the violation's causes, or the calls in a kata of calls. */
 export type Extent = 'short' | 'all';

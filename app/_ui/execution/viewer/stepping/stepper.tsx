@@ -5,11 +5,11 @@
  */
 import { ChevronLeft, ChevronRight, SkipBack } from 'lucide-react';
 import { memo, type ReactNode } from 'react';
+import { grouped } from '#contract/text/counted.ts';
 import { Button } from '#ui/controls/button.tsx';
+import type { Line } from '#ui/execution/story/fold.ts';
 import { DiamondX } from '#ui/signs/diamond-x.ts';
 import { icon } from '#ui/signs/icon.ts';
-import type { Line } from '#ui/execution/story/fold.ts';
-import { grouped } from '#contract/text/counted.ts';
 import type { Narration } from './narration.ts';
 import { Rail } from './rail.tsx';
 import type { Moves } from './use-stepping.ts';

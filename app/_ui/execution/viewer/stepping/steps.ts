@@ -2,8 +2,8 @@
 import { wordsOf } from '#content/find-words.ts';
 import { messagesSent } from '#content/words/passages.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import type { Line } from '#ui/execution/story/fold.ts';
 import { bisect } from '#ui/execution/story/bisect.ts';
+import type { Line } from '#ui/execution/story/fold.ts';
 
 /** A line's current event. For a fold, that is its last. */
 export const eventOf = (line: Line): number => (line.kind === 'event' ? line.index : line.last);

@@ -1,8 +1,8 @@
 /** Reads an election once, and notes all that the rules ask about: who led when, on what proof, and with what claims. */
 import type { Applied, Life, Turn } from '#grader/sim/service/history.ts';
 import type { ElectionTypes, Holdings } from '../../world/coordination.ts';
-import { limits } from '../../world/limits.ts';
 import type { Election } from '../../world/election.ts';
+import { limits } from '../../world/limits.ts';
 import type { Books, Moment, Proof, Reign, Run } from './book-entries.ts';
 import { onlyRenews, trespassIn } from './trespass.ts';
 

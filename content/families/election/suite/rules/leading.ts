@@ -1,6 +1,6 @@
 /** Who may lead, for how long, and with which token. */
-import { finding } from '#grader/check/finding.ts';
 import { duration } from '#content/words/time.ts';
+import { finding } from '#grader/check/finding.ts';
 import { limits } from '../../world/limits.ts';
 import type { Books } from '../books/book-entries.ts';
 import { deadline, Name, name, seconds, when, type ElectionRule } from './rule.ts';

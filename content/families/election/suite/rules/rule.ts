@@ -1,9 +1,9 @@
 /** The words that all election rules use. */
-import { Citation } from '#grader/check/finding.ts';
 import { duration } from '#content/words/time.ts';
+import { Citation } from '#grader/check/finding.ts';
+import type { Rule } from '#grader/kit/scenario/rule.ts';
 import { letterOf } from '../../world/schedule.ts';
 import type { Books, Moment } from '../books/book-entries.ts';
-import type { Rule } from '#grader/kit/scenario/rule.ts';
 
 export type ElectionRule = Rule<Books>;
 

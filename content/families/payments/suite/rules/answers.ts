@@ -1,11 +1,12 @@
 /** Rules for the response itself: every request gets one, and its status is true. */
 import { grouped } from '#contract/text/counted.ts';
 import { finding } from '#grader/check/finding.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
+import type { History } from '../../world/history.ts';
+import { arrived, done, ended, errorText, name, Name, when } from '../../world/phrases.ts';
 import { fastCallsMax } from '../../world/play/durations.ts';
 import { callsMax } from '../../world/play/environment.ts';
-import type { History } from '../../world/history.ts';
 import { answerMsMax } from '../../world/schedule.ts';
-import { arrived, done, ended, errorText, name, Name, when } from '../../world/phrases.ts';
 import {
   answerOf,
   chargeState,
@@ -18,7 +19,6 @@ import {
   wasDeclined,
 } from './facts.ts';
 import { answered } from './situations.ts';
-import { defineRule } from '#grader/kit/scenario/rule.ts';
 
 export const neverRejects = defineRule<History>({
   id: 'never-rejects',

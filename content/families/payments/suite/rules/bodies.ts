@@ -2,8 +2,8 @@
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
-import type { Run } from '../../world/runs.ts';
 import { arrived, because, differenceText, ended, made, Name, name, when } from '../../world/phrases.ts';
+import type { Run } from '../../world/runs.ts';
 import {
   answerOf,
   chargeState,
@@ -20,8 +20,8 @@ import {
   settledBy,
   untroubled,
 } from './facts.ts';
-import { repeated, sameBodyAgain } from './situations.ts';
 import { expiredEarly } from './retention.ts';
+import { repeated, sameBodyAgain } from './situations.ts';
 import { gaveUpOnRead } from './slow-reads.ts';
 
 export const otherBodyRefused = defineRule<History>({

@@ -2,9 +2,9 @@
 import { finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
+import { differenceText, done, ended, Name, name, when } from '../../world/phrases.ts';
 import { sameResponse } from '../../world/responses.ts';
 import type { Call } from '../../world/runs.ts';
-import { differenceText, done, ended, Name, name, when } from '../../world/phrases.ts';
 import { answerOf, isBefore, isCharged, leftBehind, ofAnyRun, reusedKey, sameBody, untroubled } from './facts.ts';
 import { repeated, retried } from './situations.ts';
 

@@ -2,9 +2,9 @@
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
+import { answerText, done, ended, made, Name, name } from '../../world/phrases.ts';
 import { sameResponse } from '../../world/responses.ts';
 import type { Call } from '../../world/runs.ts';
-import { answerText, done, ended, made, Name, name } from '../../world/phrases.ts';
 import {
   answerOf,
   chargeState,

@@ -3,8 +3,8 @@ import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { described } from '#grader/sim/described.ts';
 import type { History } from '../../world/history.ts';
-import type { Run } from '../../world/runs.ts';
 import { arrived, ended, keyText, made, Name, name, when } from '../../world/phrases.ts';
+import type { Run } from '../../world/runs.ts';
 import {
   answerOf,
   chargeState,

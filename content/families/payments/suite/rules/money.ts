@@ -3,9 +3,9 @@ import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { described } from '#grader/kit/world/reading.ts';
 import type { History } from '../../world/history.ts';
+import { answerText, arrived, differenceText, done, ended, made, moneyText, Name, name } from '../../world/phrases.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { bodies } from '../../world/schedule.ts';
-import { answerText, arrived, differenceText, done, ended, made, moneyText, Name, name } from '../../world/phrases.ts';
 import { answerOf, isCharged, movesOf, namedId, ofAnyRun, payments, sameBody } from './facts.ts';
 import { answered, charging, movedMoney, retried, wasCharged } from './situations.ts';
 

@@ -1,6 +1,6 @@
 /** The rules that every store's payments keep, and the order in which a verdict lists them. */
-import type { History } from '../../world/history.ts';
 import type { Rule } from '#grader/kit/scenario/rule.ts';
+import type { History } from '../../world/history.ts';
 import * as answers from './answers.ts';
 import * as bodies from './bodies.ts';
 import * as ends from './claims.ts';

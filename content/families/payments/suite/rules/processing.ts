@@ -2,12 +2,12 @@
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule, type Rule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
+import { because, done, ended, made, Name, name, when } from '../../world/phrases.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { letter } from '../../world/schedule.ts';
-import { because, done, ended, made, Name, name, when } from '../../world/phrases.ts';
 import { answerOf, foundNothing, isSettled, mayClaim, ofAnyRun, sameBody, settledBy } from './facts.ts';
-import { answered, charging, duplicateInFlight, retried } from './situations.ts';
 import { expiredEarly } from './retention.ts';
+import { answered, charging, duplicateInFlight, retried } from './situations.ts';
 import { workedTooLong } from './takeovers.ts';
 
 /** A handler that charges after its store call failed has broken another rule first. */

@@ -2,9 +2,9 @@
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
+import { answerText, arrived, because, done, ended, made, Name, name } from '../../world/phrases.ts';
 import { sameResponse } from '../../world/responses.ts';
 import type { Run } from '../../world/runs.ts';
-import { answerText, arrived, because, done, ended, made, Name, name } from '../../world/phrases.ts';
 import {
   answerOf,
   isBefore,
@@ -19,8 +19,8 @@ import {
   untroubled,
   wasDeclined,
 } from './facts.ts';
-import { duplicateInFlight, retried, wasCharged } from './situations.ts';
 import { expiredEarly, toRepeat } from './retention.ts';
+import { duplicateInFlight, retried, wasCharged } from './situations.ts';
 import { gaveUpOnRead } from './slow-reads.ts';
 
 export const inFlightDuplicate = defineRule<History>({

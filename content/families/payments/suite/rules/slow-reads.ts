@@ -1,8 +1,8 @@
 /** A cause that several rules share: a handler took a slow store for an unavailable one. */
 import { finding, type Finding } from '#grader/check/finding.ts';
+import { made } from '../../world/phrases.ts';
 import type { Run } from '../../world/runs.ts';
 import { callMsMax } from '../../world/schedule.ts';
-import { made } from '../../world/phrases.ts';
 import { answerOf, settledBy } from './facts.ts';
 
 /** Explains a response that came while the handler's own read was merely slow. Null if there was no such read. */

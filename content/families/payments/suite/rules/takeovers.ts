@@ -5,9 +5,6 @@
 import { type Finding, finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
-import { isFinal } from '../../world/responses.ts';
-import type { Call, Run } from '../../world/runs.ts';
-import { staleMs } from '../../world/schedule.ts';
 import {
   arrived,
   because,
@@ -21,6 +18,9 @@ import {
   name,
   when,
 } from '../../world/phrases.ts';
+import { isFinal } from '../../world/responses.ts';
+import type { Call, Run } from '../../world/runs.ts';
+import { staleMs } from '../../world/schedule.ts';
 import { answerOf, isBefore, ofAnyRun, sameBody, untroubled } from './facts.ts';
 import { answered, repeated } from './situations.ts';
 

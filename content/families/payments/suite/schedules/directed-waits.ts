@@ -9,7 +9,6 @@ import {
   staleMs,
   type Trouble,
 } from '../../world/schedule.ts';
-import { catalogue } from './failure-modes.ts';
 import {
   chargeFails,
   killedAtCharge,
@@ -21,6 +20,7 @@ import {
   soon,
   stale,
 } from './building-blocks.ts';
+import { catalogue } from './failure-modes.ts';
 
 /** As slow as a call can be without a tie against a handler's own 30-second timer. */
 const slowestMs = callMsMax - 100;

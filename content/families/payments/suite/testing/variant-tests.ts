@@ -1,18 +1,18 @@
 /** What both variants' suites are tested for, with in-process programs. Their content tests use the sandbox. */
 import { expect, test } from 'vitest';
+import { applied, type Edit, mutantOf } from '#content/testing/mutants.ts';
+import { solutionsOf } from '#content/testing/solutions.ts';
 import type { SessionResult } from '#contract/judge/judge-session.ts';
 import { isFull } from '#contract/testing/depth.ts';
-import { Entry } from '#grader/kit/world/schedule-data.ts';
 import type { KitSuite } from '#grader/kit/suite.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import { expectToReplay } from '#grader/kit/testing/replaying.ts';
-import { applied, type Edit, mutantOf } from '#content/testing/mutants.ts';
-import { solutionsOf } from '#content/testing/solutions.ts';
+import { Entry } from '#grader/kit/world/schedule-data.ts';
+import { fromData } from '../../world/from-data.ts';
 import { asData, type Schedule } from '../../world/schedule.ts';
 import type { Store } from '../../world/store.ts';
 import { expiryWithTolerance, laterClaims, ownFormats, unknownWrites } from '../schedules/directed-real-stores.ts';
-import { fromData } from '../../world/from-data.ts';
 
 export interface Tried {
   slug: string;

@@ -1,7 +1,7 @@
 /** Reads entries from the ledger, and shows their values as the handler wrote them. */
-import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import { duration } from '#content/words/time.ts';
 import { inLine, isObject, member, numberIn, textIn } from '#content/words/reading.ts';
+import { duration } from '#content/words/time.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { type Change, recordIn, type StoredRecord, type Write, writesOf } from '../records.ts';
 import type { RecordRow } from '../store-words.ts';
 

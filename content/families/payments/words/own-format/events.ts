@@ -1,10 +1,10 @@
 /** Words for the events on the store's lane: calls that take effect, and a failover. */
-import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { enumerated } from '#content/words/reading.ts';
 import type { EventWords } from '#content/words/telling.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { answerInText, callWords, failureOf } from '../calls.ts';
-import { keyLivesMs, type Write } from '../records.ts';
 import { keyInShort } from '../orders.ts';
+import { keyLivesMs, type Write } from '../records.ts';
 import type { PaymentsScene } from '../scene.ts';
 import { expiryInWords, undoneIn } from './entries.ts';
 import { foundIn, hasFailed, remarksOn } from './notes.ts';

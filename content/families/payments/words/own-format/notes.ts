@@ -1,6 +1,6 @@
 /** What a call's result does not reveal: as remarks beside it, and as notes below the state tables. */
-import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { enumerated, inLine } from '#content/words/reading.ts';
+import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { isError, isFailover, resultOf, sendsAgain } from '../calls.ts';
 import { keyInShort } from '../orders.ts';
 import { expiredAt, stillThere } from '../records.ts';

@@ -2,16 +2,16 @@
  * The words of a store in which handlers choose their own format. They rest on the judge's ledger, which
  * world/trace/own-format-ledger.ts writes.
  */
-import { breach, type Breaches } from '#content/words/telling.ts';
 import { textIn } from '#content/words/reading.ts';
+import { breach, type Breaches } from '#content/words/telling.ts';
 import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
 import { unfounded, yetAnswers } from '../broken-answers.ts';
 import { either, takenOver, withoutKey } from '../broken-calls.ts';
 import { effectOf, resultOf, sendsAgain, callWords } from '../calls.ts';
-import type { PaymentMoment } from '../scene.ts';
-import { keyInShort } from '../orders.ts';
-import type { CallWords } from '../store-words.ts';
 import type { StoreTelling } from '../events.ts';
+import { keyInShort } from '../orders.ts';
+import type { PaymentMoment } from '../scene.ts';
+import type { CallWords } from '../store-words.ts';
 import { entryRows, entryWrites } from './entries.ts';
 import { storeEvent } from './events.ts';
 import { notesAfter, remarksOn } from './notes.ts';

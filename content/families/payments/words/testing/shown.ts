@@ -1,16 +1,16 @@
 /** Plays a few lines of a handler on a store, and returns what a learner would see. */
-import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
-import { legendOf } from '#ui/execution/diagram/layout/legend.ts';
-import { stateReaderOf } from '#ui/execution/story/state.ts';
-import { sceneOf } from '#ui/execution/story/scene.ts';
+import { wordsOf } from '#content/find-words.ts';
 import { traceSchema } from '#contract/verdict/trace.ts';
-import { silent } from '#grader/kit/world/log.ts';
-import { subjectOf } from '#grader/kit/world/subject.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
+import { silent } from '#grader/kit/world/log.ts';
+import { subjectOf } from '#grader/kit/world/subject.ts';
 import { tableOf } from '#ops/commands/grade/counterexample-text.ts';
 import { painter } from '#ops/commands/grade/paint.ts';
-import { wordsOf } from '#content/find-words.ts';
+import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
+import { legendOf } from '#ui/execution/diagram/layout/legend.ts';
+import { sceneOf } from '#ui/execution/story/scene.ts';
+import { stateReaderOf } from '#ui/execution/story/state.ts';
 import { playSchedule } from '../../world/play/play.ts';
 import { at0, request, type Trouble } from '../../world/schedule.ts';
 import type { Store } from '../../world/store.ts';

@@ -2,11 +2,11 @@
  * Decides what happens next in an execution: a request arrives, a call is carried out, or a handler runs out of time.
  */
 import type { Process } from '#grader/sim/service/process.ts';
+import type { Call, Run } from '../runs.ts';
+import { answerMsMax, callMsMax, dayMs, toleranceMs } from '../schedule.ts';
 import type { BackEnd } from './back-end.ts';
 import type { Deeds } from './deeds.ts';
 import type { Asked } from './environment.ts';
-import type { Call, Run } from '../runs.ts';
-import { answerMsMax, callMsMax, dayMs, toleranceMs } from '../schedule.ts';
 
 /** A call that is waiting to be carried out, with the functions that settle its promise. */
 export interface Pending {

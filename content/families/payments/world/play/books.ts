@@ -1,14 +1,14 @@
 /** The judge's own account of an execution in claims, answers and money, written down as it happens. */
 import type { World } from '#grader/sim/service/world.ts';
-import type { BackEnd } from './back-end.ts';
 import { newCall, newRun, placeOf } from '../book-entries.ts';
-import { Chronicle, isPoll } from './chronicle.ts';
 import { entryOf } from '../entries.ts';
 import type { Failover, Happening, History } from '../history.ts';
 import type { Call, End, Run } from '../runs.ts';
 import type { RequestPlan, Schedule } from '../schedule.ts';
 import type { Outcome } from '../store-service.ts';
 import type { Store, Watch } from '../store.ts';
+import type { BackEnd } from './back-end.ts';
+import { Chronicle, isPoll } from './chronicle.ts';
 
 export class Books {
   readonly history: History;

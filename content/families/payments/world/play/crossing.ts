@@ -1,11 +1,11 @@
 /** The values that cross between the world and a handler: its request, its response, and the errors of its calls. */
 import { Crash, type Subject } from '#grader/kit/world/subject.ts';
-import type { Invocation } from './agenda.ts';
 import { unfit, Unreadable } from '../arguments.ts';
 import { readResponse } from '../responses.ts';
 import { bodies, type RequestPlan } from '../schedule.ts';
 import type { Outcome } from '../store-service.ts';
 import type { Store } from '../store.ts';
+import type { Invocation } from './agenda.ts';
 
 /** Headers that a proxy adds, or that a client sends after an update. */
 const proxyHeaders = {

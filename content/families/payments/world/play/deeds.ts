@@ -1,15 +1,15 @@
 /** Carries out calls: applies them to the world's store and processor, subject to the schedule's troubles. */
 import type { World } from '#grader/sim/service/world.ts';
 import { Unreadable } from '../arguments.ts';
-import type { BackEnd } from './back-end.ts';
 import { placeOf } from '../book-entries.ts';
-import type { Books } from './books.ts';
 import { entryOf } from '../entries.ts';
 import type { ChargeAnswer, ChargeRequest } from '../processor.ts';
 import type { Call } from '../runs.ts';
 import type { ChargeFailure, Schedule, Trouble } from '../schedule.ts';
 import { type Outcome, resolvesTo, type StoreAnswer, type StoreCall } from '../store-service.ts';
 import type { Store } from '../store.ts';
+import type { BackEnd } from './back-end.ts';
+import type { Books } from './books.ts';
 
 /**
  * How the store treats a request that polls. `hurried` applies both slowdowns of durations.ts. `patient` holds the

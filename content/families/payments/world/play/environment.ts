@@ -5,10 +5,10 @@
  */
 import type { Process } from '#grader/sim/service/process.ts';
 import { draw } from '#grader/sim/world/draw.ts';
-import type { BackEnd } from './back-end.ts';
 import { hashOf } from '../hash.ts';
 import { epochMs } from '../schedule.ts';
 import type { Store } from '../store.ts';
+import type { BackEnd } from './back-end.ts';
 
 /** A call as the handler made it, not yet parsed. */
 export interface Asked {

@@ -3,6 +3,11 @@ import type { Steps } from '#grader/check/steps.ts';
 import type { Log } from '#grader/kit/world/log.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
 import { World } from '#grader/sim/service/world.ts';
+import type { History } from '../history.ts';
+import { newProcessor } from '../processor.ts';
+import type { Run } from '../runs.ts';
+import type { Schedule } from '../schedule.ts';
+import type { Store } from '../store.ts';
 import { choose, deadlineOf, nextArrival } from './agenda.ts';
 import { type BackEnd, backEndOf } from './back-end.ts';
 import { Books } from './books.ts';
@@ -10,12 +15,7 @@ import { requireAlive } from './crossing.ts';
 import type { Deeds, Pace } from './deeds.ts';
 import { hasPolled } from './durations.ts';
 import { callsMax } from './environment.ts';
-import type { History } from '../history.ts';
-import { newProcessor } from '../processor.ts';
-import type { Run } from '../runs.ts';
-import type { Schedule } from '../schedule.ts';
 import { Servers } from './servers.ts';
-import type { Store } from '../store.ts';
 
 /** A handler's error is recorded as a rejection, not thrown. */
 export function* playSchedule(store: Store, schedule: Schedule, subject: Subject, log: Log): Steps<History> {

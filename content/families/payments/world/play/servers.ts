@@ -2,16 +2,16 @@
 import type { Log } from '#grader/kit/world/log.ts';
 import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import type { Turn } from '#grader/sim/service/history.ts';
+import { placeOf } from '../book-entries.ts';
+import type { Call, Run } from '../runs.ts';
+import { callMsMax, type RequestPlan } from '../schedule.ts';
 import { type Invocation, limitOf, type Pending } from './agenda.ts';
 import type { BackEnd } from './back-end.ts';
-import { placeOf } from '../book-entries.ts';
 import { isPoll } from './chronicle.ts';
 import { errorOf, listen, requestOf } from './crossing.ts';
 import { carryOut, type Deeds, troubleWith } from './deeds.ts';
 import { durationOf, isHurried } from './durations.ts';
 import { type Asked, environmentFor } from './environment.ts';
-import type { Call, Run } from '../runs.ts';
-import { callMsMax, type RequestPlan } from '../schedule.ts';
 
 const counted = { store: 'Store calls', charge: 'Charges asked for', sleep: 'Sleeps' };
 

@@ -1,9 +1,9 @@
 /** Calls, entries and answers in a few words each, for someone who has not read the contract. */
 import { chargeIdIn } from '../conduct-watch.ts';
+import { clock, moneyText } from '../phrases.ts';
 import type { Call, End } from '../runs.ts';
 import { bodies, letter, type RequestPlan } from '../schedule.ts';
 import type { Entry } from '../store-service.ts';
-import { clock, moneyText } from '../phrases.ts';
 
 export const cut = (text: string, length = 22): string =>
   text.length > length ? `${text.slice(0, length - 1)}…` : text;

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { byDepth } from '#contract/testing/depth.ts';
 import { program } from '#content/katas/idempotent-payments/levels/program.ts';
 import { playerOf } from '#content/levels/testing/games.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
+import { byDepth } from '#contract/testing/depth.ts';
 import { atTheStart, steers, walk } from './testing/games.ts';
 
 const walks = byDepth(4, 400);

@@ -3,10 +3,10 @@
  * wherever the contract gives a handler a choice.
  */
 import type { Breach } from '#contract/game/steering.ts';
+import { bodyText, clip, errorText, moneyText, Name, name } from '../phrases.ts';
 import { isFinal, sameResponse } from '../responses.ts';
 import type { Call, Run } from '../runs.ts';
 import { bodies, letter } from '../schedule.ts';
-import { bodyText, clip, errorText, moneyText, Name, name } from '../phrases.ts';
 import { amountOf } from './call-words.ts';
 import type { Evidence } from './evidence.ts';
 

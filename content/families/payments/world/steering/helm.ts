@@ -2,9 +2,9 @@
 import type { Offer } from '#contract/game/steering.ts';
 import type { Pending } from '../play/agenda.ts';
 import type { Deeds } from '../play/deeds.ts';
+import type { Servers } from '../play/servers.ts';
 import type { Call } from '../runs.ts';
 import type { Trouble } from '../schedule.ts';
-import type { Servers } from '../play/servers.ts';
 import type { StoreAnswer, StoreCall } from '../store-service.ts';
 
 export interface Move extends Offer {

@@ -2,9 +2,9 @@
 import type { Lane } from '#contract/game/steering.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { History } from '../history.ts';
+import { clock, moneyText } from '../phrases.ts';
 import { epochMs, letter } from '../schedule.ts';
 import type { Entry } from '../store-service.ts';
-import { clock, moneyText } from '../phrases.ts';
 import { amountOf, cut, entryText, statusText } from './call-words.ts';
 import { type Helm, isSleep, pendingOf } from './helm.ts';
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { playerOf } from '#content/levels/testing/games.ts';
 import { offeredIn } from '#contract/game/steering.ts';
-import { steered } from '#grader/kit/world/steering.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
-import { playerOf } from '#content/levels/testing/games.ts';
+import { steered } from '#grader/kit/world/steering.ts';
 import { atTheStart, expectSound, steers } from './testing/games.ts';
 
 const handler = (body: string): string =>

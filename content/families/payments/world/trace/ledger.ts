@@ -1,10 +1,10 @@
 /** Builds a trace event's `ledger`: what the event did to records and money, according to the judge's books. */
 import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { Failover } from '../history.ts';
+import { clip, moneyText } from '../phrases.ts';
 import type { StoredResponse } from '../responses.ts';
 import type { Call, Run } from '../runs.ts';
 import { epochMs, letter } from '../schedule.ts';
-import { clip, moneyText } from '../phrases.ts';
 
 export type Ledger = NonNullable<TraceEvent['ledger']>;
 

@@ -1,10 +1,10 @@
 /** A history's calls and answers as the messages of its trace. */
 import type { TraceMessage } from '#contract/verdict/trace.ts';
 import { placeOf } from '../book-entries.ts';
-import type { Bookkeeper } from './ledger.ts';
 import type { History } from '../history.ts';
 import type { Call } from '../runs.ts';
 import type { Store } from '../store.ts';
+import type { Bookkeeper } from './ledger.ts';
 
 export function messagesOf({ runs, happenings, store }: History, keeper: Bookkeeper) {
   const laneOf = (call: Call) => runs.length + (call.name === 'create' ? 1 : 0);

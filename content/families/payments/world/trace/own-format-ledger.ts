@@ -2,13 +2,13 @@
  * The ledger for a store in which handlers choose their own format. A value alone tells a reader little, so this names
  * each entry by its writer and its purpose, and says what a call's result does not reveal.
  */
-import type { Bookkeeper, Ledger } from './ledger.ts';
 import { chargeIdIn } from '../conduct-watch.ts';
 import { entryOf } from '../entries.ts';
 import type { Failover, History } from '../history.ts';
 import type { Call } from '../runs.ts';
 import { letter } from '../schedule.ts';
 import type { Entry } from '../store-service.ts';
+import type { Bookkeeper, Ledger } from './ledger.ts';
 
 const valueUnitsMax = 1_000;
 

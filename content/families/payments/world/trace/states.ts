@@ -1,9 +1,9 @@
 /** The `state` of a trace's events: a request's order and progress, and the store's entries. */
 import type { TraceEvent } from '#contract/verdict/trace.ts';
+import { clip, moneyText } from '../phrases.ts';
 import type { Call, Run } from '../runs.ts';
 import { bodies, letter } from '../schedule.ts';
 import type { Entry } from '../store-service.ts';
-import { clip, moneyText } from '../phrases.ts';
 
 type State = TraceEvent['state'];
 

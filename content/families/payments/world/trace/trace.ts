@@ -2,12 +2,12 @@
 import { counted } from '#contract/text/counted.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Finding } from '#grader/check/finding.ts';
-import { type Ledger, moneyMoved, recordLedger } from './ledger.ts';
 import type { Happening, History } from '../history.ts';
-import { OwnFormatLedger } from './own-format-ledger.ts';
 import type { Call } from '../runs.ts';
 import { letter } from '../schedule.ts';
+import { type Ledger, moneyMoved, recordLedger } from './ledger.ts';
 import { messagesOf } from './messages.ts';
+import { OwnFormatLedger } from './own-format-ledger.ts';
 import { endState, requestState, settledState, storeState } from './states.ts';
 
 /** The events that a counterexample shows: those up to the violation. Later polls and responses add nothing. */

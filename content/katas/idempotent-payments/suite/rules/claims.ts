@@ -1,12 +1,12 @@
 /** A request that answers must not leave its claim in the table. */
-import { finding, type Finding } from '#grader/check/finding.ts';
 import { answerOf, hasClaimed, ofAnyRun } from '#content/families/payments/suite/rules/facts.ts';
 import { answered } from '#content/families/payments/suite/rules/situations.ts';
 import type { History } from '#content/families/payments/world/history.ts';
-import type { Call, Run } from '#content/families/payments/world/runs.ts';
 import { clock, done, ended, Name, when } from '#content/families/payments/world/phrases.ts';
-import { lastWriteBefore, updateIn } from './records.ts';
+import type { Call, Run } from '#content/families/payments/world/runs.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
+import { lastWriteBefore, updateIn } from './records.ts';
 
 export const noClaimLeftBehind = defineRule<History>({
   id: 'no-claim-left-behind',

@@ -1,14 +1,14 @@
 /** A completed record must stay as it is. */
-import { finding } from '#grader/check/finding.ts';
 import { settledBy } from '#content/families/payments/suite/rules/facts.ts';
 import { answered } from '#content/families/payments/suite/rules/situations.ts';
 import type { History } from '#content/families/payments/world/history.ts';
+import { because, done, made, name, Name, when } from '#content/families/payments/world/phrases.ts';
 import { isTransient, sameResponse } from '#content/families/payments/world/responses.ts';
 import type { Call, Run } from '#content/families/payments/world/runs.ts';
 import { dayMs } from '#content/families/payments/world/schedule.ts';
-import { because, done, made, name, Name, when } from '#content/families/payments/world/phrases.ts';
-import { lookedAbandoned } from './takeovers.ts';
+import { finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
+import { lookedAbandoned } from './takeovers.ts';
 
 /** Whether the request calls the processor, but had no outcome from it yet when this call took effect. */
 function hasNoOutcomeYet(run: Run, { effectIn }: Call): boolean {

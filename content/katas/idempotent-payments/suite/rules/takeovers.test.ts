@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { silent } from '#grader/kit/world/log.ts';
-import { subjectOf } from '#grader/kit/world/subject.ts';
-import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
-import { inTime } from '#grader/kit/testing/in-time.ts';
 import { playSchedule } from '#content/families/payments/world/play/play.ts';
 import { at0, later, request, type Trouble } from '#content/families/payments/world/schedule.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
+import { inTime } from '#grader/kit/testing/in-time.ts';
+import { silent } from '#grader/kit/world/log.ts';
+import { subjectOf } from '#grader/kit/world/subject.ts';
 import { table } from '../../world/table.ts';
 import { youngClaimLeftAlone } from './takeovers.ts';
 

@@ -1,7 +1,4 @@
 /** The shared rules for takeovers, made sharper: a record says whose claim it is, and how old. */
-import { grouped } from '#contract/text/counted.ts';
-import { finding, type Finding } from '#grader/check/finding.ts';
-import { defineRule } from '#grader/kit/scenario/rule.ts';
 import {
   answerOf,
   isBefore,
@@ -14,12 +11,9 @@ import {
   untroubled,
 } from '#content/families/payments/suite/rules/facts.ts';
 import * as processing from '#content/families/payments/suite/rules/processing.ts';
-import * as shared from '#content/families/payments/suite/rules/takeovers.ts';
 import { answered, repeated } from '#content/families/payments/suite/rules/situations.ts';
+import * as shared from '#content/families/payments/suite/rules/takeovers.ts';
 import type { History } from '#content/families/payments/world/history.ts';
-import { isFinal, isTransient } from '#content/families/payments/world/responses.ts';
-import type { Call, Run } from '#content/families/payments/world/runs.ts';
-import { callMsMax, epochMs, staleMs } from '#content/families/payments/world/schedule.ts';
 import {
   arrived,
   bodyText,
@@ -31,6 +25,12 @@ import {
   name,
   when,
 } from '#content/families/payments/world/phrases.ts';
+import { isFinal, isTransient } from '#content/families/payments/world/responses.ts';
+import type { Call, Run } from '#content/families/payments/world/runs.ts';
+import { callMsMax, epochMs, staleMs } from '#content/families/payments/world/schedule.ts';
+import { grouped } from '#contract/text/counted.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { claimFound, createdAtOf, updateIn } from './records.ts';
 
 export const leftClaimKeepsItsBody = defineRule<History>({

@@ -1,15 +1,15 @@
 /** The shared rules for times, made sharper: the contract fixes a record's `ttlMs` and `createdAt`. */
-import { finding, type Finding } from '#grader/check/finding.ts';
+import * as shared from '#content/families/payments/suite/rules/expiry.ts';
 import { answerOf, ofAnyRun } from '#content/families/payments/suite/rules/facts.ts';
 import { callsAsAgreed as wellFormedCalls, misuseOf } from '#content/families/payments/suite/rules/failures.ts';
 import { expiredEarly, livesMs, toRepeat } from '#content/families/payments/suite/rules/retention.ts';
 import type { History } from '#content/families/payments/world/history.ts';
+import { arrived, clock, done, made, Name, name, when } from '#content/families/payments/world/phrases.ts';
 import type { Run } from '#content/families/payments/world/runs.ts';
 import { dayMs, epochMs } from '#content/families/payments/world/schedule.ts';
-import { arrived, clock, done, made, Name, name, when } from '#content/families/payments/world/phrases.ts';
-import { createdAtOf } from './records.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
-import * as shared from '#content/families/payments/suite/rules/expiry.ts';
+import { createdAtOf } from './records.ts';
 
 export const keysLiveForADay = defineRule<History>({
   ...shared.keysLiveForADay,

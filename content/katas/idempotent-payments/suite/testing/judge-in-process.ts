@@ -1,7 +1,7 @@
 /** Runs the suite on a program in this process. The program's microtasks run between the suite's steps. */
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
-import suite from '../index.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
+import suite from '../index.ts';
 
 /** Explores the schedules with a source, and returns the session's result. Static checks do not run. */
 export async function judge(source: string, { seed = 1, schedules = 800 } = {}) {

@@ -1,6 +1,6 @@
 /** Request B is refused the claim, charges all the same, and the customer pays twice. */
-import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { messageWith } from '#content/words/testing/traces.ts';
+import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 
 const [a, b, store, processor] = [0, 1, 2, 3];
 const order = { key: 'order-81', amount: '1999 EUR' };

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { killsEarly } from '#content/testing/kills-early.ts';
 import { wrongMarks } from '#content/testing/marks.ts';
 import { applied, type Edit, mutantsOf } from '#content/testing/mutants.ts';
+import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { processRules } from '../rules/process.ts';
 
 const kata = 'logical-clocks';

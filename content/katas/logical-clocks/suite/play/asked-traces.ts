@@ -1,18 +1,18 @@
 /** Scenarios in which the judge builds traces and passes them to `concurrentPairs` and `verify`. */
 import { vectorOrder } from '#grader/check/vector-order.ts';
-import type { Log } from '#grader/kit/world/log.ts';
 import { scenario } from '#grader/kit/scenario/scenario.ts';
+import type { Log } from '#grader/kit/world/log.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
 import type { Random } from '#grader/sim/random.ts';
 import { kindWords } from '../../world/kinds.ts';
 import type { Pair } from '../../world/pairs.ts';
 import { type Schedule, written } from '../../world/schedule.ts';
-import * as rule from '../rules/answers.ts';
 import { type Answer, ask } from '../books/answer.ts';
-import { directedLies } from '../schedules/directed-lies.ts';
-import { directedSchedules } from '../schedules/directed.ts';
-import { eventsMax, largestTraces, processesMax } from '../schedules/directed-traces.ts';
+import * as rule from '../rules/answers.ts';
 import { fromData } from '../schedules/data.ts';
+import { directedLies } from '../schedules/directed-lies.ts';
+import { eventsMax, largestTraces, processesMax } from '../schedules/directed-traces.ts';
+import { directedSchedules } from '../schedules/directed.ts';
 import { drawGiven, type Given, givenBy } from '../schedules/given-trace.ts';
 import { seededSchedule, type Size } from '../schedules/seeded.ts';
 import { smallerSchedules } from '../schedules/smaller.ts';

@@ -3,16 +3,16 @@
  * submission that only follows the script of `simulate` never sees one message overtake another.
  */
 import { scenario } from '#grader/kit/scenario/scenario.ts';
-import type { Subject } from '#grader/kit/world/subject.ts';
 import type { Log } from '#grader/kit/world/log.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import type { Happening } from '../../world/execution.ts';
 import { record } from '../../world/record.ts';
 import type { Schedule } from '../../world/schedule.ts';
-import * as rule from '../rules/clocks.ts';
-import { directedSchedules, longLife } from '../schedules/directed.ts';
 import { drawDriven, type Driven, withTruth } from '../books/clocked.ts';
-import { fromData } from '../schedules/data.ts';
+import * as rule from '../rules/clocks.ts';
 import * as own from '../rules/process.ts';
+import { fromData } from '../schedules/data.ts';
+import { directedSchedules, longLife } from '../schedules/directed.ts';
 import { seededSchedule } from '../schedules/seeded.ts';
 import { smallerSchedules } from '../schedules/smaller.ts';
 import { asData } from '../schedules/written-out.ts';

@@ -2,15 +2,15 @@
  * Scenario: examines many simulations together, because no single one shows that randomness really decides and reaches
  * every possibility.
  */
-import type { Log } from '#grader/kit/world/log.ts';
 import { type Plan, scenario } from '#grader/kit/scenario/scenario.ts';
+import type { Log } from '#grader/kit/world/log.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { kindWords } from '../../world/kinds.ts';
 import { callSimulate, drawLines, type Line, loadFunction } from '../../world/simulated.ts';
-import { drainedEndingIn, emptiedQueueIn } from '../rules/scripted-queues.ts';
 import * as rule from '../rules/randomness.ts';
 import { type Runs, shared, shown } from '../rules/randomness.ts';
+import { drainedEndingIn, emptiedQueueIn } from '../rules/scripted-queues.ts';
 import { scriptedReceiverIn } from '../rules/scripted-receiver.ts';
 import { type Sample, scriptedTickIn } from '../rules/scripted-tick.ts';
 import { sequence } from '../schedules/sequences.ts';

@@ -3,18 +3,18 @@
  * variable get mixed up. Only the part `process` needs it: in the whole kata, `simulate` puts them together.
  */
 import type { Rule } from '#grader/kit/scenario/rule.ts';
-import { type Log, silent } from '#grader/kit/world/log.ts';
 import { scenario } from '#grader/kit/scenario/scenario.ts';
+import { type Log, silent } from '#grader/kit/world/log.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
 import { type Move, type Schedule, written } from '../../world/schedule.ts';
-import { directedSchedules } from '../schedules/directed.ts';
-import { drive } from './driven-processes.ts';
 import { drawDriven, type Driven } from '../books/clocked.ts';
 import { framed } from '../rules/framed.ts';
-import { fromData, processCount } from '../schedules/data.ts';
 import { processRules } from '../rules/process.ts';
+import { fromData, processCount } from '../schedules/data.ts';
+import { directedSchedules } from '../schedules/directed.ts';
 import { smallerSchedules } from '../schedules/smaller.ts';
 import { asData } from '../schedules/written-out.ts';
+import { drive } from './driven-processes.ts';
 
 interface Sharing {
   schedule: Schedule;

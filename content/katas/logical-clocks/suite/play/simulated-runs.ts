@@ -1,17 +1,17 @@
 /** Scenario: calls `simulate` twice with each random sequence, both seeded and awkward ones. */
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import type { Log } from '#grader/kit/world/log.ts';
 import { scenario } from '#grader/kit/scenario/scenario.ts';
+import type { Log } from '#grader/kit/world/log.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
 import type { Random } from '#grader/sim/random.ts';
 import { kindWords } from '../../world/kinds.ts';
 import { drawLines } from '../../world/simulated.ts';
-import * as rule from '../rules/clocks.ts';
 import { booksOf, drawClocked } from '../books/clocked.ts';
-import { callFromData } from '../schedules/data.ts';
 import { type Call, repeated } from '../books/repeated.ts';
-import { sequenceNames } from '../schedules/sequences.ts';
+import * as rule from '../rules/clocks.ts';
 import * as own from '../rules/simulate.ts';
+import { callFromData } from '../schedules/data.ts';
+import { sequenceNames } from '../schedules/sequences.ts';
 
 const plain = { draws: 'seeded', between: null } as const;
 

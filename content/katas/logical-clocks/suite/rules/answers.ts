@@ -1,12 +1,12 @@
 /** Rules for the two functions that take a trace: `concurrentPairs` and `verify`. */
 import { counted } from '#contract/text/counted.ts';
 import { Citation, finding, theEvent, type Finding } from '#grader/check/finding.ts';
+import { defineRule, type Rule } from '#grader/kit/scenario/rule.ts';
 import type { Pair, ReadPairs } from '../../world/pairs.ts';
 import { listText, stampText } from '../../world/stamp.ts';
 import type { Answer } from '../books/answer.ts';
-import { framed } from './framed.ts';
 import { corruptedIn } from '../schedules/given-trace.ts';
-import { defineRule, type Rule } from '#grader/kit/scenario/rule.ts';
+import { framed } from './framed.ts';
 
 const key = ([a, b]: Pair) => `${a} ${b}`;
 const nowhere = (answer: Answer, words: string) => new Citation(Math.max(0, answer.given.history.length - 1), words);

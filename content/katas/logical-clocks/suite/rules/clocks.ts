@@ -5,9 +5,9 @@
  */
 import { at, finding, type Finding } from '#grader/check/finding.ts';
 import { vectorOrder } from '#grader/check/vector-order.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { listText, sameVector } from '../../world/stamp.ts';
 import { clockBefore, type Clocked } from '../books/clocked.ts';
-import { defineRule } from '#grader/kit/scenario/rule.ts';
 
 /** Checks the events in order, and returns the first finding. */
 function firstOf(execution: Clocked, check: (tick: number) => Finding | null): Finding | null {

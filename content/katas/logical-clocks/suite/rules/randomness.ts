@@ -1,9 +1,9 @@
 /** Rules over many traces: randomness must really decide, and must reach every possibility. */
 import { at, Citation, finding } from '#grader/check/finding.ts';
+import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { kinds } from '../../world/kinds.ts';
 import { sendsOf, type Line } from '../../world/simulated.ts';
 import type { ScriptedTick } from './scripted-tick.ts';
-import { defineRule } from '#grader/kit/scenario/rule.ts';
 
 export interface Runs {
   /** The program's function that was called. */

@@ -1,11 +1,11 @@
 /** Rules for a single trace from `simulate`, other than the clock rules. */
 import { counted } from '#contract/text/counted.ts';
 import { at, Citation, finding } from '#grader/check/finding.ts';
+import { defineRule, type Rule } from '#grader/kit/scenario/rule.ts';
 import { sendsOf, type Line, type ReadTrace } from '../../world/simulated.ts';
 import type { Clocked } from '../books/clocked.ts';
-import { framed } from './framed.ts';
 import type { Difference } from '../books/repeated.ts';
-import { defineRule, type Rule } from '#grader/kit/scenario/rule.ts';
+import { framed } from './framed.ts';
 
 export interface Simulated {
   /** The program's function that was called. */

@@ -6,13 +6,13 @@ import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { expectToReplay, verdictSeed } from '#grader/kit/testing/replaying.ts';
 import { Entry } from '#grader/kit/world/schedule-data.ts';
 import { randomOf } from '#grader/sim/random.ts';
+import suite from '../index.ts';
+import { fromData } from './data.ts';
 import { directedLies } from './directed-lies.ts';
 import { directedSchedules } from './directed.ts';
-import { fromData } from './data.ts';
 import { seededSchedule } from './seeded.ts';
 import { tampered } from './tampering.ts';
 import { asData, writtenOut } from './written-out.ts';
-import suite from '../index.ts';
 
 const solution = readFileSync(new URL('../../solutions/array-subclass.ts', import.meta.url), 'utf8');
 const mended = inProcessProgram(solution);

@@ -2,8 +2,8 @@
 import { type Claim, type Schedule, timesOf, written } from '../../world/schedule.ts';
 import { zeroStamp } from '../../world/stamp.ts';
 import { diagram } from './diagram.ts';
-import { directedSchedules } from './directed.ts';
 import { largestTraces, longRelay, processesMax } from './directed-traces.ts';
+import { directedSchedules } from './directed.ts';
 
 const relay = diagram(
   'o a . . . .', //

@@ -2,8 +2,8 @@
  * Traces that the judge builds and passes to the submission. Their stamps are correct unless the schedule falsifies
  * some.
  */
-import { type HappensBefore, happensBefore } from '#grader/check/happens-before.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
+import { type HappensBefore, happensBefore } from '#grader/check/happens-before.ts';
 import { drawHappening, plain } from '../../world/drawing.ts';
 import { type Happening, historyOf } from '../../world/execution.ts';
 import { type Schedule, timesOf } from '../../world/schedule.ts';

@@ -2,8 +2,8 @@
  * The books' account of each node's election timer: the earliest and the latest time for its next election, in virtual
  * milliseconds.
  */
-import type { NodeBook, Turn } from './book-entries.ts';
 import { grantsVote } from '../../world/protocol.ts';
+import type { NodeBook, Turn } from './book-entries.ts';
 
 export const electionMinMs = 150;
 /** 300, and 20 more for nodes that look at the clock every 10 or 20 ms. */

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { silent } from '#grader/kit/world/log.ts';
 import { subjectOf } from '#grader/kit/world/subject.ts';
-import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
-import { Player } from './player.ts';
 import type { RaftSchedule } from '../schedules/schedule.ts';
+import { Player } from './player.ts';
 
 /** One node, with no peers and no faults. */
 const alone: RaftSchedule = {

@@ -8,10 +8,10 @@ import type { Steps } from '#grader/check/steps.ts';
 import { type Log, silent } from '#grader/kit/world/log.ts';
 import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import type { Wait } from '../books/book-entries.ts';
-import { type Observed, Player } from './player.ts';
 import { timeoutDrawnAnew } from '../rules/elections.ts';
 import { electing, milliseconds, Name, type Rule, when } from '../rules/rule.ts';
 import { type RaftSchedule, withWorld } from '../schedules/schedule.ts';
+import { type Observed, Player } from './player.ts';
 
 /** A node that polls its clock has few possible timeouts, so a shorter series might repeat by chance. */
 const seriesLength = 11;

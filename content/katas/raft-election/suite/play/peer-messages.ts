@@ -7,8 +7,8 @@ import type { World } from '#grader/sim/world/world.ts';
 import type { RaftDisk, RaftMessage } from '../../world/protocol.ts';
 import type { Entry } from '../../world/turn.ts';
 import type { Books } from '../books/books.ts';
-import { Director } from './peers.ts';
 import type { RaftSchedule, ScriptedMessage } from '../schedules/schedule.ts';
+import { Director } from './peers.ts';
 
 interface Line {
   from: number;

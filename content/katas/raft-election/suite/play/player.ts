@@ -2,11 +2,11 @@
  * Plays one schedule: the world acts, each event becomes a turn, every rule looks at it, and then it goes into the
  * books.
  */
-import type { Finding } from '#grader/check/finding.ts';
 import type { Sights } from '#contract/judge/judge-session.ts';
+import type { Finding } from '#grader/check/finding.ts';
 import type { Steps } from '#grader/check/steps.ts';
-import { Crash, seen, type Subject } from '#grader/kit/world/subject.ts';
 import type { Log } from '#grader/kit/world/log.ts';
+import { Crash, seen, type Subject } from '#grader/kit/world/subject.ts';
 import type { WorldFault } from '#grader/sim/world/faults.ts';
 import type { Ending, Flight, Instance, Observer, Step } from '#grader/sim/world/schedule.ts';
 import { WatchedWorld } from '#grader/sim/world/watched-world.ts';
@@ -19,15 +19,15 @@ import type { Details, Entry, Tear } from '../../world/turn.ts';
 import { readTurn, unchangedTurn } from '../../world/turns.ts';
 import type { NodeBook, Turn } from '../books/book-entries.ts';
 import { Books } from '../books/books.ts';
-import { type Broken, Calm } from './calm.ts';
 import { rulesByOccasion } from '../rules/occasions.ts';
 import type { End, Rule } from '../rules/rule.ts';
 import { stateWellFormed } from '../rules/state.ts';
 import type { RaftSchedule } from '../schedules/schedule.ts';
+import { writtenOut } from '../schedules/written-out.ts';
+import { type Broken, Calm } from './calm.ts';
 import { PeerMessages } from './peer-messages.ts';
 import { Triggers } from './triggers.ts';
 import { countTurn, logTurn } from './turn-log.ts';
-import { writtenOut } from '../schedules/written-out.ts';
 
 export interface Observed {
   /**

@@ -1,7 +1,7 @@
 /** Faults that strike when something happens: a vote granted, an election started or won. */
 import { lasting, type WorldFault } from '#grader/sim/world/faults.ts';
-import type { Turn } from '../books/book-entries.ts';
 import { grantsVote } from '../../world/protocol.ts';
+import type { Turn } from '../books/book-entries.ts';
 import type { Trigger } from '../schedules/schedule.ts';
 import { range } from '../schedules/seeded.ts';
 

@@ -3,8 +3,8 @@ import { takesDown } from '#contract/verdict/faults.ts';
 import { finding } from '#grader/check/finding.ts';
 import { size, type NodeBook, type Turn } from '../books/book-entries.ts';
 import type { Books } from '../books/books.ts';
-import { milliseconds, name, Name, receives, when, type Rule } from './rule.ts';
 import { lastOf, presentLife } from './looking-back.ts';
+import { milliseconds, name, Name, receives, when, type Rule } from './rule.ts';
 
 export const leaderHasMajority: Rule = {
   id: 'leader-has-majority',

@@ -3,27 +3,27 @@
  * turns.
  */
 import { expect, test } from 'vitest';
-import { byDepth } from '#contract/testing/depth.ts';
+import { mutantsOf } from '#content/testing/mutants.ts';
 import type { Program } from '#contract/judge/judge-session.ts';
+import { byDepth } from '#contract/testing/depth.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { silent } from '#grader/kit/world/log.ts';
 import { Crash, subjectOf } from '#grader/kit/world/subject.ts';
-import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { randomOf } from '#grader/sim/random.ts';
-import { mutantsOf } from '#content/testing/mutants.ts';
+import { Player } from '../play/player.ts';
 import { directedClusters } from '../schedules/directed-clusters.ts';
 import { directedNodes } from '../schedules/directed-nodes.ts';
-import { Player } from '../play/player.ts';
 import type { RaftSchedule } from '../schedules/schedule.ts';
 import { seededCluster, seededNode } from '../schedules/seeded.ts';
 import * as answers from './answers.ts';
 import * as elections from './elections.ts';
 import * as leaders from './leaders.ts';
+import * as majorities from './majorities.ts';
 import { bits } from './occasions.ts';
-import type { Occasion, Rule } from './rule.ts';
 import * as roles from './roles.ts';
+import type { Occasion, Rule } from './rule.ts';
 import * as state from './state.ts';
 import * as terms from './terms.ts';
-import * as majorities from './majorities.ts';
 import * as votes from './votes.ts';
 
 const rules: Rule[] = [leaders, votes, majorities, terms, elections, answers, roles, state].flatMap((module) =>

@@ -1,7 +1,7 @@
 /** Selects the rules to check for a turn: only those that it may have broken. */
 import { isStart } from '#grader/sim/world/schedule.ts';
-import type { Turn } from '../books/book-entries.ts';
 import type { MessageType } from '../../world/protocol.ts';
+import type { Turn } from '../books/book-entries.ts';
 import type { Occasion, Rule } from './rule.ts';
 
 export const bits: Record<Occasion, number> = {

@@ -1,7 +1,7 @@
 import { finding } from '#grader/check/finding.ts';
 import type { NodeBook } from '../books/book-entries.ts';
-import { halfSaved, anySent, article, Name, name, receives, when, type Rule } from './rule.ts';
 import { hearsMajority } from './looking-back.ts';
+import { halfSaved, anySent, article, Name, name, receives, when, type Rule } from './rule.ts';
 
 export const termNeverFalls: Rule = {
   id: 'term-never-falls',

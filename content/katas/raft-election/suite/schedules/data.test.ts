@@ -5,9 +5,9 @@ import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { expectToReplay, judged, verdictSeed } from '#grader/kit/testing/replaying.ts';
 import { randomOf } from '#grader/sim/random.ts';
+import suite from '../index.ts';
 import { asData } from './data.ts';
 import { directedNodes } from './directed-nodes.ts';
-import suite from '../index.ts';
 
 const solution = readFileSync(new URL('../../solutions/class-with-fields.ts', import.meta.url), 'utf8');
 const mended = inProcessProgram(solution);

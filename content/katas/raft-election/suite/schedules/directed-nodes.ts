@@ -1,8 +1,8 @@
 /** Directed schedules for one node among scripted peers. Each targets a bug that random schedules find late. */
 import { lasting, type WorldFault } from '#grader/sim/world/faults.ts';
 import type { Network } from '#grader/sim/world/schedule.ts';
-import { gentle } from './directed-clusters.ts';
 import type { RaftDisk } from '../../world/protocol.ts';
+import { gentle } from './directed-clusters.ts';
 import type { LogEnd, Manners, Move, RaftSchedule } from './schedule.ts';
 import { range } from './seeded.ts';
 

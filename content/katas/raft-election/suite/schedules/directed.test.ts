@@ -1,23 +1,23 @@
 /** The directed schedules alone, which are the same for every seed, must find what they are for. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { applied, mutantOf } from '#content/testing/mutants.ts';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { silent } from '#grader/kit/world/log.ts';
 import { subjectOf } from '#grader/kit/world/subject.ts';
-import { applied, mutantOf } from '#content/testing/mutants.ts';
-import { directedNodes, node } from './directed-nodes.ts';
-import { directedTimers, extremeSeeds, spreadSeed, programSeedOf } from './directed-timers.ts';
 import { Player } from '../play/player.ts';
 import { electionNotLate, timeoutDrawnAnew } from '../rules/elections.ts';
 import { heartbeatInterval, singleLeaderPerTerm } from '../rules/leaders.ts';
+import { leaderHasMajority } from '../rules/majorities.ts';
 import { leaderLeadsOn } from '../rules/roles.ts';
 import type { Rule } from '../rules/rule.ts';
 import { durableBeforeSend } from '../rules/terms.ts';
-import { leaderHasMajority } from '../rules/majorities.ts';
 import { voteKeptWithinTerm } from '../rules/votes.ts';
+import { directedNodes, node } from './directed-nodes.ts';
+import { directedTimers, extremeSeeds, spreadSeed, programSeedOf } from './directed-timers.ts';
 import type { RaftSchedule } from './schedule.ts';
 import { range } from './seeded.ts';
 import { twoLeaders } from './two-leaders.ts';
-import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 
 const solution = readFileSync(new URL('../../solutions/class-with-fields.ts', import.meta.url), 'utf8');
 

@@ -2,16 +2,16 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { silent } from '#grader/kit/world/log.ts';
 import { subjectOf } from '#grader/kit/world/subject.ts';
-import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
-import { directedClusters } from './directed-clusters.ts';
-import { laterStart, shorterSchedules } from './shorter.ts';
-import { oneNodesView } from './one-nodes-view.ts';
 import { Player } from '../play/player.ts';
-import type { RaftSchedule } from './schedule.ts';
-import { smallerSchedules } from './smaller.ts';
 import { toldOf } from '../play/told.ts';
+import { directedClusters } from './directed-clusters.ts';
+import { oneNodesView } from './one-nodes-view.ts';
+import type { RaftSchedule } from './schedule.ts';
+import { laterStart, shorterSchedules } from './shorter.ts';
+import { smallerSchedules } from './smaller.ts';
 
 const play = (schedule: RaftSchedule, solution = 'class-with-fields') => {
   const source = readFileSync(join(import.meta.dirname, `../../solutions/${solution}.ts`), 'utf8');

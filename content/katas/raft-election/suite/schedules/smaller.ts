@@ -1,12 +1,12 @@
 /** How a schedule of this kata shrinks: every decision written out, then fewer of them, fewer nodes, no delays. */
 import { withoutChunks } from '#grader/check/shrink.ts';
 import { renumbered, undoes, type WorldFault } from '#grader/sim/world/faults.ts';
-import type { Turn } from '../books/book-entries.ts';
-import { laterStarts, type Broken } from './shorter.ts';
-import { oneNodesView } from './one-nodes-view.ts';
-import { beatMaxMs, electionMaxMs } from '../books/election-timers.ts';
 import type { RaftMessage } from '../../world/protocol.ts';
+import type { Turn } from '../books/book-entries.ts';
+import { beatMaxMs, electionMaxMs } from '../books/election-timers.ts';
+import { oneNodesView } from './one-nodes-view.ts';
 import { type RaftSchedule, type ScriptedMessage, withWorld } from './schedule.ts';
+import { laterStarts, type Broken } from './shorter.ts';
 
 /** With this many events, most must go in one step: removing them one by one would cost too much. */
 const manyEvents = 100;

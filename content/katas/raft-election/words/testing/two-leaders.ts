@@ -1,6 +1,6 @@
 /** Node 1 votes for node 0, forgets it in a crash, and votes for node 2: both lead term 1. */
-import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { messageWith } from '#content/words/testing/traces.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 
 type Kind = TraceEvent['kind'];
 type Rest = Partial<TraceEvent>;

@@ -1,12 +1,12 @@
 import { parse } from 'node:path';
 import { expect, test } from 'vitest';
+import { playerOf } from '#content/levels/testing/games.ts';
+import { mutantOf, mutantsOf } from '#content/testing/mutants.ts';
 import { offeredIn, steeredSchema } from '#contract/game/steering.ts';
 import { sample } from '#contract/testing/depth.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { judged } from '#grader/kit/testing/replaying.ts';
-import { playerOf } from '#content/levels/testing/games.ts';
-import { mutantOf, mutantsOf } from '#content/testing/mutants.ts';
 import { program } from '../../levels/program.ts';
 import suite from '../../suite/index.ts';
 import steer from './index.ts';

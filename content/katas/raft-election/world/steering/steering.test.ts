@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { playerOf } from '#content/levels/testing/games.ts';
+import { solutionsOf } from '#content/testing/solutions.ts';
 import { offeredIn, steeredSchema } from '#contract/game/steering.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import { randomOf } from '#grader/sim/random.ts';
-import { playerOf } from '#content/levels/testing/games.ts';
-import { solutionsOf } from '#content/testing/solutions.ts';
 import { program } from '../../levels/program.ts';
 import steer from './index.ts';
 

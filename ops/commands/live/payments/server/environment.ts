@@ -1,9 +1,9 @@
 /** One request's `Environment`. It checks arguments and words its errors with the judge's own code. */
 import { randomUUID } from 'node:crypto';
 import { readCharge, Unreadable } from '#content/families/payments/world/arguments.ts';
+import { hashOf } from '#content/families/payments/world/hash.ts';
 import { errorOf } from '#content/families/payments/world/play/crossing.ts';
 import { callsMax } from '#content/families/payments/world/play/environment.ts';
-import { hashOf } from '#content/families/payments/world/hash.ts';
 import type { RealStore } from '../stores/real-store.ts';
 import type { Link } from './link.ts';
 

@@ -3,16 +3,16 @@
 import { Lightbulb, Presentation } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { useDeferredValue, useEffect, useRef, useState } from 'react';
+import type { PlayableLevel } from '#contract/game/level.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
-import { WithCode } from '#ui/text/with-code.tsx';
 import { Board } from '#ui/execution/steering/board.tsx';
 import { Goal } from '#ui/execution/steering/goal.tsx';
 import { Trouble } from '#ui/execution/steering/notes.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
+import { WithCode } from '#ui/text/with-code.tsx';
 import { Onward, onwardPath, Trail, type ShownLevel } from './level-links.tsx';
 import { Result } from './result.tsx';
 import { useLevel } from './use-level.ts';
-import type { PlayableLevel } from '#contract/game/level.ts';
 
 interface LevelGameProps {
   account: string;

@@ -1,10 +1,10 @@
 /** The ways out of a level: back to the list, and on after a win. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
+import type { FoundLevel } from '#server/level/queries.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
-import { icon, smallIcon } from '#ui/signs/icon.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Brand } from '#ui/shell/brand.tsx';
-import type { FoundLevel } from '#server/level/queries.ts';
+import { icon, smallIcon } from '#ui/signs/icon.ts';
 
 export type ShownLevel = Omit<FoundLevel, 'access'>;
 

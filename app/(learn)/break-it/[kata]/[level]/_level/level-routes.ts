@@ -2,8 +2,8 @@
 import { z } from 'zod';
 import { type PlayableLevel, playableLevelSchema, winSchema } from '#contract/game/level.ts';
 import { steeredSchema } from '#contract/game/steering.ts';
-import { openSteering } from '#ui/runner/steering.ts';
 import type { Engine } from '#ui/execution/steering/game.ts';
+import { openSteering } from '#ui/runner/steering.ts';
 import { lookingAhead } from './look-ahead.ts';
 
 export interface LevelName {

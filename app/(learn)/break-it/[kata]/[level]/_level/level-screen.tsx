@@ -2,10 +2,10 @@
 /** Fetches a level's program and goal. The page never carries them, so a page that Back restores asks the policy again. */
 import { useEffect, useEffectEvent, useState } from 'react';
 import type { PlayableLevel } from '#contract/game/level.ts';
-import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
+import { useFullScreen } from '#ui/browser/use-full-screen.ts';
 import { Goal } from '#ui/execution/steering/goal.tsx';
 import { Trouble } from '#ui/execution/steering/notes.tsx';
-import { useFullScreen } from '#ui/browser/use-full-screen.ts';
+import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
 import { LevelGame } from './level-game.tsx';
 import { type ShownLevel, Trail } from './level-links.tsx';
 import { type Answer, fetchLevel } from './level-routes.ts';

@@ -5,11 +5,11 @@ import type { ReactNode } from 'react';
 import type { Lesson } from '#contract/game/level.ts';
 import type { Breach } from '#contract/game/steering.ts';
 import { counted } from '#contract/text/counted.ts';
-import { Coloured, hangingIndent, useColours } from '#ui/listing/coloured.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
-import { Status } from '#ui/signs/status.tsx';
 import type { GameState } from '#ui/execution/steering/game-state.ts';
 import { BrokenRule } from '#ui/execution/steering/notes.tsx';
+import { Coloured, hangingIndent, useColours } from '#ui/listing/coloured.tsx';
+import { Status } from '#ui/signs/status.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 
 interface ResultProps {
   state: GameState;

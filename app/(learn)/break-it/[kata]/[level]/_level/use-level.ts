@@ -1,11 +1,11 @@
 'use client';
 /** A level's game, which resumes after a reload and reports its wins. */
 import { useEffect, useRef, useState } from 'react';
+import type { PlayableLevel } from '#contract/game/level.ts';
 import { useGame } from '#ui/execution/steering/use-game.ts';
 import { keptMoves } from './kept-moves.ts';
 import { openLevel, sendWin, type LevelName } from './level-routes.ts';
 import { openWins, type WinsState } from './wins.ts';
-import type { PlayableLevel } from '#contract/game/level.ts';
 
 export function useLevel(account: string, level: LevelName, playable: PlayableLevel) {
   const [state, setState] = useState<WinsState>({ confirmed: null, trouble: null });

@@ -4,12 +4,12 @@
  * words as the server does.
  */
 import { useState, type Ref } from 'react';
-import { argumentLeastWords, checkArgument } from '#content/prose/argument.ts';
 import { Check, CircleDashed } from 'lucide-react';
-import { untranslated } from '#ui/text/untranslated.tsx';
-import { Status } from '#ui/signs/status.tsx';
 import ReactMarkdown from 'react-markdown';
 import remarkGfm from 'remark-gfm';
+import { argumentLeastWords, checkArgument } from '#content/prose/argument.ts';
+import { Status } from '#ui/signs/status.tsx';
+import { untranslated } from '#ui/text/untranslated.tsx';
 
 interface ArgumentEditorProps {
   value: string;

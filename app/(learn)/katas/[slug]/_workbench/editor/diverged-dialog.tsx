@@ -6,14 +6,14 @@
 import { useId, useState } from 'react';
 import { counted } from '#contract/text/counted.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { compareLines } from '#ui/text/line-difference.ts';
 import { Modal } from '#ui/controls/modal.tsx';
-import { LocalTime } from '#ui/time/local-time.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 import { contentIn } from '#ui/draft/unsaved-languages.ts';
 import type { EditorDraft } from '#ui/draft/use-draft.ts';
+import { compareLines } from '#ui/text/line-difference.ts';
+import { LocalTime } from '#ui/time/local-time.tsx';
 import { MergeView } from './merge-view.tsx';
-import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 
 interface DivergedDialogProps {
   theirs: ServerDraft;

@@ -4,10 +4,10 @@
  * a Tab, how to leave the editor.
  */
 import type { Ref } from 'react';
+import { lineLimitOf } from '#content/catalogue.ts';
 import type { Kata, LineLimit } from '#content/kata-definition/kata.ts';
 import type { LineCount } from '#content/source/line-count.ts';
 import { limitedFunctionIn } from '#content/source/line-limit.ts';
-import { lineLimitOf } from '#content/catalogue.ts';
 import { describeTypes } from '#ui/editor/checks/type-state.ts';
 import { useLineCount } from '#ui/editor/checks/use-line-count.ts';
 import type { Solution } from './use-solution.ts';

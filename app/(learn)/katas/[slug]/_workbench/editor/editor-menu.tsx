@@ -3,9 +3,9 @@
 import { Minus, Plus, SlidersHorizontal } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
+import { Disclosure, panelItem } from '#ui/controls/disclosure.tsx';
 import { stepFontSize, type EditorSettings } from '#ui/editor/monaco/settings.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
-import { Disclosure, panelItem } from '#ui/controls/disclosure.tsx';
 
 interface SettingsProps {
   settings: EditorSettings;

@@ -4,11 +4,11 @@
  * on a narrow screen.
  */
 import { useRef, useState } from 'react';
-import { argumentOf } from './use-solution.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { DiffEditor } from '#ui/editor/diff-editor.tsx';
-import type { DraftContent } from '#ui/draft/draft-sync.ts';
 import { languageTraits } from '#contract/language/languages.ts';
+import { Button } from '#ui/controls/button.tsx';
+import type { DraftContent } from '#ui/draft/draft-sync.ts';
+import { DiffEditor } from '#ui/editor/diff-editor.tsx';
+import { argumentOf } from './use-solution.ts';
 
 interface MergeViewProps {
   theirs: DraftContent;

@@ -1,20 +1,20 @@
 'use client';
 /** Connects the code editor to the draft: typing goes into the draft, and text from elsewhere into the editor. */
 import { useLayoutEffect, useRef, useState } from 'react';
-import { limitedFunctionIn } from '#content/source/line-limit.ts';
 import { lineLimitOf } from '#content/catalogue.ts';
+import { limitedFunctionIn } from '#content/source/line-limit.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 import { languageTraits, languages, type Language } from '#contract/language/languages.ts';
-import { filesOf } from '#ui/editor/files/editor-files.ts';
-import type { FormatReport } from '#ui/editor/checks/format-report.ts';
-import { knowsLanguage } from '#ui/editor/load-editor.ts';
-import type { EditorHandle, EditorOptions, Materials } from '#ui/editor/mount/editor-handle.ts';
-import type { EditorSettings } from '#ui/editor/monaco/settings.ts';
-import type { TabState } from '#ui/editor/monaco/tab-key.ts';
-import type { TypeState } from '#ui/editor/checks/type-state.ts';
-import { useLanguageScript } from '#ui/editor/use-language-script.ts';
 import type { SavedWork } from '#ui/draft/newest-known.ts';
 import type { EditorDraft } from '#ui/draft/use-draft.ts';
+import type { FormatReport } from '#ui/editor/checks/format-report.ts';
+import type { TypeState } from '#ui/editor/checks/type-state.ts';
+import { filesOf } from '#ui/editor/files/editor-files.ts';
+import { knowsLanguage } from '#ui/editor/load-editor.ts';
+import type { EditorSettings } from '#ui/editor/monaco/settings.ts';
+import type { TabState } from '#ui/editor/monaco/tab-key.ts';
+import type { EditorHandle, EditorOptions, Materials } from '#ui/editor/mount/editor-handle.ts';
+import { useLanguageScript } from '#ui/editor/use-language-script.ts';
 
 export interface SolutionSettings {
   kata: { slug: string; languages: readonly Language[] };

@@ -2,10 +2,10 @@
 /** Shows a job in one of four states, all in the same place: none yet, in progress, refused or finished. */
 import type { ReactNode } from 'react';
 import type { RunState, SubmissionState } from '#contract/job/progress.ts';
-import { RefusalText } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/controls/button.tsx';
-import type { LineLinks } from '#ui/verdict/ending-view.tsx';
+import { RefusalText } from '#ui/controls/refusal-text.tsx';
 import type { Job, Followed, Subject } from '#ui/job/job.ts';
+import type { LineLinks } from '#ui/verdict/ending-view.tsx';
 import { JobProgress } from '#ui/verdict/job-progress.tsx';
 
 export type SubjectLinks = LineLinks & { edited: number };

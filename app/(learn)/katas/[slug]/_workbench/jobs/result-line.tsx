@@ -8,11 +8,11 @@ import { isUnfinished } from '#contract/verdict/stages.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
-import { RequirementRing } from '#ui/standing/ring.tsx';
 import type { Followed } from '#ui/job/job.ts';
+import { RequirementRing } from '#ui/standing/ring.tsx';
+import { argumentOf } from '../editor/use-solution.ts';
 import { passedSentence } from '../props/result.ts';
 import type { Onward } from '../props/select-onward.ts';
-import { argumentOf } from '../editor/use-solution.ts';
 
 interface ResultLineProps {
   /** The open attempt's row, if there is one. */

@@ -6,8 +6,8 @@ import { languageTraits } from '#contract/language/languages.ts';
 import { resources } from '#contract/verdict/verdict.ts';
 import type { SubmissionRow } from '#server/submission/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
 import { outcomes, Status } from '#ui/signs/status.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
 import { LocalTime } from '#ui/time/local-time.tsx';
 import { exhaustedHeadings } from '#ui/verdict/words.ts';
 

@@ -2,11 +2,11 @@
 /** Connects the shown submission to the URL and the editor's markers. */
 import { useEffect } from 'react';
 import type { SubmissionState } from '#contract/job/progress.ts';
-import { compareLines } from '#ui/text/line-difference.ts';
 import type { Followed } from '#ui/job/job.ts';
+import { compareLines } from '#ui/text/line-difference.ts';
 import { explainEnding, headingOf, lineOf } from '#ui/verdict/words.ts';
-import type { ShownSubmission } from '../props/select-shown.ts';
 import type { Solution } from '../editor/use-solution.ts';
+import type { ShownSubmission } from '../props/select-shown.ts';
 
 /** Follows the URL: each server response says which submission to show. */
 export function useShownSubmission(

@@ -1,14 +1,14 @@
 'use client';
 /** Sends the workbench's jobs to the judge and follows them: the shown submission and the last run. */
-import { jobAddresses } from '#contract/job/submit.ts';
 import { runStateSchema, submissionStateSchema } from '#contract/job/progress.ts';
+import { jobAddresses } from '#contract/job/submit.ts';
 import { isUnderWay } from '#ui/job/job.ts';
 import type { JobRequest } from '#ui/job/send-job.ts';
 import { useJob } from '#ui/job/use-job.ts';
+import type { WorkbenchProps } from '../props/workbench-props.ts';
 import { useShownSubmission } from './use-followed-submission.ts';
 import type { RunHere } from './use-run-here.ts';
 import { useSubmissionList } from './use-submission-list.ts';
-import type { WorkbenchProps } from '../props/workbench-props.ts';
 
 export function useJobs(page: WorkbenchProps, runHere: RunHere) {
   const submission = useJob({

@@ -3,11 +3,11 @@
 import { useEffect, useEffectEvent, useRef } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
-import { languageTraits } from '#contract/language/languages.ts';
 import type { RunState } from '#contract/job/progress.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import { savesData } from '#ui/editor/files/fetch-ahead.ts';
-import { openRuns, type Runs } from '#ui/runner/runs.ts';
 import type { JobRequest } from '#ui/job/send-job.ts';
+import { openRuns, type Runs } from '#ui/runner/runs.ts';
 import type { Solution } from '../editor/use-solution.ts';
 
 /** Null if the server must run it. */

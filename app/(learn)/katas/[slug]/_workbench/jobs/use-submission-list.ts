@@ -1,12 +1,12 @@
 'use client';
 /** Keeps the list of submissions up to date. A verdict seldom changes anything else, so the page is seldom refreshed. */
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import { submissionListSchema, submissionsAddress, type SubmissionRow } from '#contract/job/submit.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
+import { submissionListSchema, submissionsAddress, type SubmissionRow } from '#contract/job/submit.ts';
+import type { AttemptRow } from '#server/history/attempts.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 import type { Followed } from '#ui/job/job.ts';
 import type { WorkbenchProps } from '../props/workbench-props.ts';
-import type { AttemptRow } from '#server/history/attempts.ts';
 
 type Rows = readonly SubmissionRow[];
 

@@ -6,16 +6,16 @@ import type { RunState, SubmissionState } from '#contract/job/progress.ts';
 import type { RunOutcome } from '#contract/verdict/run-report.ts';
 import type { SubmissionRow } from '#server/submission/queries.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { icon } from '#ui/signs/icon.ts';
+import { Tabs } from '#ui/controls/tabs.tsx';
 import type { Job } from '#ui/job/job.ts';
+import { icon } from '#ui/signs/icon.ts';
 import { ReplayView } from '#ui/verdict/replay-view.tsx';
 import { RunView } from '#ui/verdict/run-view.tsx';
-import { VerdictView } from '#ui/verdict/verdict-view.tsx';
 import { useStepThroughKey } from '#ui/verdict/step-through.tsx';
-import { JobView, type LinksOf, type SubjectLinks } from './job-view.tsx';
+import { VerdictView } from '#ui/verdict/verdict-view.tsx';
 import type { Dock } from '../layout/pane-layout.ts';
+import { JobView, type LinksOf, type SubjectLinks } from './job-view.tsx';
 import { SubmissionsList } from './submissions-list.tsx';
-import { Tabs } from '#ui/controls/tabs.tsx';
 
 export type VerdictTab = 'verdict' | 'run' | 'submissions';
 

@@ -1,10 +1,10 @@
 /** Gathers a kata's texts for the languages that a page needs, and renders them in those languages' words. */
-import { textsIn, type KataTexts } from '#content/kata-files/read-kata.ts';
-import type { Kata } from '#content/kata-definition/kata.ts';
-import { languageTraits, type Language } from '#contract/language/languages.ts';
-import type { SeenTexts } from '#server/attempt/queries.ts';
 import { Markdown } from '#app/(learn)/katas/_prompt/markdown.tsx';
 import { promptParts } from '#app/(learn)/katas/_prompt/prompt.tsx';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { textsIn, type KataTexts } from '#content/kata-files/read-kata.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
+import type { SeenTexts } from '#server/attempt/queries.ts';
 import type { FamilyTexts, RenderedTexts, TextsByLanguage } from './workbench-props.ts';
 
 interface Needs {

@@ -1,8 +1,8 @@
 /** Where the workbench leads after a pass, or once an attempt has ended. Server only. */
 import { nextBestStep } from '#content/standing/next-best-step.ts';
 import type { NextBestStep, RequirementState } from '#content/standing/standing.ts';
-import type { Actor } from '#server/session/actor.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';
+import type { Actor } from '#server/session/actor.ts';
 import { accessToSolutions } from '#server/solution/policy.ts';
 import { selectProgress } from '#server/standing/progress.ts';
 import { argumentSentence, requirementSentence } from './result.ts';

@@ -1,8 +1,8 @@
 /** Selects the submission that the workbench shows: the one in the URL, or else the newest. Server only. */
+import type { SubmissionState } from '#contract/job/progress.ts';
+import { listedMax } from '#contract/job/submit.ts';
 import type { Actor } from '#server/session/session.ts';
 import { listSubmissions, selectOptionalSubmission, type SubmissionRow } from '#server/submission/queries.ts';
-import { listedMax } from '#contract/job/submit.ts';
-import type { SubmissionState } from '#contract/job/progress.ts';
 import type { Followed } from '#ui/job/job.ts';
 
 export type ShownSubmission = Followed<SubmissionState>;

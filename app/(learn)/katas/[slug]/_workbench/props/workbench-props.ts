@@ -1,20 +1,20 @@
 /** What a kata's page gives its workbench. */
 import type { ReactNode } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import type { Language } from '#contract/language/languages.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
+import type { Language } from '#contract/language/languages.ts';
 import type { StartTerms } from '#server/assignment/start-terms.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';
 import type { SubmissionRow } from '#server/submission/queries.ts';
-import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import type { NoteHint } from '#ui/attempt/hints/send-hints.ts';
-import type { AttemptActions } from '#ui/attempt/use-attempt.ts';
+import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import type { StartActions } from '#ui/attempt/start/use-start.ts';
+import type { AttemptActions } from '#ui/attempt/use-attempt.ts';
 import type { Materials } from '#ui/editor/mount/editor-handle.ts';
 import type { PromptParts } from '#ui/prompt/prompt-view.tsx';
 import type { Person } from '#ui/shell/account-menu.tsx';
-import type { Asked } from './asked.ts';
 import type { PaneLayout } from '../layout/pane-layout.ts';
+import type { Asked } from './asked.ts';
 import type { Onward } from './select-onward.ts';
 import type { ShownSubmission } from './select-shown.ts';
 

@@ -3,9 +3,9 @@
 import { useEffect, useState } from 'react';
 import type { Language } from '#contract/language/languages.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
-import { AwaitedLanguage } from './awaited-language.tsx';
 import { textsCookieText } from '../props/texts-cookie.ts';
 import type { RenderedTexts, TextsByLanguage } from '../props/workbench-props.ts';
+import { AwaitedLanguage } from './awaited-language.tsx';
 
 const someRendered = (texts: TextsByLanguage): RenderedTexts | null => Object.values(texts)[0]?.rendered ?? null;
 

@@ -3,8 +3,8 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import type { Actor } from '#server/session/actor.ts';
 import { listAttempts, type AttemptRow } from '#server/history/attempts.ts';
+import type { Actor } from '#server/session/actor.ts';
 import { passesOf } from '#server/solution/policy.ts';
 import {
   selectSolutions,

@@ -1,15 +1,15 @@
 /** Where a learner can go after a pass. */
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { isVariant, kataFamily } from '#content/kata-definition/variants.ts';
+import { levelCounts } from '#content/levels/counts.ts';
 import { nextBestStep } from '#content/standing/next-best-step.ts';
+import { passesOf } from '#server/solution/policy.ts';
 import type { Progress } from '#server/standing/progress.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { NextStepNote } from '#ui/standing/next-step-note.tsx';
 import { RequirementGlyph, requirementWord } from '#ui/standing/requirement-state.tsx';
 import { stepsAfterPass } from './after-pass.ts';
-import { levelCounts } from '#content/levels/counts.ts';
-import type { Kata } from '#content/kata-definition/kata.ts';
-import { isVariant, kataFamily } from '#content/kata-definition/variants.ts';
-import { passesOf } from '#server/solution/policy.ts';
 
 /** The steps that the course and the standard still require, best first. The first button is the page's only filled one. */
 export function NextSteps({ progress: { agenda, course }, kata }: { progress: Progress; kata: string }) {

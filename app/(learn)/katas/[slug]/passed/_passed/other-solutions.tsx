@@ -4,9 +4,9 @@ import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { KataSolution } from '#server/solution/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
+import { Listing } from '#ui/listing/listing.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { excerptOf, linesOf, linesWith } from './excerpt.ts';
-import { Listing } from '#ui/listing/listing.tsx';
 import type { Compared } from './load-passed.ts';
 import { SolutionList } from './solution-list.tsx';
 

@@ -3,8 +3,8 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { RefusedSolutions } from '#server/solution/queries.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
-import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import { Link } from '#ui/controls/link.tsx';
+import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 
 export function Refused({ kata, why }: { kata: Kata; why: RefusedSolutions }) {
   const { title, text, act } = wordsOf(kata, why);

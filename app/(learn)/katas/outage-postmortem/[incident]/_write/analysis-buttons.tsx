@@ -1,8 +1,8 @@
 'use client';
 /** Submit and Give up: in the top bar of a wide window, and in the footer of a small one. */
 import type { Finding } from '#content/katas/outage-postmortem/findings.ts';
-import { Button } from '#ui/controls/button.tsx';
 import { grouped } from '#contract/text/counted.ts';
+import { Button } from '#ui/controls/button.tsx';
 
 interface ButtonsProps {
   /** Nothing blocks submitting. */

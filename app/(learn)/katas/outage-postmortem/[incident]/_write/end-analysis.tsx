@@ -2,8 +2,8 @@
 /** Asks before an analysis is submitted, or before its attempt is given up. */
 import { leastWordsForReview, type Finding } from '#content/katas/outage-postmortem/findings.ts';
 import { EndDialog, endings, type EndAs } from '#ui/attempt/end-dialog.tsx';
-import { CheckList } from '#ui/prose/check-list.tsx';
 import { flagged } from '#ui/prose/analysis/live-findings.ts';
+import { CheckList } from '#ui/prose/check-list.tsx';
 
 interface EndAnalysisProps {
   as: EndAs;

@@ -1,12 +1,12 @@
 /** The facts of an incident and their source. A page may show nothing more before an analysis is submitted. */
 import { ExternalLink } from 'lucide-react';
-import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
-import { buttonClass } from '#ui/controls/button.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
-import { dayOf } from '#ui/prose/incident-name.ts';
 import { Markdown } from '#app/(learn)/katas/_prompt/markdown.tsx';
+import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { OwnReport } from '#server/incident/select-own.ts';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { dayOf } from '#ui/prose/incident-name.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
 
 const extents: Record<Incident['sources'][number]['read'], string> = {
   whole: 'in full',

@@ -1,12 +1,12 @@
 'use client';
 /** The incident, the task and the hints. */
 import { useState, type Ref } from 'react';
-import { buttonClass } from '#ui/controls/button.tsx';
-import type { HintNotes } from '#ui/attempt/hints/use-hint-notes.ts';
 import { Hints } from '#ui/attempt/hints/hints.tsx';
-import { Pane } from '#ui/desk/desk.tsx';
-import { Tabs } from '#ui/controls/tabs.tsx';
+import type { HintNotes } from '#ui/attempt/hints/use-hint-notes.ts';
+import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
+import { Tabs } from '#ui/controls/tabs.tsx';
+import { Pane } from '#ui/desk/desk.tsx';
 import { PromptView } from '#ui/prompt/prompt-view.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 

@@ -1,23 +1,23 @@
 'use client';
 /** An incident's page while it has no open attempt: the incident and the task to read, and the form to start. */
+import { LockedStart } from '#app/(learn)/_course/locked-start.tsx';
 import { leastWordsForReview, listed } from '#content/katas/outage-postmortem/findings.ts';
 import { compareCopy, postStart } from '#server/attempt/actions.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';
 import { Hints } from '#ui/attempt/hints/hints.tsx';
 import { attemptName, clockTerms, extraText, nextAttemptName, type Offer } from '#ui/attempt/mode-words.ts';
-import { RefusalNote } from '#ui/controls/refusal-text.tsx';
+import { LeftList } from '#ui/attempt/start/left-list.tsx';
 import { Chosen, StartChoice } from '#ui/attempt/start/start-choice.tsx';
 import { StartLayout } from '#ui/attempt/start/start-layout.tsx';
-import type { AttemptControls } from '#ui/attempt/use-attempt.ts';
 import { useStart } from '#ui/attempt/start/use-start.ts';
+import type { AttemptControls } from '#ui/attempt/use-attempt.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
-import { LeftList } from '#ui/attempt/start/left-list.tsx';
 import { Link } from '#ui/controls/link.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Fold, PromptView } from '#ui/prompt/prompt-view.tsx';
 import { ConceptList } from '#ui/prose/concept-list.tsx';
 import { incidentInSentence } from '#ui/prose/incident-name.ts';
 import { NextStepNote } from '#ui/standing/next-step-note.tsx';
-import { LockedStart } from '#app/(learn)/_course/locked-start.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { howItEnded } from './how-it-ended.ts';
 

@@ -5,13 +5,13 @@ import { useRef, useState } from 'react';
 import { endAttempt, openHint, startAttempt } from '#server/attempt/actions.ts';
 import { checkQuotation } from '#server/publication/actions.ts';
 import type { EndAs } from '#ui/attempt/end-dialog.tsx';
-import { useAttempt, type AttemptActions } from '#ui/attempt/use-attempt.ts';
 import { useHintNotes } from '#ui/attempt/hints/use-hint-notes.ts';
-import { incidentInSentence } from '#ui/prose/incident-name.ts';
+import { useAttempt, type AttemptActions } from '#ui/attempt/use-attempt.ts';
+import { notSaved } from '#ui/draft/unsaved-words.ts';
 import { liveFindings } from '#ui/prose/analysis/live-findings.ts';
 import { useQuotationCheck } from '#ui/prose/analysis/use-quotation-check.ts';
+import { incidentInSentence } from '#ui/prose/incident-name.ts';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
-import { notSaved } from '#ui/draft/unsaved-words.ts';
 import { useAnalysis } from './use-analysis.ts';
 
 export function useAnalysisAttempt(props: AnalysisDeskProps) {

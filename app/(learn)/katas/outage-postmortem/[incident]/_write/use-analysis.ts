@@ -2,9 +2,9 @@
 /** The analysis in the editor, and its draft. */
 import { useMemo } from 'react';
 import type { Analysis } from '#content/katas/outage-postmortem/structure.ts';
+import { isSaved } from '#ui/draft/draft-sync.ts';
 import { analysisOf, proseOf } from '#ui/prose/analysis/analysis-draft.ts';
 import { useProseDraft } from '#ui/prose/drafting/use-prose-draft.ts';
-import { isSaved } from '#ui/draft/draft-sync.ts';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 
 /** `idle` means that no attempt is open, so there is nothing to save. */

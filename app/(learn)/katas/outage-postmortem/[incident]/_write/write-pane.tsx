@@ -3,11 +3,11 @@
 import type { Ref } from 'react';
 import type { WritingRow } from '#server/writing/queries.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
-import { Pane } from '#ui/desk/desk.tsx';
 import { Link } from '#ui/controls/link.tsx';
+import { Pane } from '#ui/desk/desk.tsx';
 import { AnalysisSheet, type AnalysisSheetHandle } from '#ui/prose/analysis/analysis-sheet.tsx';
-import { QuotationState } from '#ui/prose/quotation-state.tsx';
 import type { QuotationKnown } from '#ui/prose/analysis/use-quotation-check.ts';
+import { QuotationState } from '#ui/prose/quotation-state.tsx';
 import { notReviewedSentence } from './how-it-ended.ts';
 import type { AnalysisInHand } from './use-analysis.ts';
 

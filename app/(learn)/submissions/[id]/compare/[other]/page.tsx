@@ -1,17 +1,17 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { findKata } from '#content/catalogue.ts';
-import { requireActor } from '#server/session/session.ts';
-import { sightOfSubmission } from '#server/visibility/sight.ts';
-import { selectWorkOwner } from '#server/cohort/sharing.ts';
-import { selectOptionalSubmissionName } from '#server/history/names.ts';
-import { selectOptionalSubmission, type SubmissionDetail } from '#server/submission/queries.ts';
-import { compareLines } from '#ui/text/line-difference.ts';
-import { CompareView } from '#ui/history/compare-view.tsx';
 import { comparedSide } from '#app/(learn)/attempts/_history/compared-side.tsx';
 import { HiddenPage } from '#app/(learn)/attempts/_history/hidden-page.tsx';
 import { Crumbs, learnerHref } from '#app/(learn)/attempts/_history/page-frame.tsx';
 import { comparisonTitle } from '#app/(learn)/submissions/titles.ts';
+import { findKata } from '#content/catalogue.ts';
+import { selectWorkOwner } from '#server/cohort/sharing.ts';
+import { selectOptionalSubmissionName } from '#server/history/names.ts';
+import { requireActor } from '#server/session/session.ts';
+import { selectOptionalSubmission, type SubmissionDetail } from '#server/submission/queries.ts';
+import { sightOfSubmission } from '#server/visibility/sight.ts';
+import { CompareView } from '#ui/history/compare-view.tsx';
+import { compareLines } from '#ui/text/line-difference.ts';
 
 type Params = Promise<{ id: string; other: string }>;
 

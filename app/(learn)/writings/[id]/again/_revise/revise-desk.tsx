@@ -2,8 +2,8 @@
 /** The desk for a returned text: the feedback, the new version and, for an analysis, the checks. */
 import type { WritingDetail } from '#server/writing/queries.ts';
 import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
-import { Desk, Pane } from '#ui/desk/desk.tsx';
 import type { PaneTab } from '#ui/controls/pane-switch.tsx';
+import { Desk, Pane } from '#ui/desk/desk.tsx';
 import { OfflineBar } from '#ui/desk/offline-bar.tsx';
 import { CheckList } from '#ui/prose/check-list.tsx';
 import { ConceptList } from '#ui/prose/concept-list.tsx';

@@ -10,8 +10,8 @@ import { useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
 import { analysisOf, proseOf } from '#ui/prose/analysis/analysis-draft.ts';
 import type { AnalysisSheetHandle } from '#ui/prose/analysis/analysis-sheet.tsx';
 import { holds, liveFindings } from '#ui/prose/analysis/live-findings.ts';
-import { useStandaloneWriting } from '#ui/prose/drafting/use-standalone-writing.ts';
 import { useQuotationCheck } from '#ui/prose/analysis/use-quotation-check.ts';
+import { useStandaloneWriting } from '#ui/prose/drafting/use-standalone-writing.ts';
 import type { ReviseDeskProps } from './revise-desk-props.ts';
 
 export type PaneName = 'feedback' | 'write' | 'checks';

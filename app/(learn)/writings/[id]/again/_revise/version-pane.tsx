@@ -2,8 +2,8 @@
 /** The fields of the new version, with the reviewer's remarks beside them. */
 import { useEffect, useRef } from 'react';
 import type { WritingDetail } from '#server/writing/queries.ts';
-import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Button } from '#ui/controls/button.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Pane } from '#ui/desk/desk.tsx';
 import { SavedState } from '#ui/draft/saved-state.tsx';
 import { analysisOf, proseOf } from '#ui/prose/analysis/analysis-draft.ts';

@@ -1,15 +1,15 @@
 'use client';
 /** Saves the whole course at once. After an error, the typed values stay. */
 import { startTransition, useActionState, type SubmitEvent } from 'react';
+import { faultsOf, type PlannedKata } from '#content/course/plan-faults.ts';
+import type { Plan } from '#content/course/plan.ts';
 import { idle, type FormState } from '#contract/site/form-state.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
 import { setDatesByForm } from '#server/assignment/actions.ts';
-import { faultsOf, type PlannedKata } from '#content/course/plan-faults.ts';
-import type { Plan } from '#content/course/plan.ts';
 import type { OddDate, ZoneClock } from '#server/assignment/select-plan.ts';
+import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Held } from '#ui/signs/status.tsx';
-import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { fieldsOf, planOf } from './fields.ts';
 import { KataTerms } from './kata-terms.tsx';
 import { LanguagesField, type ListedLanguage } from './languages-field.tsx';

@@ -1,9 +1,9 @@
 /** A plan as the values of its form's fields. Pure. */
-import { languages } from '#contract/language/languages.ts';
 import { readPoints } from '#content/course/plan-faults.ts';
 import { dateRoles, usualTimes, type KataDates, type KataTerms, type Plan } from '#content/course/plan.ts';
-import { timeOf } from '#contract/text/wall-time.ts';
+import { languages } from '#contract/language/languages.ts';
 import { findZone, zoneWords } from '#contract/teaching/zones.ts';
+import { timeOf } from '#contract/text/wall-time.ts';
 
 /** Keyed by field name, as `planFormSchema` reads them. */
 export type Fields = Readonly<Record<string, string>>;

@@ -1,7 +1,7 @@
 /** What an instructor should know about a kata's terms before saving them. Pure. */
+import { dateRoles } from '#content/course/plan.ts';
 import { counted } from '#contract/text/counted.ts';
 import { timeOf, wallWords } from '#contract/text/wall-time.ts';
-import { dateRoles } from '#content/course/plan.ts';
 import type { OddDate } from '#server/assignment/select-plan.ts';
 import { wallOf, type Fields } from './fields.ts';
 import type { Edits } from './use-edits.ts';

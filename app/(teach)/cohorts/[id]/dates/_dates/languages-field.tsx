@@ -1,8 +1,8 @@
 'use client';
 /** The languages that earn a cohort's points. */
 import { useId } from 'react';
-import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { Fault } from '#content/course/plan-faults.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { Tick } from './tick.tsx';
 import type { Edits } from './use-edits.ts';
 

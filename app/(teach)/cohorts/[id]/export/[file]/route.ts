@@ -1,6 +1,6 @@
-import { currentActor } from '#server/session/session.ts';
 import { downloadOf } from '#server/export/exported-file.ts';
 import { selectCohortFile } from '#server/gradebook/select-gradebook.ts';
+import { currentActor } from '#server/session/session.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 
 export const dynamic = 'force-dynamic';

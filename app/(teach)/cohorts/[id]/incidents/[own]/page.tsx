@@ -1,16 +1,16 @@
 /** The form for an instructor's own incident. The address holds its id, or `new`. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
+import { cohortTitle } from '#app/(teach)/cohorts/_cohort/cohort-title.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { selectManagedCohort } from '#server/cohort/managed.ts';
+import { withdrawIncidentByForm } from '#server/incident/actions.ts';
 import { selectOptionalEdited } from '#server/incident/select-own.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
+import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
-import { cohortTitle } from '#app/(teach)/cohorts/_cohort/cohort-title.ts';
 import { OwnForm } from '../_incidents/own-form.tsx';
-import { withdrawIncidentByForm } from '#server/incident/actions.ts';
-import { AskFirst } from '#ui/controls/ask-first.tsx';
 
 interface OwnIncidentPageProps {
   params: Promise<{ id: string; own: string }>;

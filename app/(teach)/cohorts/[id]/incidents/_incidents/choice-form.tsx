@@ -3,15 +3,15 @@
 import { Plus } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { startTransition, useState } from 'react';
+import { counted } from '#contract/text/counted.ts';
 import { chooseIncidents } from '#server/incident/actions.ts';
-import { RefusalText } from '#ui/controls/refusal-text.tsx';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
 import { Link } from '#ui/controls/link.tsx';
+import { RefusalText } from '#ui/controls/refusal-text.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { Held } from '#ui/signs/status.tsx';
 import { ChoiceTable, type ChoiceRow } from './choice-table.tsx';
 import { useSending } from './use-sending.ts';
-import { counted } from '#contract/text/counted.ts';
 import './choice-form.css';
 
 type Row = Pick<ChoiceRow, 'ticked' | 'analysedBy'>;

@@ -5,11 +5,11 @@ import { startTransition, useState } from 'react';
 import { ownIncidentFieldsSchema, type OwnIncidentFields } from '#content/course/own-incident-fields.ts';
 import { saveOwnIncident } from '#server/incident/actions.ts';
 import type { EditedIncident } from '#server/incident/select-own.ts';
-import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
+import { useUnsaved } from '#ui/browser/use-unsaved.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
-import { useUnsaved } from '#ui/browser/use-unsaved.ts';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { OwnField } from './own-field.tsx';
 import { useSending } from './use-sending.ts';
 

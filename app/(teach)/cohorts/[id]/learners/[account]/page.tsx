@@ -6,10 +6,10 @@ import { selectLearnerSheet } from '#server/learner/sheet.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
+import { cohortHref, neighbourHref, readQuery } from './_learner/attempts/sheet-address.ts';
 import { LearnerView } from './_learner/learner-view.tsx';
 import { Pager } from './_learner/pager.tsx';
 import { selectNeighbours } from './_learner/select-neighbours.ts';
-import { cohortHref, neighbourHref, readQuery } from './_learner/attempts/sheet-address.ts';
 
 interface LearnerPageProps {
   params: Promise<{ id: string; account: string }>;

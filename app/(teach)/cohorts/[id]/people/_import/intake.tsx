@@ -3,8 +3,8 @@
 import { Upload } from 'lucide-react';
 import { useId, useRef, type KeyboardEvent } from 'react';
 import { Button } from '#ui/controls/button.tsx';
-import { icon } from '#ui/signs/icon.ts';
 import { isShortcut } from '#ui/keyboard/shortcut.ts';
+import { icon } from '#ui/signs/icon.ts';
 import { useGiven } from './use-given.ts';
 
 /** What the empty box shows. People paste it to see what happens, so it has to read cleanly. */

@@ -3,11 +3,11 @@
 import { FileText } from 'lucide-react';
 import { useLayoutEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { counted } from '#contract/text/counted.ts';
 import type { Choice } from '#contract/roster/row.ts';
+import { counted } from '#contract/text/counted.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { icon } from '#ui/signs/icon.ts';
 import { isShortcut } from '#ui/keyboard/shortcut.ts';
+import { icon } from '#ui/signs/icon.ts';
 import { AddressQuestion } from './address-question.tsx';
 import { ColumnChoice } from './column-choice.tsx';
 import { MissingPeople } from './missing-people.tsx';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Person } from '#contract/roster/person.ts';
-import { readText } from '#server/roster/reading/read-roster.ts';
 import type { Choice } from '#contract/roster/row.ts';
+import { readText } from '#server/roster/reading/read-roster.ts';
 import { openSheet, reviewSheet, type Sheet, withEdit, withSkipped } from './sheet.ts';
 
 const list = `Name,Email,Status,Section,Lab

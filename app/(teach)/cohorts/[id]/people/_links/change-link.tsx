@@ -2,6 +2,7 @@
 /** Asks before changing an invitation, because its link may already have been sent. */
 import type { ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
+import type { Person } from '#contract/roster/person.ts';
 import type { FormState } from '#contract/site/form-state.ts';
 import {
   correctInvitationByForm,
@@ -10,7 +11,6 @@ import {
   removeInvitationByForm,
   replaceLinkByForm,
 } from '#server/roster/actions.ts';
-import type { Person } from '#contract/roster/person.ts';
 import { Question } from '#ui/controls/ask-first.tsx';
 import { CorrectFields, MatchField } from './person-fields.tsx';
 

@@ -2,8 +2,8 @@
 /** Copies text, and briefly says so in its label. */
 import { Check, Copy } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
-import { Button, type ButtonLook } from '#ui/controls/button.tsx';
 import { copyText } from '#ui/browser/copy-text.ts';
+import { Button, type ButtonLook } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 
 /** How long "Copied" shows. */

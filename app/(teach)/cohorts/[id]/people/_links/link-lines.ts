@@ -1,6 +1,6 @@
 /** Names, emails and links as tab-separated lines, which a spreadsheet reads as three columns. */
-import { defuseFormulas } from '#contract/text/defuse-formulas.ts';
 import type { Person } from '#contract/roster/person.ts';
+import { defuseFormulas } from '#contract/text/defuse-formulas.ts';
 
 export const linkOf = (origin: string, code: string): string => `${origin}/invited/${code}`;
 

@@ -3,10 +3,10 @@
 import { Ellipsis } from 'lucide-react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Person } from '#contract/roster/person.ts';
-import { icon } from '#ui/signs/icon.ts';
-import { Moment } from '#ui/time/moment.tsx';
 import { Disclosure, panelItem } from '#ui/controls/disclosure.tsx';
+import { icon } from '#ui/signs/icon.ts';
 import { Held } from '#ui/signs/status.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import type { LinkChange } from './change-link.tsx';
 import { CopyButton } from './copy-button.tsx';
 import { linkOf } from './link-lines.ts';

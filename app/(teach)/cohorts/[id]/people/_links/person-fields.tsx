@@ -2,9 +2,9 @@
 /** The fields of the dialogs that change one row of the roster. Their state keeps what was typed after a refusal. */
 import { type ComponentProps, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { fieldLengthMax } from '#contract/site/form-state.ts';
 import { plainName } from '#contract/roster/compare.ts';
 import type { Person } from '#contract/roster/person.ts';
+import { fieldLengthMax } from '#contract/site/form-state.ts';
 import { Select } from '../_import/select.tsx';
 
 export function CorrectFields({ person }: { person: Person }) {

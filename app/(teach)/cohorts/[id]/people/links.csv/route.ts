@@ -1,5 +1,5 @@
-import { currentActor } from '#server/session/session.ts';
 import { selectOptionalLinks } from '#server/export/invitation-links.ts';
+import { currentActor } from '#server/session/session.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 
 export const dynamic = 'force-dynamic';

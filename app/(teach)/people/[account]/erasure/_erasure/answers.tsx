@@ -1,9 +1,9 @@
 'use client';
 /** The operator's two answers. Either replaces the page that holds its form. */
 import { useActionState } from 'react';
-import { idle } from '#contract/site/form-state.ts';
 import { Field } from '#app/(account)/_enter/field.tsx';
 import { Refusal } from '#app/(account)/_enter/refusal.tsx';
+import { idle } from '#contract/site/form-state.ts';
 import { declineErasureByForm, eraseAccountByForm } from '#server/erasure/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 

@@ -4,8 +4,8 @@ import { grouped } from '#contract/text/counted.ts';
 import type { Preview, PreviewLine } from '#domain/erasure/preview.ts';
 import type { Candidate } from '#server/erasure/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { Moment } from '#ui/time/moment.tsx';
 import { Told } from '#ui/controls/told.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { DeclineForm, EraseForm } from './answers.tsx';
 import { Copies } from './copies.tsx';
 

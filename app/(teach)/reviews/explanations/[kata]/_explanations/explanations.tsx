@@ -1,15 +1,15 @@
 'use client';
 /** The explanations beside their key, or the end of the list. Both say what became of the previous page. */
 import type { MouseEvent } from 'react';
+import { NothingWaits } from '#app/(teach)/reviews/_queue/nothing-waits.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
-import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
-import { Desk, Pane, useFront } from '#ui/desk/desk.tsx';
 import { Link } from '#ui/controls/link.tsx';
-import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
+import { Desk, Pane, useFront } from '#ui/desk/desk.tsx';
 import { useKeys } from '#ui/keyboard/use-keys.ts';
-import { NothingWaits } from '#app/(teach)/reviews/_queue/nothing-waits.tsx';
+import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';
 import { AcceptedNote } from './accepted-note.tsx';
 import { Sentences } from './sentences.tsx';
 import { useAcceptance, type Acceptance, type ShownPage } from './use-acceptance.ts';

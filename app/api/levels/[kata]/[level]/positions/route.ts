@@ -1,5 +1,5 @@
-import { currentActor } from '#server/session/session.ts';
 import { answerPosition, type LevelAddress } from '#server/level/requests.ts';
+import { currentActor } from '#server/session/session.ts';
 
 export const dynamic = 'force-dynamic';
 

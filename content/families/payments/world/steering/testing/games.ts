@@ -1,10 +1,10 @@
 /** The three katas' games, and what every position must satisfy. */
 import { expect } from 'vitest';
-import { type Game, offeredIn, type Opening, type Position, steeredSchema } from '#contract/game/steering.ts';
-import { draw } from '#grader/sim/world/draw.ts';
 import onTable from '#content/katas/idempotent-payments/world/steering/index.ts';
 import onDynamo from '#content/katas/payments-on-dynamodb/world/steering/index.ts';
 import onRedis from '#content/katas/payments-on-redis/world/steering/index.ts';
+import { type Game, offeredIn, type Opening, type Position, steeredSchema } from '#contract/game/steering.ts';
+import { draw } from '#grader/sim/world/draw.ts';
 import { asData } from '../../schedule.ts';
 import { firstRequest } from '../opening.ts';
 

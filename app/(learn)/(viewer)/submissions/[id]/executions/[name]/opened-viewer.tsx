@@ -2,6 +2,8 @@
 /** Opens the viewer at the event that the address names, even after going back to the page. */
 import { useRouter, useSearchParams } from 'next/navigation';
 import { useMemo, useState } from 'react';
+import { useDiscussion } from '#app/(learn)/submissions/_conversation/use-discussion.ts';
+import { useStepComments } from '#app/(learn)/submissions/_conversation/use-step-comments.tsx';
 import type { Discussion } from '#contract/teaching/conversation.ts';
 import type { Execution } from '#contract/verdict/execution.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
@@ -10,8 +12,6 @@ import { useServerClock } from '#ui/attempt/use-countdown.ts';
 import { shownOf } from '#ui/execution/story/execution.ts';
 import { askedEvent } from '#ui/execution/viewer/use-address.ts';
 import { Viewer, type ViewerProps } from '#ui/execution/viewer/viewer.tsx';
-import { useDiscussion } from '#app/(learn)/submissions/_conversation/use-discussion.ts';
-import { useStepComments } from '#app/(learn)/submissions/_conversation/use-step-comments.tsx';
 
 interface OpenedViewerProps extends Pick<ViewerProps, 'kata' | 'part' | 'suite' | 'rule' | 'crumbs' | 'ownCode'> {
   /** The execution as one string, because React would serialise 50,000 events value by value. */

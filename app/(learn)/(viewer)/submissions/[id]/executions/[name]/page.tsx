@@ -4,26 +4,26 @@
  */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
+import { HiddenPage } from '#app/(learn)/attempts/_history/hidden-page.tsx';
+import { learnerHref } from '#app/(learn)/attempts/_history/page-frame.tsx';
+import { pageAttemptOf } from '#app/(learn)/katas/[slug]/_workbench/props/page-attempt-of.ts';
+import { executionTitle } from '#app/(learn)/submissions/titles.ts';
+import { findKata } from '#content/catalogue.ts';
 import { findRule } from '#content/kata-files/read-rules.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import { crashName, executionOf, sampleName } from '#contract/verdict/execution.ts';
-import { requireActor, type Actor } from '#server/session/session.ts';
-import { sightOfSubmission } from '#server/visibility/sight.ts';
+import { selectOpenAttempt } from '#server/attempt/queries.ts';
 import { selectWorkOwner, type WorkOwner } from '#server/cohort/sharing.ts';
 import { selectDiscussion } from '#server/conversation/discussion.ts';
 import { selectOptionalSubmissionName } from '#server/history/names.ts';
+import { requireActor, type Actor } from '#server/session/session.ts';
 import { mayTakeOver } from '#server/submission/policy.ts';
 import { selectOptionalSubmission, type SubmissionDetail } from '#server/submission/queries.ts';
-import { TopBar } from '#ui/shell/top-bar.tsx';
-import { HiddenPage } from '#app/(learn)/attempts/_history/hidden-page.tsx';
-import { executionTitle } from '#app/(learn)/submissions/titles.ts';
-import { OpenedViewer } from './opened-viewer.tsx';
-import { findKata } from '#content/catalogue.ts';
-import { visibleText } from '#content/words/visible-text.ts';
-import type { Crumb } from '#ui/execution/viewer/viewer-bar.tsx';
-import { learnerHref } from '#app/(learn)/attempts/_history/page-frame.tsx';
-import { selectOpenAttempt } from '#server/attempt/queries.ts';
+import { sightOfSubmission } from '#server/visibility/sight.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
-import { pageAttemptOf } from '#app/(learn)/katas/[slug]/_workbench/props/page-attempt-of.ts';
+import type { Crumb } from '#ui/execution/viewer/viewer-bar.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
+import { OpenedViewer } from './opened-viewer.tsx';
 
 type Params = Promise<{ id: string; name: string }>;
 

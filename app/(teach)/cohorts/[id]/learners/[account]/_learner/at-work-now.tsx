@@ -2,13 +2,13 @@
 /** The learner's open attempts: time left, last save, and a button to grant minutes. */
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
+import { GrantMinutes } from '#app/(teach)/cohorts/_activity/grant-minutes.tsx';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { countdownAt, timerText } from '#ui/attempt/countdown.ts';
 import { grantedText, modeNames, ordinalWord } from '#ui/attempt/mode-words.ts';
 import { spanText } from '#ui/history/time-words.ts';
-import { Moment } from '#ui/time/moment.tsx';
 import { Held } from '#ui/signs/status.tsx';
-import { GrantMinutes } from '#app/(teach)/cohorts/_activity/grant-minutes.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 
 export interface OpenAttempt {
   attempt: string;

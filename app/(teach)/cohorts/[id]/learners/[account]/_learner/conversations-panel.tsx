@@ -1,15 +1,15 @@
 /** The learner's questions and the instructors' comments in this cohort. Nothing if there are none. */
 import { Hourglass, MessageSquareText } from 'lucide-react';
 import { placePath } from '#contract/teaching/conversation.ts';
-import { requireActor } from '#server/session/session.ts';
 import type { LearnerPlace } from '#server/cohort/learner-place.ts';
 import { listConversationsOf, type ListedConversation } from '#server/conversation/lists.ts';
+import { requireActor } from '#server/session/session.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
-import { placeInKata } from '#ui/conversation/words.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { Moment } from '#ui/time/moment.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
+import { placeInKata } from '#ui/conversation/words.ts';
 import { Status } from '#ui/signs/status.tsx';
+import { WithCode } from '#ui/text/with-code.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 
 /** The rest are folded away. */
 const shownMax = 4;

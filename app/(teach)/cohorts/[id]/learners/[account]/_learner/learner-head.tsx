@@ -2,11 +2,11 @@
 import { Eye } from 'lucide-react';
 import type { StuckWords } from '#content/trouble/stuck-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { extraWords } from '#contract/teaching/extra-time.ts';
 import type { LearnerPlace } from '#server/cohort/learner-place.ts';
 import type { LearnerSheet } from '#server/learner/sheet.ts';
-import { extraWords } from '#contract/teaching/extra-time.ts';
-import { smallIcon } from '#ui/signs/icon.ts';
 import { Link } from '#ui/controls/link.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { Moment } from '#ui/time/moment.tsx';
 
 interface LearnerHeadProps {

@@ -4,9 +4,9 @@ import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { visibleText } from '#content/words/visible-text.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { useKeys } from '#ui/keyboard/use-keys.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
 
 interface Neighbour {
   name: string;

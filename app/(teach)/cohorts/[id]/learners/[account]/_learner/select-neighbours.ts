@@ -1,8 +1,8 @@
 /** Finds the previous and next learner, using the order and filter of the cohort's page. Server only. */
-import type { Actor } from '#server/session/session.ts';
-import { listLearnerNames } from '#server/cohort/queries.ts';
-import { selectOptionalTable } from '#server/board/select-board.ts';
 import { rowsOf, viewOf } from '#app/(teach)/cohorts/_board/board-view.ts';
+import { selectOptionalTable } from '#server/board/select-board.ts';
+import { listLearnerNames } from '#server/cohort/queries.ts';
+import type { Actor } from '#server/session/session.ts';
 import type { SheetQuery } from './attempts/sheet-address.ts';
 
 interface Listed {

@@ -6,11 +6,11 @@ import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { Moment } from '#ui/time/moment.tsx';
 import { incidentName } from '#ui/prose/incident-name.ts';
 import { reasonWords } from '#ui/standing/counting-words.ts';
 import { RequirementGlyph, requirementWord } from '#ui/standing/requirement-state.tsx';
 import { StandingRing } from '#ui/standing/ring.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 
 /** Evidence that does not count also appears in the list of attempts. */
 const shownMax = 6;

@@ -3,9 +3,9 @@ import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incide
 import type { WritingItem } from '#content/standing/work.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { Moment } from '#ui/time/moment.tsx';
 import { writingName } from '#ui/prose/writing-names.ts';
 import { Status } from '#ui/signs/status.tsx';
+import { Moment } from '#ui/time/moment.tsx';
 import { reviewStatus } from './attempts/row-outcome.tsx';
 
 /** Older texts are folded away. */

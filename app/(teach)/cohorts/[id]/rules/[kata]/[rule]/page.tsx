@@ -6,12 +6,13 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { medianOf } from '#content/trouble/broken-rules.ts';
 import { counted } from '#contract/text/counted.ts';
-import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
 import { selectOptionalClearest, type CohortRule } from '#server/board/rule.ts';
+import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
 import { needsNoPass } from '#server/solution/policy.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
+import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import { Breakers } from './_rule/breakers.tsx';
 import { ClassLink } from './_rule/class-link.tsx';
 import { Example } from './_rule/example.tsx';
@@ -20,7 +21,6 @@ import { RuleHead } from './_rule/rule-head.tsx';
 import { RuleNote } from './_rule/rule-note.tsx';
 import { selectOptionalAsked, type RulePageProps } from './_rule/select-asked.ts';
 import { TriesChart } from './_rule/tries-chart.tsx';
-import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import './rule.css';
 
 export async function generateMetadata(props: RulePageProps): Promise<Metadata> {

@@ -1,9 +1,9 @@
 /** Every attempt as a line on one scale of minutes, with a mark for each submission. */
 import type { CSSProperties } from 'react';
 import { isPasted } from '#content/attempt/arrival.ts';
+import { Link } from '#ui/controls/link.tsx';
 import { PastedSign } from '#ui/history/arrival.tsx';
 import { spanText } from '#ui/history/time-words.ts';
-import { Link } from '#ui/controls/link.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import { layoutLine, type Scale } from './line-layout.ts';
 import { MarkKeys } from './mark-keys.tsx';

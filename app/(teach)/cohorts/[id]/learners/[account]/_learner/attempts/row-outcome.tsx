@@ -1,8 +1,8 @@
 /** An attempt's outcome in a word or two. */
 import { Check, Hourglass, RotateCcw, Scissors } from 'lucide-react';
 import { counted } from '#contract/text/counted.ts';
-import { DiamondX } from '#ui/signs/diamond-x.ts';
 import { AttemptOutcomeStatus } from '#ui/history/attempt-outcome.tsx';
+import { DiamondX } from '#ui/signs/diamond-x.ts';
 import { outcomes, Status, type StatusProps } from '#ui/signs/status.tsx';
 import type { LineOutcome } from './sheet-lines.ts';
 

@@ -1,8 +1,8 @@
 /** Turns an attempt and its submissions into a table row. Pure. */
 import { arrivalWord } from '#content/attempt/arrival.ts';
+import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { isGivenUp } from '#content/standing/evidence.ts';
-import { findKata } from '#content/catalogue.ts';
 import type { WritingItem } from '#content/standing/work.ts';
 import { stagesHeld } from '#content/trouble/progress.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';

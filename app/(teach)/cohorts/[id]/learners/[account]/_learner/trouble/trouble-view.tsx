@@ -1,7 +1,7 @@
 /** What the learner is stuck on: the rule, the shortest execution that breaks it, and the line of code at fault. */
 import { findKata } from '#content/catalogue.ts';
-import { stuckThresholds } from '#content/trouble/stuck.ts';
 import { ofKata } from '#content/find-words.ts';
+import { stuckThresholds } from '#content/trouble/stuck.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { placePath } from '#contract/teaching/conversation.ts';
 import type { Trouble } from '#server/learner/trouble.ts';

@@ -3,9 +3,9 @@
 import { Maximize } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { buttonClass } from '#ui/controls/button.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { useKeys } from '#ui/keyboard/use-keys.ts';
+import { smallIcon } from '#ui/signs/icon.ts';
 import { fillScreen } from './use-full-screen.ts';
 
 export function ClassLink({ href }: { href: string }) {

@@ -2,8 +2,8 @@
 /** An execution that breaks a rule, as its learner saw it, but without their name or code. */
 import { useState } from 'react';
 import type { Violation } from '#contract/verdict/verdict.ts';
-import { CitedSentence } from '#ui/execution/story/cited-sentence.tsx';
 import { InlineExecution, useTrimming } from '#ui/execution/inline/counterexample.tsx';
+import { CitedSentence } from '#ui/execution/story/cited-sentence.tsx';
 
 /** `title` is the rule's. */
 export function Example({ kata, title, violation }: { kata: string; title: string; violation: Violation }) {

@@ -1,11 +1,11 @@
 'use client';
 /** Writes, changes and removes a cohort's note on a rule. */
 import { useState } from 'react';
+import { AnnounceForm } from '#app/(teach)/cohorts/_announce/announce-form.tsx';
+import { useAnnouncing } from '#app/(teach)/cohorts/_announce/use-announcing.ts';
 import { ruleNoteLengthMax, ruleNoteTextSchema } from '#contract/teaching/announcements.ts';
 import { setRuleNote } from '#server/announcement/actions.ts';
 import { Told } from '#ui/controls/told.tsx';
-import { AnnounceForm } from '#app/(teach)/cohorts/_announce/announce-form.tsx';
-import { useAnnouncing } from '#app/(teach)/cohorts/_announce/use-announcing.ts';
 
 /** `saved`: the note's text, or ''. */
 type NoteFormProps = Record<'cohort' | 'kata' | 'rule' | 'saved' | 'labelledBy', string>;

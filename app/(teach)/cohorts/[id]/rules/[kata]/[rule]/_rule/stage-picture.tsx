@@ -4,14 +4,14 @@
  * lanes' names and the legend, which stay in view.
  */
 import { useEffect, useId, useMemo, useRef } from 'react';
-import { describeTrace } from '#ui/execution/story/describe.ts';
-import { Drawing } from '#ui/execution/diagram/svg/drawing.tsx';
-import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
-import { LegendMarks } from '#ui/execution/diagram/svg/legend-marks.tsx';
-import { legendOf } from '#ui/execution/diagram/layout/legend.ts';
-import { PinnedHeads } from '#ui/execution/diagram/svg/pinned-heads.tsx';
-import { soFar } from '#ui/execution/diagram/layout/so-far.ts';
 import { useBox } from '#ui/browser/use-box.ts';
+import { layoutSpaceTime } from '#ui/execution/diagram/layout/layout.ts';
+import { legendOf } from '#ui/execution/diagram/layout/legend.ts';
+import { soFar } from '#ui/execution/diagram/layout/so-far.ts';
+import { Drawing } from '#ui/execution/diagram/svg/drawing.tsx';
+import { LegendMarks } from '#ui/execution/diagram/svg/legend-marks.tsx';
+import { PinnedHeads } from '#ui/execution/diagram/svg/pinned-heads.tsx';
+import { describeTrace } from '#ui/execution/story/describe.ts';
 import type { Told } from '#ui/execution/story/trim.ts';
 import type { Frame } from './frames.ts';
 

@@ -1,12 +1,12 @@
 /** The text beside the diagram: the latest event, the question to the class, or what broke the rule. */
 import { visibleText } from '#content/words/visible-text.ts';
+import { CauseNumber } from '#ui/execution/story/cause-number.tsx';
+import { citedParts } from '#ui/execution/story/citations.ts';
+import { withCode } from '#ui/execution/story/cited-sentence.tsx';
 import { describeEvent, outcomeOf } from '#ui/execution/story/describe.ts';
 import { momentOf } from '#ui/execution/story/names.ts';
 import type { Told } from '#ui/execution/story/trim.ts';
 import type { Frame } from './frames.ts';
-import { CauseNumber } from '#ui/execution/story/cause-number.tsx';
-import { citedParts } from '#ui/execution/story/citations.ts';
-import { withCode } from '#ui/execution/story/cited-sentence.tsx';
 
 export function StageWords({ frame, told, message }: { frame: Frame; told: Told; message: string }) {
   switch (frame.kind) {

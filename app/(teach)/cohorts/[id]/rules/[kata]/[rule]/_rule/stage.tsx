@@ -5,14 +5,14 @@
  */
 import { ChevronLeft, ChevronRight, Minus, Plus, SquareDashed } from 'lucide-react';
 import { useMemo, useState, type CSSProperties } from 'react';
-import type { RuleWords } from '#content/kata-files/read-rules.ts';
 import { ofKata } from '#content/find-words.ts';
+import type { RuleWords } from '#content/kata-files/read-rules.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { upToTheBreak } from '#ui/execution/story/trim.ts';
+import { useKeys } from '#ui/keyboard/use-keys.ts';
 import { icon } from '#ui/signs/icon.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
-import { useKeys } from '#ui/keyboard/use-keys.ts';
-import { upToTheBreak } from '#ui/execution/story/trim.ts';
 import { framesOf } from './frames.ts';
 import { StagePicture } from './stage-picture.tsx';
 import { StageWords } from './stage-words.tsx';
