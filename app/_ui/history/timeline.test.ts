@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { gapsBetween } from './timeline-layout.ts';
+import { gapsBetween } from './timeline.tsx';
 
 test('the timeline spaces events in proportion to their times', () => {
   expect(gapsBetween([0, 30_000, 150_000])).toEqual([

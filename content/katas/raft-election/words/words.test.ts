@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { sceneOf } from '#ui/execution/story/scene.ts';
-import { leadersInWords } from './summary.ts';
+import { leadersInWords } from './words.ts';
 
 const event = (node: number, state: string, currentTerm: number): TraceEvent => ({
   at: 0,
