@@ -46,6 +46,10 @@ it('a learner downloads all their work exactly as they wrote it, and nobody else
   const source = '"},\n\u0000\u2028 é';
   await work(learner, source, 41);
   await work(other, 'somebody else’s', 1);
+  const answer = { picked: ['overload'], right: true };
+  await database().spotting.create({
+    data: { ...answer, accountId: learner.id, story: 'a-story', answeredAt: new Date() },
+  });
   const text = await download(learner);
   expect(JSON.parse(text)).toMatchObject({
     account: { email: learner.email },
@@ -55,7 +59,7 @@ it('a learner downloads all their work exactly as they wrote it, and nobody else
     writings: [{ text: { sentence: source }, reviews: [{ outcome: 'accepted' }] }],
     savedRemarks: [],
     conversations: [],
-    spottingAnswers: [],
+    spottingAnswers: [{ ...answer, vignette: 'a-story' }],
     wins: [],
   });
   expect(text).not.toMatch(/somebody else|passwordHash/);
