@@ -1,5 +1,5 @@
 /**
- * Mends the places where monaco-vim 0.4 does not fit Monaco 0.57 or the workbench. Check each one when you upgrade
+ * Mends the places where monaco-vim 0.4 does not fit Monaco 0.58 or the workbench. Check each one when you upgrade
  * either. Client only.
  *
  * Known differences from Vim: `cc`, `S`, `O` and Ctrl U may drop the indentation; `di{` over several lines leaves both
