@@ -111,7 +111,9 @@ test('a mutant breaks its rule, the same source gets the same seed, and the repa
     await expect(page).toHaveTitle(/^Failed: submission 3 of attempt 1 · Lamport and vector clocks/);
     await page.emulateMedia({ media: 'print' });
     await expect(page.getByText('Both clocks start at zero')).toBeVisible();
-    await expect(page.locator('pre:visible')).toContainText(source.trimEnd().split('\n').slice(-3)[0]!.trim());
+    const printed = page.getByRole('region', { name: 'Source' }).locator('.source-box:visible');
+    await expect(printed).toContainText(source.trimEnd().split('\n').slice(-3)[0]!.trim());
+    expect(await printed.evaluate((box) => box.scrollHeight - box.clientHeight), 'clipped pixels').toBe(0);
     await expect(page.getByRole('navigation')).toHaveCount(0);
     await expect(page.getByRole('link', { name: /Download|Compare|Step through/ })).toHaveCount(0);
     await page.emulateMedia({ media: null });
