@@ -1,4 +1,4 @@
-/** Holds a request back until its body is known to be within its limit, whatever length it declares. */
+/** Holds a request back until its body is known to be within its limit, because a declared length may be false. */
 import type { IncomingMessage } from 'node:http';
 import { type BodyLimit, bodyLimits, usualLimit } from '#contract/access/body-limits.ts';
 import { routeOf } from '../route-of.ts';
