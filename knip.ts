@@ -38,7 +38,7 @@ export default {
     'ops/{start,build}.ts',
     'ops/{commands,benchmarks}/*.ts',
     'ops/build/{build-site,generate,package,write-rules}.ts',
-    'ops/checks/{test,e2e,check-go,check-python,compare-verdicts,imports/check-imports}.ts',
+    'ops/checks/{test,tools,e2e,check-go,check-python,compare-verdicts,imports/check-imports}.ts',
     // Named to vitest and Playwright by ops/checks/test.ts.
     'ops/checks/unit-progress.ts',
     'e2e/harness/browser-progress.ts',

@@ -335,8 +335,18 @@ function handOver() {
   });
 }
 
+/** Answers for every npm script, so that a question installs nothing, reads no setting and starts no work. */
+function answerHelp() {
+  var args = process.argv.slice(2);
+  if (args.indexOf('--help') < 0 && args.indexOf('-h') < 0) return;
+  var help = require('./commands/help/help.cjs').scriptHelp(args);
+  console.log(help || 'Usage: node ops/bootstrap.cjs [MODULE [ARGUMENTS]]\n\nInstalls packages, then runs the module.');
+  process.exit(0);
+}
+
 if (Number(process.versions.node.split('.')[0]) < leastNode)
   fail('Node.js ' + leastNode + ' or newer is required; found ' + process.versions.node + '.');
+answerHelp();
 var locked = readPackages(path.join(root, 'package-lock.json'));
 if (!locked) fail('cannot read package-lock.json; clone the repository or install the package again.');
 if (!agree(locked[''])) fail('package.json and package-lock.json are out of sync; run npm install and commit both.');

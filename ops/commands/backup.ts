@@ -68,13 +68,8 @@ async function restore(file: string, signal: AbortSignal, withoutChecksum: boole
 }
 
 const lenientFlag = '--without-checksum';
-const lenientHelp = `\n${lenientFlag} accepts an older backup that lost its checksum when it was unpacked.`;
 
-const verbs = new Map([
-  ['backup', { run: backup, does: 'Writes the whole installation to a new FILE, whether or not the site is running.' }],
-  ['verify', { run: verify, does: 'Checks that FILE is an intact backup that this version can restore.' }],
-  ['restore', { run: restore, does: 'Fills an empty DATA_DIR, or an empty database at DATABASE_URL, from FILE.' }],
-]);
+const verbs = new Map(Object.entries({ backup, verify, restore }));
 
 async function main(): Promise<void> {
   const [name = '', ...words] = process.argv.slice(2);
@@ -82,13 +77,11 @@ async function main(): Promise<void> {
   if (!verb) throw new OperatorError('use backup, verify or restore, followed by a file.');
   const usage = commandLine(name, 'FILE');
   const reads = name !== 'backup';
-  if (words.includes('--help') || words.includes('-h'))
-    return console.log(`${usage}\n\n${verb.does}${reads ? lenientHelp : ''}`);
   const given = words.filter((word) => !(reads && word === lenientFlag));
   const option = given.find((argument) => argument.startsWith('-'));
   if (option !== undefined) throw new OperatorError(`unknown option ${option}; use ${usage}`);
   if (given.length !== 1 || given[0] === '') throw new OperatorError(`name one file: ${usage}`);
-  await verb.run(resolve(process.env.INIT_CWD ?? process.cwd(), given[0]!), stopSignal(), words.includes(lenientFlag));
+  await verb(resolve(process.env.INIT_CWD ?? process.cwd(), given[0]!), stopSignal(), words.includes(lenientFlag));
 }
 
 await runCommand(main);

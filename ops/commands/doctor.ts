@@ -10,7 +10,6 @@
 import { accessSync, constants } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
-import { commandLine } from '#contract/command/command-line.ts';
 import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
 import { createJudge, type Judge, type Wall } from '#grader/judge.ts';
 import { chooseStep } from '#grader/sandbox/confine/choose-step.ts';
@@ -21,13 +20,8 @@ import { goStateOf, goStateWords } from '../server/installation/added-go.ts';
 import { readSettings } from '../server/settings.ts';
 import { diagnose, exitCodeOf, inWords } from './doctor/diagnosis.ts';
 
-const usage = `Usage: ${commandLine('doctor', '[--json]')}
-Tries each wall around the judge's processes, and says which holds here.
-Exit codes: 0 every wall holds; 2 a wall does not hold, or Go is added but not built; 1 nothing could be tried.`;
-
 async function main(): Promise<void> {
-  const { json, help } = readFlags();
-  if (help) return console.log(usage);
+  const { json } = readFlags();
   const settings = readSettings(process.env, { signs: false });
   const { dataDir } = settings;
   const go = goStateOf(settings);
@@ -41,9 +35,9 @@ async function main(): Promise<void> {
   await exitWith(go.kind === 'not-built' ? 2 : exitCodeOf(diagnosis));
 }
 
-function readFlags(): { json?: boolean; help?: boolean } {
+function readFlags(): { json?: boolean } {
   try {
-    return parseArgs({ options: { json: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } } }).values;
+    return parseArgs({ options: { json: { type: 'boolean' } } }).values;
   } catch {
     throw new OperatorError(`doctor takes only --json and --help, but got: ${process.argv.slice(2).join(' ')}`);
   }

@@ -1,13 +1,10 @@
-/**
- * Stores the text of a publisher's page, so that quotations can be checked against it. import-text/arguments.ts has the
- * usage.
- */
+/** Stores the text of a publisher's page, so that quotations can be checked against it. */
 import { exitWith, runCommand } from '#contract/command/failure.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { ensure, prismaClient } from '../build/products.ts';
 import { stopSignal } from '../server/stop-signal.ts';
 import { withPrisma } from '../server/with-prisma.ts';
-import { parseArguments, usage } from './import-text/arguments.ts';
+import { parseArguments } from './import-text/arguments.ts';
 import { list, remove, show, store, undo } from './import-text/commands.ts';
 import { readReport } from './import-text/read-report.ts';
 import { openTerminal } from './import-text/terminal.ts';
@@ -15,8 +12,6 @@ import { openTerminal } from './import-text/terminal.ts';
 async function main(): Promise<void> {
   const command = parseArguments(process.argv.slice(2));
   switch (command.kind) {
-    case 'help':
-      return console.log(usage);
     case 'list':
       return printFromDatabase(list);
     case 'show':

@@ -18,6 +18,8 @@ async function main() {
   switch (command.kind) {
     case 'help':
       return console.log(help(version, home));
+    case 'usage':
+      return console.log(command.text);
     case 'version':
       return console.log(version);
     case 'mistake':

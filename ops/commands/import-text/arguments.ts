@@ -5,28 +5,16 @@ import { commandLine } from '#contract/command/command-line.ts';
 import { OperatorError } from '#contract/command/failure.ts';
 import { closeAddresses } from '../operator/close-addresses.ts';
 
-const forms = {
-  '': 'lists the incidents and what is stored',
-  'INCIDENT FILE [--yes]': "stores the file's text; --yes skips any question",
-  'INCIDENT --show': 'prints the stored text',
-  'INCIDENT --undo': 'undoes the latest import or removal',
-  'INCIDENT --remove': 'removes the stored text',
-};
-const width = Math.max(...Object.keys(forms).map((args) => commandLine('import-text', args).length));
-
-export const usage = `usage:\n${Object.entries(forms)
-  .map(([args, does]) => `  ${commandLine('import-text', args).padEnd(width)}  ${does}`)
-  .join('\n')}`;
+const usage = `usage: ${commandLine('import-text', 'INCIDENT FILE [--yes]')}, or ${commandLine('import-text', 'INCIDENT --show|--undo|--remove')}`;
 
 export type Command =
-  | { kind: 'help' | 'list' }
+  | { kind: 'list' }
   | { kind: 'show' | 'undo' | 'remove'; incident: Incident }
   | { kind: 'store'; incident: Incident; path: string; confirmed: boolean };
 
 /** Throws an OperatorError for a wrong usage or an unknown incident. */
 export function parseArguments(args: readonly string[]): Command {
   if (args.length === 0) return { kind: 'list' };
-  if (args.includes('--help')) return { kind: 'help' };
   const [flag, ...moreFlags] = args.filter((arg) => arg.startsWith('--'));
   const [slug, path, ...morePaths] = args.filter((arg) => !arg.startsWith('--'));
   if (slug === undefined || moreFlags.length > 0 || morePaths.length > 0) throw new OperatorError(usage);

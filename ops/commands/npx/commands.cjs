@@ -1,61 +1,31 @@
 /** What the package's command can do, and what a command line asks of it. */
 'use strict';
 const { join, resolve, sep } = require('node:path');
+const { helpText } = require('../help/help.cjs');
+const { usages } = require('../help/usages.cjs');
 
 /**
  * @typedef {'judge' | 'live' | 'site'} Needs
- * @typedef {{ kind: 'help' | 'version' } | { kind: 'mistake', message: string }
+ * @typedef {{ kind: 'help' | 'version' } | { kind: 'usage', text: string } | { kind: 'mistake', message: string }
  *   | { kind: 'run', needs: Needs, args: string[], env: Record<string, string> }} Command
  */
 
-/** @type {Record<string, { takes: string, does: string, runs: string[], needs?: Needs }>} */
+/** @type {Record<string, { runs: string[], needs?: Needs }>} */
 const commands = {
-  start: { takes: '[web|worker] [--port N]', does: 'runs the site, or one part of it', runs: ['ops/start.ts'] },
-  grade: {
-    takes: 'KATA FILE [--json]',
-    does: "judges a file, or with --exec 'COMMAND' any program; also --seed N, --schedules N, --replay FILE",
-    runs: ['ops/commands/grade.ts'],
-    needs: 'judge',
-  },
-  submit: {
-    takes: 'KATA FILE [--json]',
-    does: 'submits a file as practice to the site at QUORUM_DOJO_URL, with QUORUM_DOJO_TOKEN',
-    runs: ['ops/commands/submit.ts'],
-    needs: 'judge',
-  },
-  live: {
-    takes: 'KATA FILE [--json]',
-    does: 'runs a file on a real etcd, ZooKeeper, PostgreSQL or Redis, without a sandbox; also --keep',
-    runs: ['ops/commands/live.ts'],
-    needs: 'live',
-  },
-  katas: { takes: '', does: 'lists the katas that grade can judge', runs: ['ops/commands/katas.ts'], needs: 'judge' },
-  example: {
-    takes: '',
-    does: 'prints Raft.java, a starter for grade --exec',
-    runs: ['ops/commands/example.ts'],
-    needs: 'judge',
-  },
-  backup: {
-    takes: 'FILE',
-    does: 'writes a backup, even while the site runs',
-    runs: ['ops/commands/backup.ts', 'backup'],
-  },
-  verify: { takes: 'FILE', does: 'checks that a backup is whole', runs: ['ops/commands/backup.ts', 'verify'] },
-  restore: {
-    takes: 'FILE',
-    does: 'restores a backup into an empty place',
-    runs: ['ops/commands/backup.ts', 'restore'],
-  },
-  doctor: { takes: '', does: 'tries each wall of the sandbox on this machine', runs: ['ops/commands/doctor.ts'] },
-  operator: {
-    takes: 'list | ACTION EMAIL',
-    does: 'gets someone back into an account; also add-language go, remove-language go',
-    runs: ['ops/commands/operator.ts'],
-  },
-  regrade: { takes: '[--apply]', does: 'rejudges what an older suite failed', runs: ['ops/commands/regrade.ts'] },
-  'import-text': { takes: '[INCIDENT FILE]', does: 'stores an outage report', runs: ['ops/commands/import-text.ts'] },
-  'seed:demo': { takes: '[--remove]', does: 'adds a demo class to look at', runs: ['ops/commands/seed-demo.ts'] },
+  start: { runs: ['ops/start.ts'] },
+  grade: { runs: ['ops/commands/grade.ts'], needs: 'judge' },
+  submit: { runs: ['ops/commands/submit.ts'], needs: 'judge' },
+  live: { runs: ['ops/commands/live.ts'], needs: 'live' },
+  katas: { runs: ['ops/commands/katas.ts'], needs: 'judge' },
+  example: { runs: ['ops/commands/example.ts'], needs: 'judge' },
+  backup: { runs: ['ops/commands/backup.ts', 'backup'] },
+  verify: { runs: ['ops/commands/backup.ts', 'verify'] },
+  restore: { runs: ['ops/commands/backup.ts', 'restore'] },
+  doctor: { runs: ['ops/commands/doctor.ts'] },
+  operator: { runs: ['ops/commands/operator.ts'] },
+  regrade: { runs: ['ops/commands/regrade.ts'] },
+  'import-text': { runs: ['ops/commands/import-text.ts'] },
+  'seed:demo': { runs: ['ops/commands/seed-demo.ts'] },
 };
 
 /**
@@ -63,15 +33,30 @@ const commands = {
  * @param {string} home
  */
 function help(version, home) {
-  const rows = Object.entries(commands).map(([name, { takes, does }]) => `  ${`${name} ${takes}`.padEnd(32)}${does}`);
+  const rows = Object.keys(commands).map((name) => {
+    const { takes = '', does } = usages[name];
+    return `  ${`${name} ${takes}`.padEnd(32)}${does}`;
+  });
   return `Quorum Dojo ${version}: timed katas in distributed systems.
 
 Usage: npx quorum-dojo COMMAND [--data DIR]
 
 ${rows.join('\n')}
 
+Add --help to a command to see its options.
 Data stay in ${join(home, 'data')} unless you give --data or set DATA_DIR.
 The manual begins at ${resolve(__dirname, '../../../docs/operating.md')}, and protocol.md beside it explains --exec.`;
+}
+
+/**
+ * The npm script's help, plus the options that only the package has.
+ * @param {string} name
+ */
+function commandHelp(name) {
+  const options = { ...usages[name].options };
+  if (name === 'start') options['--port N'] = 'listens on this port, instead of PORT';
+  if (commands[name].needs === undefined) options['--data DIR'] = 'uses this folder, instead of DATA_DIR';
+  return helpText(`npx quorum-dojo ${name}`, { ...usages[name], options });
 }
 
 /**
@@ -103,7 +88,10 @@ const mistake = (message) => ({ kind: 'mistake', message });
 function readCommand(argv, { env, cwd, home }) {
   const data = takeFlag(argv, '--data');
   const [name, ...given] = data.rest;
-  if (name === undefined || name === 'help' || argv.includes('--help') || argv.includes('-h')) return { kind: 'help' };
+  if (name === undefined || name === 'help' || argv.includes('--help') || argv.includes('-h')) {
+    const subject = data.rest.find((word) => Object.hasOwn(commands, word));
+    return subject ? { kind: 'usage', text: commandHelp(subject) } : { kind: 'help' };
+  }
   if (name === '--version' || name === '-v') return { kind: 'version' };
   if (!Object.hasOwn(commands, name))
     return mistake(`unknown command ${name}. Choose one of: ${Object.keys(commands).join(', ')}.`);
@@ -116,7 +104,7 @@ function readCommand(argv, { env, cwd, home }) {
   if (port !== undefined && !(/^\d+$/.test(port) && +port >= 1 && +port <= 65_535))
     return mistake('--port needs a number from 1 to 65535.');
   if (name === 'start' && !['', 'web', 'worker'].includes(rest.join(' ')))
-    return mistake(`usage: npx quorum-dojo start ${commands.start.takes} [--data DIR]`);
+    return mistake(`usage: npx quorum-dojo start ${usages.start.takes} [--port N] [--data DIR]`);
 
   // Left relative, they would start at the working copy.
   const folders = {

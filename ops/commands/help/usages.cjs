@@ -1,0 +1,176 @@
+/** What `--help` says about each of package.json's scripts, and about the package's command of the same name. */
+'use strict';
+
+/**
+ * @typedef {object} Usage
+ * @property {string} [takes] the arguments
+ * @property {string} does
+ * @property {Record<string, string>} [options] what each option or action does
+ * @property {string} [exits] the exit codes, unless they are just 0 and 1
+ */
+
+const json = { '--json': 'prints the result as JSON' };
+const oneKata = { '--kata KATA': 'takes only this kata' };
+const lenient = { '--without-checksum': 'accepts an older backup that lost its checksum when it was unpacked' };
+const verdictExits = '0 passed; 1 did not pass; 2 wrong usage; 70 there is no verdict';
+
+/** @type {Record<string, Usage>} */
+const forLearners = {
+  grade: {
+    takes: 'KATA FILE',
+    does: 'judges a file, or with --exec any program',
+    options: {
+      "--exec 'COMMAND'": 'takes the place of FILE, and judges a program in any language, without a sandbox',
+      '--part NAME': 'judges only this part of the kata, as an attempt from memory does',
+      '--seed N': 'uses this seed',
+      '--schedules N': 'explores this many schedules',
+      '--replay FILE': 'replays the counterexample of a saved verdict',
+      '--rule ID': 'with --replay, chooses this rule’s counterexample',
+      ...json,
+    },
+    exits: verdictExits,
+  },
+  submit: {
+    takes: 'KATA FILE',
+    does: 'submits a file as practice to the site at QUORUM_DOJO_URL, with QUORUM_DOJO_TOKEN',
+    options: json,
+    exits: verdictExits,
+  },
+  live: {
+    takes: 'KATA FILE',
+    does: 'runs a file on a real etcd, ZooKeeper, PostgreSQL or Redis, without a sandbox',
+    options: { '--keep': 'keeps a payments service running after the result', ...json },
+    exits: verdictExits,
+  },
+  katas: { does: 'lists the katas that grade can judge' },
+  example: { does: 'prints Raft.java, a starter for grade --exec' },
+};
+
+/** @type {Record<string, Usage>} */
+const forOperators = {
+  start: { takes: '[web|worker]', does: 'runs the site and a worker, or one of them' },
+  'start:web': { does: 'runs the site alone, on the database at DATABASE_URL' },
+  'start:worker': { does: 'runs one worker alone, on the database at DATABASE_URL' },
+  backup: { takes: 'FILE', does: 'writes the whole installation to a new file, even while the site runs' },
+  verify: {
+    takes: 'FILE',
+    does: 'checks that a backup is intact, and that this version can restore it',
+    options: lenient,
+  },
+  restore: {
+    takes: 'FILE',
+    does: 'fills an empty DATA_DIR, or an empty database at DATABASE_URL, from a backup',
+    options: lenient,
+  },
+  doctor: {
+    does: 'tries each wall of the sandbox on this machine',
+    options: json,
+    exits: '0 every wall holds; 2 a wall does not hold, or Go is added but not built; 1 nothing could be tried',
+  },
+  operator: {
+    takes: 'ACTION',
+    does: 'gets someone back into an account, or adds a language',
+    options: {
+      list: 'lists all accounts',
+      'reset-password EMAIL': 'prints a link to set a new password',
+      'make-operator EMAIL': 'lets that person run the installation',
+      'restore EMAIL': 'brings a removed account back',
+      'change-email OLD NEW': 'frees an address, even a removed account’s',
+      'add-language go': 'builds and proves Go, then lets this machine’s workers judge it',
+      'remove-language go': 'undoes that',
+    },
+  },
+  regrade: {
+    does: 'rejudges submissions that may deserve a pass, and shows who would gain one',
+    options: {
+      '--apply': 'also stores the results',
+      ...oneKata,
+      '--since YYYY-MM-DD': 'takes only submissions from this day on',
+      ...json,
+    },
+  },
+  'import-text': {
+    takes: '[INCIDENT [FILE]]',
+    does: 'stores an outage report, or without arguments lists the incidents',
+    options: {
+      '--yes': 'stores FILE without asking',
+      '--show': 'prints the incident’s stored text',
+      '--undo': 'undoes its latest import or removal',
+      '--remove': 'removes its stored text',
+    },
+  },
+  'seed:demo': {
+    does: 'adds a demo class to look at',
+    options: {
+      '--learners N': 'makes up this many learners, instead of 40',
+      '--submissions N': 'makes up about this many submissions',
+      '--beside': 'adds the demo even if the installation has accounts',
+      '--remove': 'removes the demo, and nothing else',
+    },
+  },
+  'db:migrate': { does: 'applies migrations to DATABASE_URL, as every start does' },
+  package: { takes: '[FOLDER]', does: 'writes the package’s tarball, with the built site in it' },
+};
+
+/** @type {Record<string, Usage>} */
+const forContributors = {
+  dev: { does: 'runs the site with hot reloading, a worker and a database' },
+  test: { takes: '[NAME…]', does: 'runs all checks and tests, or the test files with NAME in their path' },
+  'test:full': { takes: '[NAME…]', does: 'runs the same as npm test, at full depth' },
+  unit: { takes: '[PATH…]', does: 'runs the unit tests, and passes any options to Vitest' },
+  e2e: { takes: '[NAME…]', does: 'builds the site, runs the browser tests, and passes any options to Playwright' },
+  lint: { does: 'lints TypeScript, Python and Go' },
+  types: { does: 'checks the types of TypeScript, Python and Go' },
+  format: { does: 'formats TypeScript, Python and Go' },
+  generate: {
+    does: 'installs packages, and generates the Prisma client, the rule texts and the katas’ lists',
+    options: { '--front-door': 'also plays the front door’s example again' },
+  },
+  pictures: { takes: '[NAME]', does: 'retakes the manual’s pictures, or those with NAME in their name' },
+  'db:migration': { takes: 'NAME', does: 'writes a migration from the changes in schema.prisma' },
+  mutant: { takes: 'KATA NAME', does: 'prints a mutant’s full source' },
+  'compare-verdicts': {
+    takes: 'COMMIT',
+    does: 'judges every solution and mutant here and at that commit, and fails if a verdict differs',
+    options: { '--seed N': 'uses this seed, instead of 1' },
+  },
+  bench: {
+    does: 'measures the judge, and prints each figure beside its target',
+    options: {
+      ...oneKata,
+      '--only PART': 'measures only languages, python, go or variants',
+      '--against COMMIT': 'compares only a verdict’s cost, here and at that commit',
+      '--each': 'adds a row for each counterexample',
+      '--shortest': 'searches for shorter counterexamples instead, and keeps them',
+      '--thorough': 'judges every solution over a million schedules, which takes hours',
+      ...json,
+    },
+  },
+  'bench:pages': { does: 'measures an instructor’s pages in a large cohort', options: json },
+  'bench:steps': { does: 'measures counterexamples, games and runs in the browser', options: json },
+  'bench:turns': { does: 'measures the wait for a verdict while another learner floods the judge', options: json },
+  'bench:load': {
+    does: 'measures a class at work, on a temporary installation',
+    options: {
+      '--learners N': 'plays this many learners, instead of 200',
+      '--seconds N': 'plays for this long, instead of 180 seconds',
+      '--seed N': 'uses this seed, instead of 1',
+      '--habits busy|calm': 'chooses how hard the learners work',
+      '--only costs|lesson': 'runs only this phase',
+      '--against COMMIT': 'compares the costs with that commit’s',
+      '--kill': 'kills processes during the lesson',
+      ...json,
+    },
+  },
+  'bench:mutate': {
+    does: 'looks for holes in the suites, with mechanical mutants of the solutions',
+    options: {
+      ...oneKata,
+      '--count N': 'judges this many mutants per kata, instead of 400',
+      '--seed N': 'chooses other mutants and schedules',
+      ...json,
+    },
+  },
+};
+
+module.exports = { usages: { ...forLearners, ...forOperators, ...forContributors } };
